@@ -120,6 +120,8 @@ constexpr std::uint32_t queue_bound_level = 6;
 constexpr std::uint32_t appeals_level = 6;
 /// Erasures remove free text.
 constexpr std::uint32_t free_text_level = 6;
+/// A visit can have a longest length, and the site behind a gate can end it.
+constexpr std::uint32_t visit_limit_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

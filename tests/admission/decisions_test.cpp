@@ -1,3 +1,4 @@
+#include "platform/views/site_use.hpp"
 #include "services/admission/decisions.hpp"
 
 #include <catch2/catch.hpp>
@@ -33,9 +34,9 @@ TEST_CASE("admission: the node that saw a visitor last counts", "[admission]") {
   CHECK(shortest == "\x05\x07\xFF");
 }
 
-TEST_CASE("admission: visits are reported five times per idle timeout, at most once a second", "[admission]") {
-  CHECK(visit_report_interval(600) == 120s);
-  CHECK(visit_report_interval(4) == 1s);
+TEST_CASE("admission: visits are reported ten times per idle timeout, at most once a second", "[admission]") {
+  CHECK(views::visit_report_interval(600) == 60s);
+  CHECK(views::visit_report_interval(4) == 1s);
 }
 
 TEST_CASE("admission: the order is signed when it has changed, at most every ten seconds", "[admission]") {

@@ -126,11 +126,17 @@ TEST_CASE_METHOD(steady_sale, "forecast: with too little data it gives only the 
   auto f = ask();
   CHECK(f.basis == forecast_basis::none);
   CHECK(f.visits == 20);
-  CHECK(f.wait.low == 2'950s);
+  CHECK(f.wait.low == 2'949s);
   CHECK_FALSE(f.wait.likely);
   CHECK(f.wait.high > 29 * 600s);
   CHECK(f.outlook == sell_out_outlook::unknown);
   CHECK_THAT(analytics::forecast_json({}, sale, f, now), Catch::Contains(R"("status":"TOO_LITTLE_DATA")"));
+  sale.gate = gate_mode::renewed;
+  CHECK_FALSE(ask().wait.high);
+  sale.admission.max_visit_seconds = 1'800;
+  CHECK(ask().wait.high > 29 * (1'800s + 120s)); // each turn may be claimed at the last moment
+  sale.has_lanes = true;
+  CHECK_FALSE(ask().wait.high);
 }
 
 TEST_CASE("forecast: before the opening, the pre-queue grows as those of earlier sales did", "[analytics][forecast]") {
@@ -144,7 +150,7 @@ TEST_CASE("forecast: before the opening, the pre-queue grows as those of earlier
   auto alone = coming.ask();
   CHECK(alone.basis == forecast_basis::none);
   CHECK(alone.queue.low == 400);
-  CHECK(alone.wait.low == 400s);
+  CHECK(alone.wait.low == 399s);
   CHECK_FALSE((alone.queue.likely || alone.wait.high));
 
   coming.earlier = {analytics::profile_of(before.timeline.read(), before.now, false, 30min)};

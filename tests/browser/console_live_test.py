@@ -93,7 +93,7 @@ class Live(ConsoleTest):
         self.stack.put_event(id="door", name="A queue before a shop", gate="renewed")
         self.open("/events/door/live", role="admin")
         self.browser.wait_text("Nobody has joined yet.")
-        self.await_figures({"Waiting": "0", "Admitted now": "0"})
+        self.await_figures({"Waiting": "0", "Admitted now": "0", "Using the site": "0"})
         self.assertIn("Pause", self.buttons())
         self.look("live-empty")
 

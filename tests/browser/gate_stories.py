@@ -2,6 +2,7 @@
 import html
 import http.server
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -13,7 +14,7 @@ from stack import SMALL
 from page_case import PageTest, World
 
 import gate_test
-from programs import PROGRAMS
+from programs import PROGRAMS, REPOSITORY
 
 
 class SecureNginx(gate_test.Nginx):
@@ -43,7 +44,7 @@ class Gate(PageTest):
         self.event = "shop"
         self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="renewed",
                              admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 60})
-        self.browser.open(self.url + "/line/")  # it names its icon: a request for /favicon.ico would begin a visit
+        self.browser.open(self.url + "/line/")
         self.browser.run("localStorage.clear(); sessionStorage.clear()")
         self.browser.cdp("Network.clearBrowserCookies")
 
@@ -142,9 +143,39 @@ class OwnGate(PageTest):
     def test_whoever_comes_before_the_opening_need_not_press(self):
         self.stack.act("shop", "close")
         self.browser.open(self.url + "/")
-        self.browser.wait_text("Closed")
+        self.browser.wait_text("Entry is closed")
         self.stack.act("shop", "open")
         self.browser.wait_text("Lamps", "h1")
+
+    def test_the_page_tells_the_wait_and_speaks_of_no_sale(self):
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="fixed",
+                             admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 600})
+        self.stack.enter("shop", None)
+        self.browser.open(self.url + "/lamps")
+        self.browser.wait_text("about 10 minutes")
+        for action, told in (("pause", "Nobody is let in for now"), ("close", "Entry is closed")):
+            self.stack.act("shop", action)
+            self.browser.wait_text(told)
+            self.assertNotRegex(self.browser.text("body"), r"(?i)\b(sale|events?|bookings?|API)\b")
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="fixed", admission={"mode": "off"})
+        self.browser.press("a", "Try the site again")
+        self.browser.wait_text("Lamps", "h1")
+
+    def test_the_gates_front_page_lists_no_events(self):
+        self.browser.open(self.url + "/line/")
+        self.browser.wait_text("Waiting room", "h1")
+        self.assertNotIn("The lamp shop", self.browser.text("body"))
+        self.browser.press("a", "Go on to the site")
+        self.browser.wait_text("Lamps", "h1")
+
+    def test_the_guides_script_keeps_a_visit_while_somebody_types(self):
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="renewed", admission={"activeTtlSeconds": 600})
+        self.browser.open(self.url + "/lamps")
+        guide = (REPOSITORY / "docs/how-to/integrate/gate-visits.md").read_text()
+        self.browser.run("const ask = fetch; window.answers = []; fetch = (url) => ask(url).then((r) => answers.push(r.status));"
+                         + re.search(r"(?s)<script>(.*)</script>", guide)[1])
+        self.browser.type("input", "two")
+        self.browser.wait(lambda: self.browser.run("return answers") == [204], "one report of the visit's use")
 
     def test_a_browser_without_cookies_is_told_why_and_takes_no_place(self):
         self.stack.enter("shop", None)
@@ -186,7 +217,7 @@ class OwnGate(PageTest):
         self.stop_site()
         for _ in range(2):
             self.browser.open(self.url + "/lamps")
-            self.browser.wait_text("You keep your position", "body")
+            self.browser.wait_text("This page tries again by itself", "body")
         self.browser.screenshot(self.output("57-site-away"))
         self.browser.complaints()
 

@@ -74,6 +74,57 @@ TEST_CASE("gate: a visit ends when its time is over, or when the site was unused
   CHECK(g.the_event().room().active() == 0);
 }
 
+TEST_CASE("gate: no renewal makes a visit longer than its limit", "[domain][event]") {
+  group g;
+  g.now.level = visit_limit_level;
+  auto d = line_alone(gate_mode::renewed);
+  auto use_for = [&g](ticket_number t, std::chrono::seconds time) {
+    for (; time > 0s; time -= 10s) {
+      g.get<done>(the_event, renew_visits{{t}});
+      g.pass(10s);
+      g.pulse_all();
+    }
+  };
+  ticket_number alice;
+  SECTION("from its beginning") {
+    d.admission.max_visit_seconds = 200;
+    g.define(d);
+    alice = enter(g, "alice");
+  }
+  SECTION("from the first renewal after the limit was set") {
+    g.define(d);
+    alice = enter(g, "alice");
+    use_for(alice, 1'000s);
+    set_admission limit;
+    limit.patch.set<&admission_settings::max_visit_seconds>(200);
+    g.run(the_event, limit);
+  }
+  use_for(alice, 190s);
+  CHECK(inside(g) == std::set{alice});
+  use_for(alice, 10s);
+  CHECK(inside(g).empty());
+  CHECK(g.the_event().room().book().state_of(alice) == ticket_state::expired);
+}
+
+TEST_CASE("gate: a visit that the site ends lasts until its last page has loaded", "[domain][event]") {
+  group g;
+  g.now.level = visit_limit_level;
+  g.define(line_alone(GENERATE(gate_mode::fixed, gate_mode::renewed)));
+  auto alice = enter(g, "alice");
+  auto bob = enter(g, "bob");
+  auto cleo = g.get<ticket_reply>(the_event, join{"cleo"}).ticket;
+  g.get<done>(the_event, end_visits{{alice, cleo, {99}}});
+  g.pass(end_visits::grace - 1s);
+  g.get<done>(the_event, renew_visits{{alice}});
+  g.get<done>(the_event, end_visits{{alice}}); // a repeat gives no more time
+  CHECK(inside(g) == std::set{alice, bob});
+  g.pass(1s);
+  g.pulse_all();
+  CHECK(inside(g) == std::set{bob});
+  CHECK(g.the_event().room().book().state_of(alice) == ticket_state::completed);
+  CHECK(g.the_event().room().book().state_of(cleo) == ticket_state::admitted);
+}
+
 TEST_CASE("gate: seats can be held for as long as the visit is renewed", "[domain][event]") {
   group g;
   auto d = group::two_blocks_and_a_floor();

@@ -1,5 +1,6 @@
 #include "api/gate/access/access_check.hpp"
 #include "api/gate/access/node_replies.hpp"
+#include "api/gate/access/recent_visitors.hpp"
 #include "api/gate/access/unreturned_tokens.hpp"
 
 #include <catch2/catch.hpp>
@@ -46,6 +47,8 @@ std::optional<said> node_response(std::mt19937& random) {
   said response;
   response.result(status);
   response.body() = bodies[random() % std::size(bodies)];
+  if (random() % 4 == 0)
+    response.set("X-Gate-Unattended", "true");
   return response;
 }
 
@@ -86,6 +89,27 @@ TEST_CASE("access check: what each kind of request gets", "[gate]") {
       {"a closed sale", {}, {reply::no_place, reply::refused}, {step::join, step::relay}},
       {"too large to hold, with room", {.cannot_be_held = true}, {reply::admitted}, {step::forward}},
       {"too large to hold", {.cannot_be_held = true}, {reply::no_place}, {step::refuse_hold}},
+      {"a feed reader with 429",
+       {.kind = page, .accepts_safe = false, .names_browser = false},
+       {reply::no_place},
+       {step::refuse_unattended}},
+      {"a crawler", {.kind = page}, {reply::unattended}, {step::refuse_unattended}},
+      {"an icon", {.is_background = true}, {reply::unattended}, {step::deferred}},
+      {"an API client with a robot's name",
+       {},
+       {reply::unattended, reply::waiting, reply::waiting},
+       {step::join, step::claim, step::accepted}},
+      {"a download with 429", {.accepts_safe = false}, {reply::no_place}, {step::deferred}},
+      {"a call-back with 429", {.is_safe = false, .accepts_safe = false}, {reply::no_place}, {step::deferred}},
+      {"a client that can return, with 429",
+       {.accepts_safe = false, .can_return = true},
+       queued,
+       {step::join, step::claim, step::too_early}},
+      {"a visitor during a restart", {.was_admitted = true}, {reply::unreachable}, {step::forward_admitted}},
+      {"a visitor whose visit has ended",
+       {.kind = page, .was_admitted = true},
+       {reply::no_place},
+       {step::to_waiting_page}},
       {"fail-closed", {}, {reply::unreachable}, {step::refuse_unavailable}},
       {"fail-open", {.fails_open = true}, {reply::unreachable}, {step::forward_unchecked}},
       {"fail-open, but only busy", {.fails_open = true}, {reply::busy}, {step::refuse_unavailable}},
@@ -106,6 +130,9 @@ TEST_CASE("access check: whatever the nodes answer, nothing slips through and no
                           one_in(2),
                           one_in(2),
                           one_in(8),
+                          one_in(2),
+                          one_in(4),
+                          one_in(2),
                           one_in(2),
                           one_in(4)};
     access_check access{request};
@@ -129,13 +156,15 @@ TEST_CASE("access check: whatever the nodes answer, nothing slips through and no
     REQUIRE(joins <= (request.kind == client_kind::program ? 1U : 0U));
     bool is_admitted = response && call != step::join && response->result_int() == (call == step::check ? 204U : 200U);
     REQUIRE((outcome == step::forward) == is_admitted);
-    REQUIRE((outcome == step::forward_unchecked) == (last == reply::unreachable && request.fails_open));
+    bool stays = request.was_admitted && call == step::check && (last == reply::unreachable || last == reply::busy);
+    REQUIRE((outcome == step::forward_admitted) == stays);
+    REQUIRE((outcome == step::forward_unchecked) == (last == reply::unreachable && request.fails_open && !stays));
     if (outcome == step::relay)
       REQUIRE(response->result_int() >= 400);
     if (outcome == step::to_waiting_page)
       REQUIRE(request.is_safe);
     if (outcome == step::accepted)
-      REQUIRE((joins == 1 && (request.is_safe || request.accepts_unsafe)));
+      REQUIRE((joins == 1 && (request.is_safe ? request.accepts_safe : request.accepts_unsafe)));
   }
   CHECK(outcomes.size() == static_cast<std::size_t>(step::refuse_unavailable) - static_cast<std::size_t>(step::claim));
 }
@@ -157,6 +186,23 @@ TEST_CASE("unreturned tokens: only a client that ignores its tokens runs out of 
   }
   CHECK_FALSE(places.reserve("monitor", t0 + unreturned_tokens::remembered - 1s));
   CHECK(places.reserve("monitor", t0 + unreturned_tokens::remembered));
+}
+
+TEST_CASE("recent visitors: a visitor is known for the visit's timeout, or until a node refuses them", "[gate]") {
+  constexpr recent_visitors::time_point t0{};
+  recent_visitors known;
+  known.note_admitted(1, {7, 90s, true}, t0);
+  known.note_admitted(2, {8, 90s, true}, t0 + 70s);
+  CHECK(known.find(1, t0 + 89s)->ticket == 7);
+  CHECK_FALSE(known.find(1, t0 + 90s));
+  CHECK(known.find(2, t0 + 90s));
+  known.note_admitted(3, {9, 90s, true}, t0 + 70s);
+  known.note_ended(3, t0 + 71s);
+  known.note_admitted(3, {9, 90s, true}, t0 + 72s); // an image of its last page
+  CHECK(known.find(3, t0 + 80s));
+  CHECK_FALSE(known.find(3, t0 + 81s));
+  known.forget(2);
+  CHECK_FALSE(known.find(2, t0 + 90s));
 }
 
 } // namespace access_check_test

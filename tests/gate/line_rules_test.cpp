@@ -216,6 +216,15 @@ TEST_CASE("line rules: a file adds rules and exemptions, and its mistakes have a
   CHECK(line_for(read->rules, "/@ann/7") == "fans");
   CHECK(read->rules.front().site.is_secure);
   CHECK(read->exemptions.size() == 3);
+  sources.ends = "path=/thanks";
+  sources.file = "end-visit query=do=logout\nbackground path=/poll\n/a=b\n";
+  read = gate::read_rules(sources, site, why);
+  REQUIRE(read);
+  CHECK(read->ends.size() == 2);
+  CHECK(read->background.size() == 1);
+  sources.file = "exempt query=staff\n";
+  CHECK_FALSE(gate::read_rules(sources, site, why));
+  CHECK_THAT(why, Catch::Contains("any client can add"));
   sources.file = "/a=b\n\nexempt\n/c\n";
   CHECK_FALSE(gate::read_rules(sources, site, why));
   CHECK_THAT(why, Catch::StartsWith("gate.rules:3: "));

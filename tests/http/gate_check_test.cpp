@@ -1,4 +1,6 @@
 // The gate check, as a proxy calls it.
+#include "api/http/bridge_services.hpp"
+#include "api/http/unattended.hpp"
 #include "platform/views/newcomers.hpp"
 #include "platform/views/pass_users.hpp"
 #include "support/test_node.hpp"
@@ -45,6 +47,8 @@ struct gated_site {
     auto cookie = r.field("Set-Cookie");
     return {{"Cookie", cookie.substr(0, cookie.find(';'))}};
   }
+
+  views::event_view& event() { return *node.services().models.find(event_number{1}); }
 
   std::int64_t users(const char* kind) { return node.get(base + "/status").number(kind); }
 };
@@ -95,7 +99,7 @@ TEST_CASE_METHOD(gated_site, "gate check: a client without cookies neither fills
   }
   CHECK(users("/activeUsers") == 1);
   for (int i = 0; i < 12; ++i)
-    CHECK(check(from(1, {{"User-Agent", "crawler " + std::to_string(i)}})).status == 204);
+    CHECK(check(from(1, {{"User-Agent", "script " + std::to_string(i)}})).status == 204);
   CHECK(users("/activeUsers") == views::newcomers::visits_per_network_max);
   put(R"("maxActiveUsers":4)");
   CHECK(check(from(1)).status == 401);
@@ -200,6 +204,68 @@ TEST_CASE_METHOD(gated_site, "gate check: only a page view is redirected, and ke
   CHECK(with("GET", "?page=/line/&enter=1").field("Location") == "/line/?event=shop&to=%2Ffaq");
   CHECK(with("GET", "?page=/line/").field("Location") == "/line/?event=shop&to=%2Ffaq#/event/shop");
   CHECK(with("POST", "?page=/line/&enter=1").status == 401);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: only a person who is coming takes a place", "[http][gate]") {
+  put(R"("maxActiveUsers":1)");
+  const std::vector<header_fields> unattended{
+      {{"Sec-Purpose", "prefetch;prerender"}},
+      {{"Purpose", "prefetch"}},
+      {{"Sec-Fetch-Dest", "manifest"}},
+      {{"Sec-Fetch-Dest", "serviceworker"}},
+      {{"User-Agent", "Mozilla/5.0 (compatible; Yeti/1.1; +https://naver.me/spd)"}},
+      {{"User-Agent", "facebookexternalhit/1.1; kakaotalk-scrap/1.0"}}};
+  for (const auto& fields : unattended) {
+    auto passed = check(from(1, fields));
+    CHECK(passed.status == 204);
+    CHECK(passed.field("Set-Cookie").empty());
+  }
+  CHECK(check(from(1), "?enter=1&background=1").status == 204);
+  CHECK(users("/activeUsers") == 0);
+  CHECK_FALSE(http::is_robot("acme-sdk/2.0-preview (+https://acme.example)"));
+  CHECK_FALSE(
+      check(from(2, {{"User-Agent", "Mozilla/5.0 (Linux; Android 10; CUBOT X30)"}})).field("Set-Cookie").empty());
+  for (auto fields : unattended) {
+    fields.emplace_back("Accept", "text/html");
+    auto refused = check(from(1, fields), "?enter=1&page=/line/");
+    CHECK(refused.status == 401); // the waiting page would join the queue
+    CHECK(refused.field("X-Gate-Unattended") == "true");
+  }
+}
+
+TEST_CASE_METHOD(gated_site, "gate pages: without JavaScript, a closed queue says so and speaks of no sale",
+                 "[http][gate]") {
+  put(R"("maxActiveUsers":1)");
+  CHECK_THAT(node.get("/plain/shop").body, Contains("Join the line") && !Contains("2031"));
+  node.admin("POST", "/events/shop/actions/close", "{}");
+  CHECK_THAT(node.get("/plain/shop").body, Contains("Nobody else is let in") && !Contains("Join") && !Contains("sale"));
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: background requests pass, but do not renew the visit", "[http][gate]") {
+  put(R"("activeTtlSeconds":20)");
+  auto reader = from(1, pass_in(check(from(1))));
+  auto idler = from(2, pass_in(check(from(2))));
+  event().visits_used().take();
+  event().visits_used().take();
+  CHECK(check(reader, "").status == 204);
+  CHECK(check(idler, "?background=1").status == 204);
+  idler.emplace_back("Sec-Purpose", "prefetch");
+  CHECK(check(idler, "").status == 204);
+  CHECK(event().visits_used().take() == std::vector<ticket_number>{{1}});
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: the site ends a visit, and another site cannot", "[http][gate]") {
+  put(R"("activeTtlSeconds":300)");
+  auto visitor = from(1, pass_in(check(from(1))));
+  auto ends = [&](header_fields more) {
+    more.insert(more.end(), visitor.begin(), visitor.end());
+    CHECK(check(more, "?end=1").status == 204);
+    return !event().visits_ended().take().empty();
+  };
+  CHECK_FALSE(ends({{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Mode", "no-cors"}}));
+  CHECK_FALSE(ends({{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Mode", "navigate"}, {"Sec-Fetch-Dest", "object"}}));
+  CHECK_FALSE(ends({{"Sec-Purpose", "prefetch"}}));
+  CHECK(ends({{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Dest", "document"}})); // back from a payment page
 }
 
 } // namespace gate_check_test

@@ -65,14 +65,15 @@ TEST_CASE_METHOD(show, "queue state: the rate gives a narrow range from the firs
   CHECK_THAT(plain(last), Contains("is paused") && !Contains("Estimated wait"));
 }
 
-TEST_CASE_METHOD(show, "queue state: in a full room the wait is unknown until visits have ended", "[http][wait]") {
+TEST_CASE_METHOD(show, "queue state: in a full room the wait starts from the settings, and then follows the visits",
+                 "[http][wait]") {
   node.put_event("show", R"("maxActiveUsers":2)");
   std::deque<std::string> tokens;
   for (int i = 0; i < 16; ++i)
     tokens.push_back(join("user" + std::to_string(i)));
-  CHECK(why_unknown(tokens.back()) == "MEASURING");
-  CHECK(node.get("/api/v1/events/show/status").text("/estimatedWaitSeconds/unknown") == "MEASURING");
-  CHECK_THAT(plain(tokens.back()), Contains("not known yet"));
+  CHECK(ticket(tokens.back()).number("/estimatedWaitSeconds/likely") > 600);
+  CHECK(node.get("/api/v1/events/show/status").number("/estimatedWaitSeconds/likely") > 600);
+  CHECK_THAT(plain(tokens.back()), Contains("about") && Contains("minutes"));
   for (int i = 0; i < 10; ++i) { // one visit ends every 5 s
     node.pass(5s);
     node.post(queue + "/complete", "{}", tokens.front());

@@ -156,6 +156,7 @@ std::string words_for(const test::any_message& m) {
       [](const domain::draw_places& x) { return "draw_places " + x.seed; },
       [](const domain::mark_away& x) { return "mark_away " + number(x.tickets.size()); },
       [](const domain::renew_visits& x) { return "renew_visits " + number(x.tickets.size()); },
+      [](const domain::end_visits& x) { return "end_visits " + number(x.tickets.size()); },
       [](const domain::come_back& x) { return "come_back " + x.user + " " + number(x.ticket.value); },
       [](const domain::claim_turn& x) { return "claim " + x.user + " " + number(x.ticket.value); },
       [](const domain::complete_visit& x) { return "complete " + x.user + " " + number(x.ticket.value); },

@@ -34,8 +34,8 @@ TEST_CASE("sluicectl: a forecast says when it has too little data", "[ctl]") {
     "measured":{"visits":0,"visitsNeeded":30})") ==
       lines{"assuming  1,200 users per minute, at most 500 active, 8,000 seats",
             "demand    at least 4,000 in the queue at the opening",
-            "wait      at least 3 min for the last in the queue, from the opening", "sell-out  unknown",
-            "based on  too little data: 0 of 30 visits have ended, and there is no earlier sale"});
+            "wait      at least 3 min for the last in the queue, from the opening, if nobody gives up",
+            "sell-out  unknown", "based on  too little data: 0 of 30 visits have ended, and there is no earlier sale"});
 }
 
 TEST_CASE("sluicectl: the limiting factor comes with its figures", "[ctl]") {

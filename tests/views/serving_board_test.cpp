@@ -115,8 +115,7 @@ TEST_CASE("serving_board: admissions are counted for a minute", "[http][board]")
   CHECK(board.admitted_last_minute() == 0);
 }
 
-TEST_CASE("serving_board: a leader that reports no visits leaves the wait unknown, unless the rate alone decides it",
-          "[http][board]") {
+TEST_CASE("serving_board: if a leader reports no visits, the wait follows from the settings", "[http][board]") {
   serving_board board;
   domain::board_update u;
   u.phase = domain::event_phase::queueing;
@@ -130,7 +129,8 @@ TEST_CASE("serving_board: a leader that reports no visits leaves the wait unknow
   auto wait_at = [&](std::uint32_t position) { return board.standing_of({50 + position}, {}, {}).value().wait; };
   CHECK_FALSE(wait_at(30).unknown);
   CHECK(wait_at(30).likely_seconds == Approx(30).margin(1));
-  CHECK(wait_at(1'000).unknown == unknown_wait::measuring);
+  CHECK(wait_at(1'000).likely_seconds > 1'500); // the cap is slower than the rate
+  CHECK(wait_at(u.waiting).unknown == unknown_wait::measuring);
   CHECK(wait_at(u.waiting).max_seconds == 7 * 24 * 60 * 60); // the most that is told
 }
 
@@ -154,6 +154,12 @@ TEST_CASE("serving_board: who is near the front asks more often, and nobody in s
     CHECK(*times.rbegin() < base + base / 4);
     CHECK(times.size() > 50);
   }
+}
+
+TEST_CASE("wait estimates: pages round as connection/ticket.js does", "[views][wait]") {
+  for (auto [seconds, minutes] :
+       {std::pair{59u, 0u}, {60u, 1u}, {100u, 2u}, {1'199u, 20u}, {1'400u, 25u}, {7'800u, 135u}})
+    CHECK(views::wait_estimate{.likely_seconds = seconds}.shown_minutes() == minutes);
 }
 
 } // namespace serving_board_test

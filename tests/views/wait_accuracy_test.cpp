@@ -1,4 +1,4 @@
-// Wait estimates against the real waits of simulated sales. `views_tests "[.accuracy]"` prints the figures of docs/reference/http.md.
+// Wait estimates against the real waits of simulated sales. `views_tests "[.accuracy]"` prints the figures of docs/explanation/waits.md.
 #include "views/wait_simulation.hpp"
 
 #include <algorithm>
@@ -142,7 +142,8 @@ TEST_CASE("wait estimates: the simulation catches planted bugs", "[views][wait]"
   auto ignores_cap = [](domain::board_update& u) { u.admission.max_active_users = 1'000'000; };
   CHECK_FALSE(accuracy_of_mix(ignores_cap).meets_target());
   auto measures_nothing = [](domain::board_update& u) { u.vacated.clear(); };
-  CHECK_FALSE(accuracy_of_mix(measures_nothing).meets_target());
+  CHECK(accuracy_of({kind::full_room}, 8).meets_target());
+  CHECK_FALSE(accuracy_of({kind::full_room}, 8, measures_nothing).meets_target());
 }
 
 TEST_CASE("wait estimates: the figures of the manual", "[.accuracy]") {

@@ -3,6 +3,7 @@
 
 #include "domain/feature_level.hpp"
 #include "platform/views/serving_board.hpp"
+#include "platform/views/site_use.hpp"
 #include "support/group.hpp"
 #include "support/property.hpp"
 
@@ -36,6 +37,19 @@ struct simulated_sale {
   double pause_at = 0;
   double pause_seconds = 0;
   bool raffle = false;
+  // Behind a gate, the visit's figures are those of the time for which people use the site.
+  gate_mode gate = gate_mode::off;
+  double tail_index = 0;             // that time has a Pareto tail with this index; 0: it is log-normal
+  double pause_median = 0;           // between two requests, log-normal; 0: shorter than any timeout
+  std::optional<double> usual_visit; // as the node knows it from earlier sales
+};
+
+/// How the places behind a gate were used.
+struct site_usage {
+  double places = 0; // the cap, times the seconds during which people waited
+  double used = 0;   // of those, by somebody between their first and last request
+  std::uint32_t visits = 0;
+  std::uint32_t cut_off = 0; // their timeout came before their last request
 };
 
 struct told_wait {
@@ -64,6 +78,8 @@ public:
     if (sale_.raffle)
       after(sale_.opens_after + 3, [this] { draw(); });
     after(1, [this] { look(); });
+    if (sale_.gate != gate_mode::off)
+      after(1, [this] { report_visits(1); });
     if (sale_.admission.away_after_seconds > 0)
       after(5, [this] { mark_silent(); });
     while (!is_over())
@@ -72,6 +88,13 @@ public:
       for (const auto& told : p.is_waiting ? p.told : std::vector<told_wait>{})
         results_.push_back({told.told, told.at, std::numeric_limits<double>::infinity()});
     return std::move(results_);
+  }
+
+  const site_usage& usage() const { return usage_; }
+
+  /// From admission until the place was free again.
+  double mean_visit() const {
+    return place_seconds_ / static_cast<double>(board_.figures().admitted_total - board_.figures().active);
   }
 
 private:
@@ -121,6 +144,9 @@ private:
     auto d = group::two_blocks_and_a_floor();
     d.sections.clear();
     d.areas[0].capacity = sale_.seats > 0 ? sale_.seats : 100'000;
+    if (sale_.gate != gate_mode::off)
+      d.areas.clear();
+    d.gate = sale_.gate;
     d.admission = sale_.admission;
     d.raffle = sale_.raffle;
     if (sale_.lane_weight > 0)
@@ -130,6 +156,8 @@ private:
       d.pre_queue_seconds = 3'600;
     }
     board_.set_outline(views::sale_outline::of(d));
+    if (sale_.usual_visit)
+      board_.set_usual_visit(*sale_.usual_visit);
     group_.define(d);
     publish();
   }
@@ -219,6 +247,7 @@ private:
   static Id id_of(std::uint32_t who) {
     Id id;
     id.bytes[0] = 1;
+    id.bytes[13] = static_cast<std::uint8_t>(who >> 16);
     id.bytes[14] = static_cast<std::uint8_t>(who >> 8);
     id.bytes[15] = static_cast<std::uint8_t>(who);
     return id;
@@ -226,6 +255,8 @@ private:
 
   void visit(std::uint32_t who, ticket_number ticket) {
     send(claim_turn{name(who), ticket, id_of<admission_id>(who)});
+    if (sale_.gate != gate_mode::off)
+      return begin_using(ticket);
     if (uniform() < sale_.idlers)
       return;
     after(sale_.visit_median * std::exp(sale_.visit_sigma * normal()), [this, who, ticket] {
@@ -233,6 +264,46 @@ private:
         buy(who);
       send(complete_visit{name(who), ticket});
     });
+  }
+
+  void begin_using(ticket_number ticket) {
+    auto factor = sale_.tail_index > 0
+                      ? (std::pow(uniform(), -1 / sale_.tail_index) - 1) / (std::pow(2, 1 / sale_.tail_index) - 1)
+                      : std::exp(sale_.visit_sigma * normal());
+    ++usage_.visits;
+    ++using_site_;
+    request(ticket, seconds() + sale_.visit_median * factor);
+  }
+
+  void request(ticket_number ticket, double last) {
+    bool is_inside = board_.is_inside(ticket);
+    usage_.cut_off += is_inside ? 0 : 1;
+    if (is_inside)
+      used_.used(ticket);
+    if (!is_inside || seconds() >= last - 0.01) {
+      --using_site_;
+      if (is_inside && uniform() >= sale_.idlers)
+        ended_.used(ticket);
+      return;
+    }
+    auto pause = sale_.pause_median > 0 ? sale_.pause_median * std::exp(0.8 * normal())
+                                        : sale_.admission.active_ttl_seconds / 2.0;
+    after(std::min(pause, last - seconds()), [this, ticket, last] { request(ticket, last); });
+  }
+
+  /// As a node does it, once a second.
+  void report_visits(std::uint32_t second) {
+    const auto& f = board_.figures();
+    place_seconds_ += f.active;
+    if (f.waiting > board_.away()) {
+      usage_.places += f.admission.max_active_users;
+      usage_.used += std::min(using_site_, f.active);
+    }
+    if (auto ended = ended_.take(); !ended.empty())
+      send(end_visits{std::move(ended)});
+    if (second % views::visit_report_interval(f.admission.active_ttl_seconds).count() == 0)
+      send(renew_visits{used_.take()});
+    after(1, [this, second] { report_visits(second + 1); });
   }
 
   void buy(std::uint32_t who) {
@@ -268,6 +339,11 @@ private:
   views::serving_board board_;
   std::multimap<log_time, std::function<void()>> agenda_;
   std::uint32_t arrived_ = 0;
+  views::site_use used_;
+  views::site_use ended_;
+  std::uint32_t using_site_ = 0;
+  site_usage usage_;
+  double place_seconds_ = 0;
   std::vector<told_wait> results_;
 };
 

@@ -167,3 +167,8 @@ test("the clock follows the node's Date and the monotonic clock, and nothing els
   clock.learn(headers(noon + 600_000)); // the device has slept
   assert.equal(clock.now(), noon + 600_500);
 });
+
+test('pages round a wait as wait_estimate::shown_minutes does', () => {
+  const shown = [59, 60, 100, 1199, 1400, 7800].map((likely) => layer.shownMinutes({ min: 0, max: 20_000, likely }));
+  assert.deepEqual(shown, [0, 1, 2, 20, 25, 135]);
+});

@@ -47,7 +47,8 @@ endif()
 
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
 install(FILES "${packaging}/completion" DESTINATION share/bash-completion/completions RENAME sluicectl COMPONENT programs)
-install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs
+        PATTERN scale-bridges PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo/" DESTINATION ${documents}/examples COMPONENT programs
         PATTERN festival.yaml EXCLUDE) # it needs the payment account that tools/run sets up
 # These pages of the manual are installed side by side, so the links between them lose their folders.

@@ -1,8 +1,8 @@
 -- For haproxy.cfg: asks a Sluice node whether a request may pass. Sets txn.gate to the status, txn.gate_cookie to a new
--- visitor's cookie, and txn.gate_refusal if queueing would not help.
+-- visitor's cookie, txn.gate_refusal if queueing would not help, and txn.gate_unattended if no person waits for the response.
 local forwarded = {
-  "accept", "accept-language", "authorization", "cookie", "sec-fetch-mode", "sec-fetch-site", "user-agent", "x-queue-token",
-  "x-forwarded-for",
+  "accept", "accept-language", "authorization", "cookie", "purpose", "sec-fetch-dest", "sec-fetch-mode", "sec-fetch-site",
+  "sec-purpose", "user-agent", "x-queue-token", "x-forwarded-for",
 }
 
 core.register_action("gate", { "http-req" }, function(txn, url)
@@ -14,14 +14,16 @@ core.register_action("gate", { "http-req" }, function(txn, url)
       headers[name] = values
     end
   end
+  local use = txn:get_var("txn.gate_use")
+  if use then
+    url = url .. "&" .. use .. "=1"
+  end
   local answer = core.httpclient():get({ url = url, headers = headers, timeout = 3000 })
   txn:set_var("txn.gate", answer and answer.status or 0)
-  local cookie = answer and answer.headers and answer.headers["set-cookie"]
-  if cookie then
-    txn:set_var("txn.gate_cookie", cookie[0])
-  end
-  local refusal = answer and answer.headers and answer.headers["x-gate-refusal"]
-  if refusal then
-    txn:set_var("txn.gate_refusal", refusal[0])
+  for variable, name in pairs({ cookie = "set-cookie", refusal = "x-gate-refusal", unattended = "x-gate-unattended" }) do
+    local values = answer and answer.headers and answer.headers[name]
+    if values then
+      txn:set_var("txn.gate_" .. variable, values[0])
+    end
   end
 end, 1)

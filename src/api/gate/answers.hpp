@@ -10,25 +10,27 @@
 namespace sluice::gate {
 
 enum class trouble : std::uint8_t {
-  site_away,      // or too slow
-  site_not_asked, // what somebody sent did not reach it
-  site_unsure,    // or may have
-  visit_over,     // while somebody filled in a form
-  nodes_away,     // nobody knows who is inside
-  too_busy,       // too many connections
-  key_missing,    // an unsafe request that shall wait
-  key_used,       // it was passed on before, or waits
-  too_large,      // what shall wait
+  site_away,   // or too slow
+  site_unsure, // what somebody sent may have reached it
+  visit_over,  // while somebody filled in a form
+  nodes_away,  // nobody knows who is inside
+  too_busy,    // too many connections
+  key_missing, // an unsafe request that shall wait
+  key_used,    // it was passed on before, or waits
+  too_large,   // what shall wait
   wrong_request,
   not_here, // for operators alone
   no_line,  // its event is missing
   ambiguous_path,
   head_too_large,
   blocked,
-  overshared, // too many clients use one visit
+  overshared,  // too many clients use one visit
+  queue_first, // for a page view that no person seems to wait for
 };
 
-web::response<web::string_body> answer_for(trouble t, const web::request_header<web::fields>& h);
+/// `event`: the one whose queue the visitor can join.
+web::response<web::string_body> answer_for(trouble t, const web::request_header<web::fields>& h,
+                                           std::string_view event = {});
 
 /// For a program whose turn has not come. `position` 0: it is not known.
 web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t retry_ms);

@@ -27,8 +27,13 @@ std::optional<rule_set> load_rules(const settings& s, std::string& why) {
     why = "--rules: cannot read " + s.rules_file + "; it must be a readable file of at most 1 MiB";
     return std::nullopt;
   }
-  return read_rules({.lines = s.lines, .exemptions = s.exemptions, .file = *file, .file_name = s.rules_file}, s.site,
-                    why);
+  return read_rules({.lines = s.lines,
+                     .exemptions = s.exemptions,
+                     .background = s.background,
+                     .ends = s.ends,
+                     .file = *file,
+                     .file_name = s.rules_file},
+                    s.site, why);
 }
 
 } // namespace sluice::gate

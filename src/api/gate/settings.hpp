@@ -18,9 +18,12 @@ struct settings {
   std::vector<host_port> nodes; // of Sluice, for HTTP
   std::string lines;            // --lines
   std::string exemptions;       // --exempt
+  std::string background;       // --background
+  std::string ends;             // --end-visit
   std::string rules_file;       // empty: none
-  rule_set rules;               // from those three, at the start
-  bool accepts_unsafe = false;  // an unsafe request that gets a place, and is not forwarded, is answered 202
+  rule_set rules;               // from those, at the start
+  bool accepts_safe = true;     // a safe request that gets a place, and is not forwarded, is answered 202
+  bool accepts_unsafe = false;  // likewise an unsafe one
   web_address site;             // of what no rule covers
   std::vector<net::address_range> trusted_proxies;
   std::chrono::seconds site_patience{60}; // until a site begins to answer

@@ -192,7 +192,7 @@ auth::claims authenticator::admission_claims(const call& c, const domain::visit_
   auto now = services_.clock.wall();
   const auto& d = c.plan->definition();
   auto times = auth::admission_token_times(now, {visit.claimed, visit.expires},
-                                           std::chrono::seconds{d.admission.active_ttl_seconds},
+                                           std::chrono::seconds{d.admission.visit_seconds()},
                                            d.gate == domain::gate_mode::renewed);
   auto who = claims_for(c, auth::claims::kind::admission, times, now);
   who.user = c.who.user;

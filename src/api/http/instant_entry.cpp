@@ -2,6 +2,7 @@
 
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "api/http/unattended.hpp"
 #include "base/core/gate_cookies.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
@@ -34,11 +35,6 @@ bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool cou
   bool passes = !b.filter().check(c, domain::limited_call::join, user, counts);
   c.limit_fields = std::move(fields);
   return passes;
-}
-
-/// An image or script in another site's page. Whoever sees it is not visiting this site.
-bool is_hot_link(const net::request& r) {
-  return r.fetch_site == "cross-site" && r.fetch_mode == "no-cors";
 }
 
 /// Joins, waits briefly for the admission rate, and claims.
@@ -130,7 +126,7 @@ void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
   auto& table = event.new_visitors();
   auto client = gate_client(who, c->req);
   auto now = b.clock().steady();
-  if (is_hot_link(c->req))
+  if (is_unattended(c->req))
     return done({table.take_free_pass(client, d.admission.users_per_minute, now)});
   if (is_proven && !table.reserve_proven(user, now))
     return done({true});

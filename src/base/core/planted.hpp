@@ -24,6 +24,8 @@ enum class planted : std::uint8_t {
   first_stays_first,    // in a raffle, whoever joined first is let in first
   saves_turns_up,       // a lane that was empty goes on until it had as many turns as the others
   gate_stays_open,      // gates do not hear that a visit ended
+  renews_past_limit,    // each renewal moves the limit of `maxVisitSeconds`
+  renews_ended_visit,   // a visit that the site has ended is renewed
   // the queue's rules from feature level 5
   party_forgets_bought,      // seats that a member already has do not count against the party's limit
   reserves_for_sated,        // admitByStock reserves stock for people who are at their limit
@@ -193,6 +195,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(cap_off_by_one), SLUICE_PLANTED(double_admission), SLUICE_PLANTED(skips_the_first),
     SLUICE_PLANTED(refills_bucket), SLUICE_PLANTED(second_ticket), SLUICE_PLANTED(late_claim),
     SLUICE_PLANTED(lost_pulse), SLUICE_PLANTED(forgets_who_was_away), SLUICE_PLANTED(stops_for_absent), SLUICE_PLANTED(oversees_stock), SLUICE_PLANTED(first_stays_first), SLUICE_PLANTED(saves_turns_up), SLUICE_PLANTED(gate_stays_open),
+    SLUICE_PLANTED(renews_past_limit), SLUICE_PLANTED(renews_ended_visit),
     SLUICE_PLANTED(party_forgets_bought), SLUICE_PLANTED(reserves_for_sated), SLUICE_PLANTED(party_counts_as_one),
     SLUICE_PLANTED(keeps_party_bound), SLUICE_PLANTED(expires_while_held), SLUICE_PLANTED(keeps_turn_when_postponed),
     SLUICE_PLANTED(newcomer_passes), SLUICE_PLANTED(ignores_rejoin), SLUICE_PLANTED(member_forgets_share),

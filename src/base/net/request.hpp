@@ -50,6 +50,8 @@ struct request {
   std::string forwarded_method; // and with which method
   std::string fetch_site;       // Sec-Fetch-Site
   std::string fetch_mode;       // Sec-Fetch-Mode
+  std::string fetch_dest;       // Sec-Fetch-Dest
+  std::string purpose;          // Sec-Purpose, or the older Purpose
   std::string forwarded_for;    // the addresses that proxies were called from
   std::string device;           // what a page calls the device it runs on
   std::string challenge;        // the answer to one

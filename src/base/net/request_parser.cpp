@@ -146,6 +146,10 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
     return assign(request_.fetch_site, value);
   if (beast::iequals(name_text, "Sec-Fetch-Mode"))
     return assign(request_.fetch_mode, value);
+  if (beast::iequals(name_text, "Sec-Fetch-Dest"))
+    return assign(request_.fetch_dest, value);
+  if (beast::iequals(name_text, "Sec-Purpose") || beast::iequals(name_text, "Purpose"))
+    return assign(request_.purpose, value);
   if (beast::iequals(name_text, "X-Forwarded-Uri"))
     return assign(request_.forwarded_uri, value);
   if (beast::iequals(name_text, "X-Forwarded-For")) { // several are one list

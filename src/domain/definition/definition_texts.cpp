@@ -109,6 +109,8 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back({"/sale/opensAt", "is after the event begins"});
   if (d.admission.slowest_per_minute > d.admission.users_per_minute)
     doubts.push_back({"/admission/slowestPerMinute", "is above usersPerMinute: the rate never changes"});
+  if (d.admission.visit_seconds() < d.admission.active_ttl_seconds)
+    doubts.push_back({"/admission/maxVisitSeconds", "is below activeTtlSeconds: every visit ends after this time"});
   if (d.sells() && d.hold_ttl_seconds > d.admission.active_ttl_seconds)
     doubts.push_back({"/holdTtlSeconds", "is " + std::to_string(d.hold_ttl_seconds) +
                                              ", but a hold ends with the buyer's visit, after at most " +

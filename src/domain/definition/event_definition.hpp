@@ -13,6 +13,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -49,6 +50,12 @@ struct admission_settings {
   std::uint32_t queue_above_per_minute = 0;
   bool adaptive = false;
   std::uint32_t slowest_per_minute = 0;
+  std::uint32_t max_visit_seconds = 0; // 0: no limit
+
+  /// How long a visit lasts if nothing renews or ends it.
+  std::uint32_t visit_seconds() const {
+    return max_visit_seconds == 0 ? active_ttl_seconds : std::min(active_ttl_seconds, max_visit_seconds);
+  }
 
   /// As far as `adaptive` may go.
   std::uint32_t slowest() const {
@@ -103,6 +110,11 @@ inline constexpr setting<admission_settings> admission_table[] = {
         14, "slowestPerMinute", 0, 6'000'000,
         "lowest admission rate per minute that `adaptive` can set; 0 means a tenth of `usersPerMinute`")
         .since(admission_control_level),
+    number<&admission_settings::max_visit_seconds>(
+        15, "maxVisitSeconds", 0, 604'800,
+        "maximum length of a visit, however often `gate: renewed` extends it; 0 means no limit")
+        .since(visit_limit_level)
+        .omitted_by_default(),
 };
 
 void admission_settings::fields(auto& m, auto& f) {
@@ -175,6 +187,13 @@ enum class gate_mode : std::uint8_t {
 };
 
 inline constexpr std::string_view gate_words[] = {"off", "fixed", "renewed"};
+
+/// The longest that a visit lasts from its claim, in seconds. Empty: it can be renewed without end.
+inline std::optional<std::uint32_t> longest_visit(gate_mode gate, const admission_settings& a) {
+  if (gate != gate_mode::renewed)
+    return a.visit_seconds();
+  return a.max_visit_seconds > 0 ? std::optional{a.max_visit_seconds} : std::nullopt;
+}
 
 /// What the gate does while nobody knows who is inside: the event's partition has no leader, or no node answers.
 enum class gate_failure : std::uint8_t {

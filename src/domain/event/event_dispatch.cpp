@@ -82,7 +82,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
   const auto& now = ctx.now();
   overloaded routes{
       // The queue
-      [&](const message_among<join, claim_turn, come_back, renew_visits> auto& c) {
+      [&](const message_among<join, claim_turn, come_back, renew_visits, end_visits> auto& c) {
         queue_.on(ctx, conditions(now), c);
       },
       [&](const message_among<leave, complete_visit, visit_done> auto& c) {

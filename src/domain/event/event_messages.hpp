@@ -249,6 +249,19 @@ struct renew_visits {
   static std::uint32_t level() { return gate_level; }
 };
 
+/// Command of a node: the site behind the gate has finished with the owners of these tickets. Feature level 6.
+struct end_visits {
+  std::vector<ticket_number> tickets;
+
+  /// The visits last this much longer, so that the site's last page can load.
+  static constexpr std::chrono::seconds grace{10};
+  static constexpr std::uint32_t wire_number = 240;
+
+  static void fields(auto& m, auto& f) { f.steps(1, m.tickets); }
+
+  static std::uint32_t level() { return visit_limit_level; }
+};
+
 /// Note of the ranking: counts up to this sequence have arrived.
 struct count_received {
   std::uint64_t sequence = 0;
@@ -379,7 +392,7 @@ using event_message = large_variant<std::variant<
     note_warm_up, ask_cancel_deadline, cancel_event, cap_admission, route_hold, types_changed, check_restore,
     owner_changed, check_assignment, served_changed, person_served, check_ins_changed, set_off_sale,
     ask_return_deadline, cancel_area, list_user, leave_waiting_list, offer_settled, offer_ended, reconsider_user,
-    buyer_standing, erase_users, deferred_erasure, session_released, note_retention>>;
+    buyer_standing, erase_users, deferred_erasure, session_released, note_retention, end_visits>>;
 
 /// The user's own ticket.
 struct ask_ticket {

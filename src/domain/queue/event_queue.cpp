@@ -254,6 +254,14 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const ren
   ctx.respond(done{});
 }
 
+void event_queue::on(event_context& ctx, const queue_conditions& sale, const end_visits& c) {
+  if (ctx.definition().gate != gate_mode::off)
+    for (auto t : c.tickets)
+      if (room_.end_soon(t, ctx.now(), end_visits::grace) && ctx.definition().sells())
+        open_session(ctx, sale, t, *room_.visit_of(t));
+  ctx.respond(done{});
+}
+
 // ---- timeouts -------------------------------------------------------------------------------------------------------
 
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {

@@ -57,6 +57,7 @@ public:
   // Commands of nodes
 
   void on(event_context& ctx, const queue_conditions& sale, const renew_visits& c);
+  void on(event_context& ctx, const queue_conditions& sale, const end_visits& c);
   void on(event_context& ctx, const mark_away& c);
   void on(event_context& ctx, const steer& c);
   void on(event_context& ctx, const cap_admission& c);

@@ -120,8 +120,10 @@ void waiting_room::dissolve_party(ticket_number t) {
 
 std::vector<ended_ticket> waiting_room::expire(log_time now) {
   std::vector<ended_ticket> ended;
-  while (!count_.suspended.visits && !deadlines_.empty() && deadlines_.begin()->first <= now)
-    ended.push_back(end(deadlines_.begin()->second, ticket_state::expired));
+  while (!count_.suspended.visits && !deadlines_.empty() && deadlines_.begin()->first <= now) {
+    auto t = deadlines_.begin()->second;
+    ended.push_back(end(t, visits_.at(t).is_ending ? ticket_state::completed : ticket_state::expired));
+  }
   if (!count_.suspended.waiting)
     expire_waiting(now, ended);
   return ended;
@@ -278,10 +280,10 @@ const visit& waiting_room::claim(ticket_number t, entry_time now, const admissio
   auto& v = visits_.at(t);
   if (v.claimed)
     return v;
-  auto ttl = std::chrono::seconds{settings_.active_ttl_seconds};
+  auto ttl = std::chrono::seconds{settings_.visit_seconds()};
   deadlines_.erase({v.deadline, t});
   bool frees_party = now.level >= queue_rules_level && parties_.others_with(t) > 0;
-  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party};
+  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party, limit_of(v, now.log)};
   deadlines_.emplace(v.deadline, t);
   book_.set_state(t, ticket_state::active);
   changed_visits_.insert(ticket_book::chunk_of(t));
@@ -293,25 +295,51 @@ bool waiting_room::renew(ticket_number t, entry_time now) {
   return found != visits_.end() && found->second.claimed && restart(t, found->second, now);
 }
 
+bool waiting_room::end_soon(ticket_number t, entry_time now, milliseconds grace) {
+  auto found = visits_.find(t);
+  if (found == visits_.end() || !found->second.claimed || found->second.is_ending)
+    return false;
+  auto& v = found->second;
+  v.is_ending = true;
+  move_deadline(t, v, now, std::min(v.deadline, now.log + grace));
+  return true;
+}
+
 std::vector<ticket_number> waiting_room::restart_visits(entry_time now) {
   std::vector<ticket_number> moved;
-  for (auto& [ticket, v] : visits_)
+  for (auto& [ticket, v] : visits_) {
+    if (std::exchange(v.limit, std::nullopt))
+      changed_visits_.insert(ticket_book::chunk_of(ticket));
     if (restart(ticket, v, now))
       moved.push_back(ticket);
+  }
   return moved;
 }
 
+std::optional<log_time> waiting_room::limit_of(const visit& v, log_time now) const {
+  if (settings_.max_visit_seconds == 0)
+    return v.limit;
+  auto limit = now + std::chrono::seconds{settings_.max_visit_seconds};
+  return is_planted(planted::renews_past_limit) ? limit : std::min(limit, v.limit.value_or(limit));
+}
+
 bool waiting_room::restart(ticket_number t, visit& v, entry_time now) {
-  auto ttl = full_time_of(v);
-  if (v.deadline >= now.log + ttl)
+  auto limit = v.claimed ? limit_of(v, now.log) : std::nullopt;
+  auto deadline = std::min(now.log + full_time_of(v), limit.value_or(log_time::max()));
+  if (v.deadline >= deadline || (v.is_ending && !is_planted(planted::renews_ended_visit)))
     return false;
+  v.limit = limit;
+  move_deadline(t, v, now, deadline);
+  return true;
+}
+
+void waiting_room::move_deadline(ticket_number t, visit& v, entry_time now, log_time deadline) {
   deadlines_.erase({v.deadline, t});
-  v.deadline = now.log + ttl;
+  v.deadline = deadline;
   if (v.claimed)
-    v.expires_at = now.wall + ttl;
+    v.expires_at = now.wall + (deadline - now.log);
   deadlines_.emplace(v.deadline, t);
   changed_visits_.insert(ticket_book::chunk_of(t));
-  return true;
 }
 
 ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
@@ -422,7 +450,7 @@ log_time waiting_room::away_deadline(log_time until) const {
 }
 
 milliseconds waiting_room::full_time_of(const visit& v) const {
-  return std::chrono::seconds{v.claimed ? settings_.active_ttl_seconds : settings_.claim_window_seconds};
+  return std::chrono::seconds{v.claimed ? settings_.visit_seconds() : settings_.claim_window_seconds};
 }
 
 std::uint32_t waiting_room::people_of(ticket_number t) const {

@@ -35,10 +35,13 @@ struct visit {
   // The rest since feature level 5.
   std::uint32_t served = 0; // its people for whom no stock is reserved; replaces `holds`
   bool frees_party = false; // its seats are charged to the party's members, so they are free when it ends
+  // The rest since feature level 6.
+  std::optional<log_time> limit = std::nullopt; // no renewal moves the deadline beyond it
+  bool is_ending = false;                       // it is not renewed, and completes at its deadline
 
   static void fields(auto& m, auto& f) {
     f(2, m.claimed)(3, m.deadline).unless(admission_id{}, 4, m.id)(5, m.claimed_at)(6, m.expires_at)(7, m.holds);
-    f(8, m.served)(9, m.frees_party);
+    f(8, m.served)(9, m.frees_party)(10, m.limit)(11, m.is_ending);
   }
 
   friend bool operator==(const visit&, const visit&) = default;
@@ -167,8 +170,10 @@ public:
 
   /// An ADMITTED ticket becomes ACTIVE. A repeated claim changes nothing.
   const visit& claim(ticket_number t, entry_time now, const admission_id& id);
-  /// A visit that began lasts as long as one that begins now. False: there is none, or it does already.
+  /// A visit that began lasts as long as one that begins now, up to its limit. False: there is none, or it lasts no longer.
   bool renew(ticket_number t, entry_time now);
+  /// A visit that began completes within `grace`. False: there is none, or it is ending already.
+  bool end_soon(ticket_number t, entry_time now, milliseconds grace);
   void note_holding(ticket_number t, bool holds);
   void note_served(ticket_number t, std::uint32_t served);
   /// A live ticket ends.
@@ -267,8 +272,11 @@ private:
   log_time waiting_deadline(ticket_number t) const;
   log_time away_deadline(log_time until) const;
   milliseconds full_time_of(const visit& v) const;
-  /// Gives the visit its full time from now. False: it has that already.
+  /// The visit's limit, lowered to `maxVisitSeconds` from now. So a new setting also reaches the visits that are running.
+  std::optional<log_time> limit_of(const visit& v, log_time now) const;
+  /// Gives the visit its full time from now, up to its limit. False: it has that already.
   bool restart(ticket_number t, visit& v, entry_time now);
+  void move_deadline(ticket_number t, visit& v, entry_time now, log_time deadline);
   void admit(ticket_number t, log_time now);
   void expire_waiting(log_time now, std::vector<ended_ticket>& ended);
   void drop_visit(ticket_number t);

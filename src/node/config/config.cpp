@@ -70,8 +70,11 @@ struct gate_options {
   std::string site;
   std::string lines;
   std::string exemptions;
+  std::string background;
+  std::string ends;
   std::string rules_file;
   unsigned queued_status = 429;
+  unsigned queued_get_status = 202;
   std::string nodes = "127.0.0.1:8080";
   unsigned site_seconds = 60;
   std::string site_ca_file;
@@ -96,7 +99,10 @@ gate::settings read_gate(const gate_options& o, const config& c) {
   std::string why;
   g.lines = o.lines;
   g.exemptions = o.exemptions;
+  g.background = o.background;
+  g.ends = o.ends;
   g.rules_file = o.rules_file;
+  g.accepts_safe = o.queued_get_status == 202;
   g.accepts_unsafe = o.queued_status == 202;
   auto rules = gate::load_rules(g, why);
   if (!rules)
@@ -258,8 +264,19 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--exempt", gate.exemptions,
                  "Gate only: requests that skip the queue, such as \"path=/hooks method=POST, address=10.0.0.0/8, "
                  "header=X-Staff:SECRET\"");
-  app.add_option("--rules", gate.rules_file,
-                 "Gate only: file with more rules and exemptions, one on each line; reloaded when it changes");
+  app.add_option("--end-visit", gate.ends,
+                 "Gate only: requests that end the visit, such as \"path=/order/thanks, query=do=logout\"");
+  app.add_option("--background", gate.background,
+                 "Gate only: requests that neither begin nor renew a visit, such as \"path=/api/notifications\"");
+  app.add_option(
+      "--rules", gate.rules_file,
+      "Gate only: file with more rules and with exempt, end-visit and background lines; reloaded when it changes");
+  app.add_option(
+         "--queued-get-status", gate.queued_get_status,
+         "Gate only: status for a program's first GET, HEAD or OPTIONS that has to wait: 202 or 429. Most programs "
+         "take 202 for the site's response")
+      ->capture_default_str()
+      ->check(CLI::IsMember({202u, 429u}));
   app.add_option(
          "--queued-status", gate.queued_status,
          "Gate only: status for a POST, PUT, PATCH or DELETE that gets a place in the queue and is not forwarded: "

@@ -32,12 +32,16 @@ void write_event_metrics(metrics::scrape& out, const views::event_view& event) {
       total.held += b.counts.held;
       total.confirmed += b.counts.confirmed;
     });
+  auto visits = event.activity_of_visits();
   event.with_board([&](const views::serving_board& board) {
     const auto& f = board.figures();
     out.gauge("sluice_event_phase",
               "phase by number: 1 scheduled 3 open 4 queueing 5 paused 6 draining 7 sold out 8 closed", f.phase, label);
     out.gauge("sluice_line_waiting_users", "people waiting", f.waiting, label);
     out.gauge("sluice_line_active_users", "users admitted whose visit has not ended", f.active, label);
+    if (visits)
+      out.gauge("sluice_gate_visits_in_use", "visitors who have used the site behind the gate in the last 30 s",
+                std::min(visits->active, f.active), label);
     out.counter("sluice_line_admitted_total", "users admitted", f.admitted_total, label);
     out.counter("sluice_line_joined_total", "tickets given", f.last_ticket.value, label);
     out.gauge("sluice_line_admission_cap", "users per minute that the payment account's rate limit allows; 0: no limit",

@@ -296,7 +296,8 @@ proto::NodeStatus health_monitor::status() const {
   status.set_serving(has_served_ && !is_stopping_);
   status.set_memory(usage.memory);
   status.set_memory_full(usage.is_memory_full);
-  status.set_connections(parts_.server.edge().figures.connections);
+  const auto& edge = parts_.server.edge().figures;
+  status.set_connections(edge.connections + edge.streams);
   status.set_load_percent(usage.load_percent);
   status.set_disk_full(usage.disk_state.full);
   status.set_disk_free(usage.disk.free);

@@ -161,12 +161,27 @@ std::string event_view::silence(ticket_number first, ticket_number last) const {
   return signs_.silence_of(first, last, clock_.steady());
 }
 
+std::optional<visit_activity> event_view::activity_of_visits() const {
+  std::lock_guard lock{lock_};
+  return visit_activity_;
+}
+
+void event_view::set_activity_of_visits(const std::optional<visit_activity>& activity) {
+  std::lock_guard lock{lock_};
+  visit_activity_ = activity;
+}
+
+void event_view::set_usual_visit(double seconds) {
+  std::lock_guard lock{lock_};
+  board_.set_usual_visit(seconds);
+}
+
 void event_view::apply(log_index version, const domain::board_update& u) {
   {
     std::lock_guard lock{lock_};
     auto now = clock_.steady();
     board_.apply(version, u, clock_.wall(), now);
-    bool watches = u.admission.away_after_seconds > 0;
+    bool watches = u.admission.away_after_seconds > 0 || board_.outline().gate != domain::gate_mode::off;
     if (watches && !watches_presence_)
       signs_.forget_all(); // nobody listened meanwhile
     if (watches)

@@ -15,6 +15,7 @@
 #include "platform/views/seat_finder.hpp"
 #include "platform/views/serving_board.hpp"
 #include "platform/views/site_use.hpp"
+#include "platform/views/visit_activity.hpp"
 
 #include <array>
 #include <atomic>
@@ -170,6 +171,16 @@ public:
   /// Who used the site behind the event's gate, through this node.
   site_use& visits_used() { return visits_used_; }
 
+  /// Whose visits that site has ended.
+  site_use& visits_ended() { return visits_ended_; }
+
+  /// Empty: the event has no gate, or its visits have not been looked at yet.
+  std::optional<visit_activity> activity_of_visits() const;
+  void set_activity_of_visits(const std::optional<visit_activity>& activity);
+
+  /// See wait_estimator.
+  void set_usual_visit(double seconds);
+
   newcomers& new_visitors() { return new_visitors_; }
 
   pass_users& visit_clients() { return visit_clients_; }
@@ -207,6 +218,8 @@ private:
   std::vector<block_view> blocks_;
   life_signs signs_;
   site_use visits_used_;
+  site_use visits_ended_;
+  std::optional<visit_activity> visit_activity_;
   newcomers new_visitors_;
   pass_users visit_clients_;
   net::unchecked_passes passed_unchecked_;

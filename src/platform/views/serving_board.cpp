@@ -61,6 +61,15 @@ ticket_number ticket_set::first() const {
   return {static_cast<std::uint32_t>((word - bits_.begin()) * 64 + std::countr_zero(*word))};
 }
 
+std::vector<ticket_number> ticket_set::latest(std::size_t count_max) const {
+  std::vector<ticket_number> tickets;
+  for (auto word = bits_.size(); word-- > 0 && tickets.size() < count_max;)
+    for (auto bits = bits_[word]; bits != 0 && tickets.size() < count_max; bits ^= std::bit_floor(bits))
+      tickets.push_back({static_cast<std::uint32_t>(word * 64 + std::bit_width(bits) - 1)});
+  std::reverse(tickets.begin(), tickets.end());
+  return tickets;
+}
+
 std::uint32_t ticket_set::between(ticket_number after, ticket_number until) const {
   return until <= after ? 0 : up_to(until.value) - up_to(after.value);
 }

@@ -28,6 +28,8 @@ public:
   bool contains(ticket_number t) const;
   /// The lowest one; none: no ticket.
   ticket_number first() const;
+  /// The highest `count_max`, ascending.
+  std::vector<ticket_number> latest(std::size_t count_max) const;
   /// The number of its tickets in (after, until].
   std::uint32_t between(ticket_number after, ticket_number until) const;
 
@@ -85,11 +87,23 @@ public:
 
   void set_outline(sale_outline outline) { estimator_.set_outline(std::move(outline)); }
 
+  void set_usual_visit(double seconds) { estimator_.set_usual_visit(seconds); }
+
+  bool has_measured_visits() const { return estimator_.has_measured_visits(); }
+
   /// When the sale opens, while it has not.
   std::optional<wall_time> opens_at() const { return estimator_.opens_at(); }
 
   /// Its owner's visit has begun and lasts.
   bool is_inside(ticket_number t) const { return inside_.contains(t); }
+
+  /// The latest `count_max` of those tickets, ascending.
+  std::vector<ticket_number> latest_inside(std::size_t count_max) const { return inside_.latest(count_max); }
+
+  /// How many visits have begun and last.
+  std::uint32_t inside() const { return inside_.between({}, figures_.last_ticket); }
+
+  const sale_outline& outline() const { return estimator_.outline(); }
 
   /// Who has waited longest in any lane; nobody: no ticket.
   ticket_number first_in_lanes() const;

@@ -1,16 +1,23 @@
-// Who used the site behind an event's gate, until the event is told.
+// Visits that the site behind an event's gate has used or ended, until the event is told.
 #pragma once
 
 #include "base/core/ids.hpp"
 
 #include <algorithm>
 #include <bit>
+#include <chrono>
 #include <cstdint>
 #include <mutex>
 #include <utility>
 #include <vector>
 
 namespace sluice::views {
+
+/// The time between two reports of the visits that used the site. Each use is reported twice, so a visit outlasts its
+/// timeout by one to two of these.
+inline std::chrono::seconds visit_report_interval(std::uint32_t active_ttl_seconds) {
+  return std::chrono::seconds{std::max(active_ttl_seconds / 10, 1u)};
+}
 
 /// A bit a ticket. Thread-safe.
 class site_use {

@@ -1,14 +1,16 @@
-// The background job for all queues: once a second it renews visits and, for the events that this node leads, marks
+// The background job for all queues: once a second it renews, ends and measures visits and, for the events that this node leads, marks
 // silent visitors as away, adjusts and caps the admission rate, and signs the queue's order.
 #pragma once
 
 #include "actors/job_scheduler.hpp"
 #include "actors/router.hpp"
+#include "services/admission/activity_watch.hpp"
 #include "services/admission/cap_controller.hpp"
 #include "services/admission/decisions.hpp"
 #include "services/admission/order_watch.hpp"
 #include "services/admission/outflow_watch.hpp"
 #include "services/admission/presence_watch.hpp"
+#include "services/admission/usual_visit_watch.hpp"
 #include "services/admission/visit_watch.hpp"
 
 namespace sluice::admission {
@@ -44,10 +46,13 @@ private:
   parts parts_;
   rpc::event_port commands_;
   reconnect_grace grace_;
+  silence_poll silences_;
   presence_watch presence_;
   outflow_watch outflow_;
   order_watch order_;
   visit_watch visits_;
+  activity_watch activity_;
+  usual_visit_watch usual_visits_;
   cap_controller caps_;
   event_number polled_to_{};
 };

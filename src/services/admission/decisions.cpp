@@ -21,11 +21,6 @@ void merge_silences(std::string& shortest, std::string_view reported) {
       shortest[i] = reported[i];
 }
 
-std::chrono::seconds visit_report_interval(std::uint32_t active_ttl_seconds) {
-  constexpr std::uint32_t reports_per_timeout = 5;
-  return std::chrono::seconds{std::max(active_ttl_seconds / reports_per_timeout, 1u)};
-}
-
 order_task next_order_task(const order_observation& o) {
   constexpr std::chrono::seconds interval_min{10};
   if (o.is_raffle_closed && !o.awaits_public_value)

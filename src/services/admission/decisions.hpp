@@ -30,9 +30,6 @@ private:
 /// Lowers each byte of `shortest` to the one in a node's report, see views::silence. The report may have any length.
 void merge_silences(std::string& shortest, std::string_view reported);
 
-/// The time between two reports of the visits that used the site: a fifth of a visit's idle timeout, at least 1 s.
-std::chrono::seconds visit_report_interval(std::uint32_t active_ttl_seconds);
-
 enum class order_task : std::uint8_t { none, draw_raffle, sign_statement };
 
 struct order_observation {

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "platform/rpc/event_port.hpp"
-#include "platform/rpc/rpc_channel.hpp"
-#include "platform/views/read_models.hpp"
+#include "services/admission/silence_poll.hpp"
 
 #include <memory>
 #include <optional>
@@ -16,14 +15,7 @@ namespace sluice::admission {
 /// turn is near, so the length of the queue does not matter.
 class presence_watch {
 public:
-  struct parts {
-    views::read_models* models = nullptr;
-    rpc::event_port* commands = nullptr;
-    rpc::rpc_channel* asked = nullptr;
-  };
-
-  /// Answers the call `heard`.
-  explicit presence_watch(parts p);
+  presence_watch(rpc::event_port& commands, silence_poll& poll) : commands_{commands}, poll_{poll} {}
 
   /// Call once a second for each event that this node leads. `others` are the reachable nodes.
   void look(const std::shared_ptr<views::event_view>& event, const std::vector<node_id>& others);
@@ -31,14 +23,12 @@ public:
 private:
   using span = std::pair<ticket_number, ticket_number>; // first and last
 
-  struct round;
-
   /// The entries whose turn comes within minutes.
   static std::optional<span> due_soon(const views::event_view& event);
-  void begin(const std::shared_ptr<views::event_view>& event, const span& due, std::vector<node_id> nodes);
-  void end(const round& r);
+  void mark_silent(const views::event_view& event, const silences& heard);
 
-  parts parts_;
+  rpc::event_port& commands_;
+  silence_poll& poll_;
 };
 
 } // namespace sluice::admission

@@ -1,4 +1,4 @@
-// Renews the visits whose requests this node has let through the gate.
+// Renews or ends the visits whose requests this node has let through the gate.
 #pragma once
 
 #include "platform/rpc/event_port.hpp"
@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <map>
+#include <vector>
 
 namespace sluice::admission {
 
@@ -19,6 +20,9 @@ public:
 
 private:
   using clock = std::chrono::steady_clock;
+
+  template <class Command>
+  void report(event_number event, const std::vector<ticket_number>& tickets);
 
   rpc::event_port& commands_;
   std::map<event_number, clock::time_point> told_;

@@ -23,7 +23,8 @@ struct starting_point {
   double choosing = 0;
   double available = 0;
   double held = 0;
-  double visit_max = 0;
+  double timeout = 0;
+  std::optional<double> visit_max; // empty: visits are renewed without end
   double horizon = 0;
   bool admits_by_stock = false;
   std::vector<visit_bin> open_visits;
@@ -54,7 +55,7 @@ private:
     for (auto& age : curve.ages)
       age /= speed;
     curve.oldest /= speed;
-    curve.limit = std::max(from.visit_max, curve.oldest * 1.02);
+    curve.limit = std::max(from.visit_max.value_or(from.timeout + 4 * curve.oldest), curve.oldest * 1.02);
     // Nothing is known of visits that outlast all observed ones: they may end soon, or use up their time.
     curve.residual =
         estimate{10 * curve.residual, 2 * curve.residual, std::min(curve.residual, curve.oldest + 0.1) / 2}.*pace;
@@ -195,7 +196,9 @@ starting_point start_of(const sale_forecast& f, const views::sale_state& sale, c
   from.choosing = static_cast<double>(own.choosing);
   from.available = static_cast<double>(f.stock) - sale.stock.held - sale.stock.confirmed;
   from.held = sale.stock.held;
-  from.visit_max = 1.02 * std::max(a.active_ttl_seconds, a.claim_window_seconds);
+  from.timeout = std::max(a.active_ttl_seconds, a.claim_window_seconds);
+  if (auto longest = domain::longest_visit(sale.gate, a))
+    from.visit_max = 1.02 * std::max(*longest, a.claim_window_seconds);
   from.horizon = horizon_max;
   if (sale.closes_at)
     from.horizon = std::min(from.horizon, std::chrono::duration<double>{*sale.closes_at - f.start}.count());
@@ -204,12 +207,24 @@ starting_point start_of(const sale_forecast& f, const views::sale_state& sale, c
   return from;
 }
 
-/// Without measurements: visits take no time, or all of theirs.
-void bound_by_settings(sale_forecast& f, const starting_point& from, double waiting) {
-  f.wait.low = whole(waiting / from.rate);
-  auto rounds = std::isinf(from.rate) ? 0 : std::ceil(std::max(waiting + from.active - from.cap, 0.0) / from.cap);
-  if (!from.admits_by_stock)
-    f.wait.high = waiting > 0 ? whole(1.1 * waiting / from.rate + rounds * from.visit_max) : seconds{};
+/// Without measurements: at best visits take no time, and nobody who is away comes back. At worst everybody does, and every
+/// turn is claimed at the last moment and lasts as long as it can.
+void bound_by_settings(sale_forecast& f, const views::sale_state& sale, const starting_point& from) {
+  const auto& a = sale.admission;
+  auto batch_seconds = a.batch_ms / 1'000.0;
+  auto batch = std::max(std::ceil(from.rate * batch_seconds), 1.0);
+  f.wait.low = seconds{static_cast<std::int64_t>(std::max(sale.present() - batch, 0.0) / from.rate)};
+  if (sale.waiting == 0 || std::isinf(from.rate)) {
+    f.wait.high = seconds{};
+    return;
+  }
+  auto rounds = std::ceil(std::max(sale.waiting + from.active - from.cap, 0.0) / from.cap);
+  // Any number of people can join another lane, and the stock or a payment account can hold everybody back.
+  if ((rounds > 0 && !from.visit_max) || sale.has_lanes || from.admits_by_stock || sale.provider_rate > 0)
+    return;
+  auto slowest = a.adaptive ? std::min(from.rate, a.slowest() / 60.0) : from.rate;
+  auto round = a.claim_window_seconds + from.visit_max.value_or(0) + batch_seconds;
+  f.wait.high = whole(std::ceil(1.1 * sale.waiting / slowest + batch_seconds + rounds * round));
 }
 
 void project(sale_forecast& f, const starting_point& from, const buyer_behaviour& buyers,
@@ -276,7 +291,7 @@ sale_forecast forecast_of(const views::sale_state& sale, const timeline_reader& 
     f.queue = {std::llround(demand.queue.low), std::llround(demand.queue.likely), std::llround(demand.queue.high)};
 
   if (f.basis == forecast_basis::none)
-    bound_by_settings(f, from, sale.present());
+    bound_by_settings(f, sale, from);
   else if (f.basis == forecast_basis::this_sale)
     project(f, from, behaviour_in(own, sale.away), demand);
   else

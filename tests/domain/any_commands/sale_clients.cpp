@@ -190,7 +190,7 @@ void sale_clients::queue() {
   case 4:
     return to_event(come_back{user_, buyer_->ticket});
   case 5:
-    return to_event(renew_visits{{buyer_->ticket}});
+    return dice_.chance(70) ? to_event(renew_visits{{buyer_->ticket}}) : to_event(end_visits{{buyer_->ticket}});
   default:
     return enter();
   }

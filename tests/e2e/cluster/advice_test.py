@@ -128,6 +128,25 @@ class Figures(Case):
 
     # ---- the hook ----
 
+    def test_bridges_follow_their_connections_and_their_load(self):
+        def advice(*bridges):
+            nodes = [member(10 + n, **{"name": f"b{n}", "role": "BRIDGE", "serving": True, "loadPercent": 5, "connections": 0, **b})
+                     for n, b in enumerate(bridges, 1)]
+            self.teller.cluster = cluster(member(1), *nodes)
+            told = self.run_ctl("--json", "cluster", "advise", "--max-bridges", "3", "--bridge-connections", "100").stdout
+            return [(a["action"], a["node"]) for a in json.loads(told)["advice"]]
+        self.assertEqual(advice(), [("add-bridge", "b1")])
+        self.assertEqual(advice({"connections": 100}), [])
+        self.assertEqual(advice({"connections": 900}), [("add-bridge", "b2"), ("add-bridge", "b3")])
+        self.assertEqual(advice({"loadPercent": 70}), [("add-bridge", "b2")])
+        self.assertEqual(advice({"reachable": False}), [("add-bridge", "b2")])
+        self.assertEqual(advice({"connections": 50}, {"connections": 30}), [])
+        self.assertEqual(advice({"connections": 50}, {"connections": 10}), [("remove-bridge", "b2")])
+        self.assertEqual(advice({"connections": 50}, {"serving": False}), [])
+        self.assertEqual(advice({"connections": 900}, {"reachable": False}), [("add-bridge", "b3")])
+        self.assertEqual(advice({"connections": 50}, {"name": "operators"}), [("remove-bridge", "b1")])
+        self.assertEqual(advice({}, {"state": "DRAINING", "reachable": False}), [("remove-bridge", "b2")])
+
     def hook(self, command, *nodes, code=0, options=()):
         self.teller.cluster = cluster(*nodes)
         return self.run_ctl(*options, "cluster", "advise", "--hook", command, code=code)

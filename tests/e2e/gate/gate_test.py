@@ -46,6 +46,8 @@ class Page(http.server.BaseHTTPRequestHandler):
             self.send_header("Set-Cookie", "session=1")
             self.send_header("Location", "/secret")
             self.send_header("Access-Control-Allow-Origin", "*")
+        if self.path == "/signed-out":
+            self.send_header("Sluice-Visit", "end")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -66,6 +68,7 @@ class Front(Node):
         super().__init__(folder, None)
         self.config = folder / self.file
         text = (SAMPLES / self.file).read_text().replace("127.0.0.1:3000", f"127.0.0.1:{site}")
+        text = re.sub(r"(?m)^(\s*)# (.*(/api/notifications|/order/thanks).*)$", r"\1\2", text)  # the samples' examples
         self.config.write_text(self.here(text.replace("127.0.0.1:8080", f"127.0.0.1:{sluice}"), folder))
 
     def start(self, wait=True):
@@ -184,7 +187,8 @@ class Gate(Case):
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
         cls.running = []
         for front in cls.fronts:
-            cls.running.append(front(cls.make_folder(front.program), cls.site.server_address[1], cls.node.port).start())
+            examples = ("--background", "path=/api/notifications", "--end-visit", "path=/order/thanks") if front is OwnGate else ()
+            cls.running.append(front(cls.make_folder(front.program), cls.site.server_address[1], cls.node.port, *examples).start())
             cls.programs.append(cls.running[-1])
 
     def setUp(self):
@@ -300,6 +304,47 @@ class Gate(Case):
         self.put("fixed", maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS, mode="always")
         for visitor in users:
             wait_for(lambda v=visitor: not v.is_inside(), 3 * ACTIVE_SECONDS, "a fixed time ends in the middle of it", 0.2)
+
+    def test_the_site_ends_a_visit_and_background_requests_do_not_renew_one(self):
+        self.put(maxActiveUsers=20, activeTtlSeconds=600, mode="always")
+        buyers = [Visitor(front) for front in [*self.running, self.running[0]]]
+        for visitor, last_page in zip(buyers, ["/order/thanks"] * len(self.running) + ["/signed-out"]):
+            visitor.join()
+            told = visitor.claim().open(last_page)
+            self.assertEqual((told.status, told.headers["Sluice-Visit"]), (200, None))
+            self.assertEqual(visitor.open("/logo.png").status, 200)
+        self.put(maxActiveUsers=20, activeTtlSeconds=ACTIVE_SECONDS, mode="always")
+        idlers = [Visitor(front) for front in self.running]
+        for visitor in idlers:
+            visitor.join()
+            self.assertEqual(visitor.claim().open("/api/notifications").status, 200)
+
+        def all_have_left():
+            for visitor in idlers:
+                visitor.open("/api/notifications")
+                visitor.open("/favicon.ico")
+                visitor.open("/next", **{"Sec-Purpose": "prefetch"})
+            return self.node.stats("shop")["activeUsers"] == 0
+        wait_for(all_have_left, 30, "every place is free", 0.3)
+        self.assertEqual(self.node.stats("shop")["completedTotal"], len(buyers))
+
+    def test_robots_take_no_place_and_are_not_sent_to_the_waiting_page(self):
+        crawler = {"User-Agent": "Mozilla/5.0 (compatible; Googlebot/2.1; +http://www.google.com/bot.html)"}
+        requests = [("/", crawler), ("/", {"Sec-Purpose": "prefetch"}), ("/favicon.ico", {})]
+        for visitor in self.each():
+            self.assertEqual([visitor.open(path, **fields).status for path, fields in requests], [200] * 3, visitor.node.program)
+        self.node.act("shop", "pause")
+        for visitor in self.each():
+            for path, fields in requests:
+                told = visitor.open(path, **fields)
+                self.assertEqual((told.status, "Retry-After" in told.headers), (429, True), (visitor.node.program, path, fields))
+            for path in ("/robots.txt", "/.well-known/acme-challenge/a-Z_9"):
+                self.assertEqual(visitor.open(path, Accept="*/*").status, 200, (visitor.node.program, path))
+            self.assertEqual(visitor.open("/robots.txt?p=1").status, 302, visitor.node.program)
+            tunnel = {"Upgrade": "websocket", "Connection": "Upgrade", "Sec-WebSocket-Key": "A" * 22 + "==", "Sec-WebSocket-Version": "13"}
+            self.assertEqual(visitor.open("/robots.txt", **tunnel).status, 302, visitor.node.program)
+            self.assertIn(visitor.open("/robots.txt", "POST", b"a").status, (403, 429), visitor.node.program)
+        self.assertEqual(self.node.stats("shop")["lastTicket"], 0)
 
     def test_programs_are_told_where_they_stand(self):
         """Asked as a proxy asks, without one."""

@@ -422,7 +422,7 @@ class Away(OwnGateCase):
             for _ in range(7):
                 told = visitor.open("/")
                 self.assertEqual((told.status, told.headers["Refresh"]), (503, "5"))
-            self.assertIn(b"You keep your position", told.body)
+            self.assertIn(b"This page tries again by itself", told.body)
             self.assertIn("gate.site-away", self.gate.log_text())
             told = visitor.open("/", Accept="application/json")
             self.assert_problem_here(told, "SITE_AWAY")

@@ -44,7 +44,7 @@ void answer_checker::on(const domain::claim_turn& m, const domain::visit_reply& 
   if (t == nullptr || t->user != m.user || (r.ticket != m.ticket && t->former != m.ticket))
     return fail("a claim was answered with somebody else's ticket");
   auto [first, is_new] = visits_.emplace(std::make_pair(to_->event, r.ticket), r);
-  if (t->is_renewed)
+  if (t->is_renewed || asked_.ended_by_site(to_->event, r.ticket))
     first->second.expires = r.expires; // the site behind the gate was used
   if (!is_new && !(first->second == r))
     fail("ticket " + std::to_string(r.ticket.value) + " was claimed twice, with different answers");

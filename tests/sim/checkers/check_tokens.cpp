@@ -23,7 +23,7 @@ void token_checker::answered(node_id bridge, const domain::event_definition& d, 
 
 void token_checker::issue_admission(wall_time now, const domain::event_definition& d, event_number event,
                                     const domain::visit_reply& visit) {
-  std::chrono::seconds ttl{d.admission.active_ttl_seconds};
+  std::chrono::seconds ttl{d.admission.visit_seconds()};
   auth::token_times logged{visit.claimed, visit.expires};
   auto token = admission_tokens_[{event, visit.id}] =
       auth::admission_token_times(now, logged, ttl, d.gate == domain::gate_mode::renewed);

@@ -101,6 +101,9 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
     tokens.answered(to.node, *defined, question.to, *question.what, r);
   if (const auto* join = question.what->get_if<domain::join>(); join != nullptr && is_current)
     joins.answered(at, question.to.event, *join, r);
+  if (const auto* ends = question.what->get_if<domain::end_visits>();
+      ends != nullptr && std::holds_alternative<domain::done>(r))
+    lines.executed(at, question.to.event, *ends);
   if (is_current)
     sales.answered(at, question.to, *question.what, r);
   if (is_query)

@@ -113,6 +113,10 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         for (auto t : c.tickets)
           uses_.insert({event, t});
       },
+      [&](const domain::end_visits& c) {
+        for (auto t : c.tickets)
+          site_ends_.insert({event, t});
+      },
       [&](const domain::claim_turn& c) {
         claims_.insert({event, c.ticket, c.user});
       },

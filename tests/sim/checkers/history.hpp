@@ -73,6 +73,8 @@ public:
 
   bool used(event_number event, ticket_number t) const { return uses_.contains({event, t}); }
 
+  bool ended_by_site(event_number event, ticket_number t) const { return site_ends_.contains({event, t}); }
+
   bool fell_silent(event_number event, ticket_number t) const { return silent_.contains({event, t}); }
 
   bool completed(event_number event, ticket_number t, const std::string& user) const {
@@ -149,7 +151,7 @@ private:
   std::map<hold_id, asked_hold> holds_;
   std::map<reservation_id, asked_payment> payments_;
   std::set<std::pair<event_number, std::string>> joins_, erasures_, customers_;
-  std::set<std::pair<event_number, ticket_number>> silent_, uses_;
+  std::set<std::pair<event_number, ticket_number>> silent_, uses_, site_ends_;
   std::set<std::tuple<event_number, ticket_number, std::string>> leaves_, completes_, claims_;
   std::set<std::pair<hold_id, std::string>> releases_;
   std::map<hold_id, std::set<std::string>> extensions_;

@@ -28,6 +28,8 @@ void queue_settings::vary(domain::event_definition& d, std::uint64_t odds) {
     a.away_after_seconds = dice_.below(4) == 0 ? 0 : 10;
     a.away_ttl_seconds = between(1, 6);
   }
+  if (run_.level() >= domain::visit_limit_level && is_drawn())
+    a.max_visit_seconds = dice_.coin() ? 0 : a.active_ttl_seconds + between(0, 6) - 1;
 }
 
 /// The engine refuses to remove a lane in which people wait.

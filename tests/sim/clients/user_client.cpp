@@ -245,9 +245,12 @@ void user_client::fall_silent() {
       });
 }
 
-/// A page of the site behind the gate; the node says so later, and perhaps twice.
+/// A page of the site behind the gate, which may end the visit; the node says so later, and perhaps twice.
 void user_client::use_site() {
   auto used = *ticket_;
+  if (run_.level() >= domain::visit_limit_level && queue_dice_.below(4) == 0)
+    return call(
+        event(), [used] { return domain::end_visits{{used}}; }, [](const outcome&) {});
   call(
       event(), [used] { return domain::renew_visits{{used}}; }, [](const outcome&) {});
 }

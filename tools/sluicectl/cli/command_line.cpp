@@ -19,6 +19,7 @@
 #include "sluicectl/events/forecast_command.hpp"
 #include "sluicectl/events/seat_commands.hpp"
 #include "sluicectl/feed/feed_options.hpp"
+#include "sluicectl/load/load_command.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -119,6 +120,7 @@ struct arguments {
   std::vector<std::string> node_options;
   std::uint32_t number = 0;
   std::uint32_t ttl_seconds = 3600;
+  bridge_range bridges;
   cluster_watch cluster;
   client_block block;
   bool with_resolved = false;
@@ -508,7 +510,22 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
                [&a] { show_cluster_audit(a.common, a.seal); }),
            a);
   auto* advice = add(cluster, a, "advise", "Recommend whether to add, replace or remove nodes",
-                     [&a] { advise(a.common, a.text); });
+                     [&a] { advise(a.common, a.text, a.bridges); });
+  auto* most_bridges =
+      advice->add_option("--max-bridges", a.bridges.most, "Recommend only bridges to add or remove, up to this many")
+          ->check(CLI::Range(1u, 60u))
+          ->type_name("N");
+  advice->add_option("--min-bridges", a.bridges.least, "Keep at least this many bridges")
+      ->capture_default_str()
+      ->check(CLI::Range(1u, 60u))
+      ->needs(most_bridges)
+      ->type_name("N");
+  advice
+      ->add_option("--bridge-connections", a.bridges.connections, "Open HTTP connections that one bridge should carry")
+      ->capture_default_str()
+      ->check(CLI::Range(1u, 10'000'000u))
+      ->needs(most_bridges)
+      ->type_name("N");
   advice
       ->add_option("--hook", a.text,
                    "Command to run if there are recommendations; it receives them as JSON on standard input")
@@ -726,6 +743,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   add_erase_commands(app, a.common, a.run, is_id, is_text);
   add_seat_commands(app, a.common, a.run, is_id);
   add_export_command(app, a.common, a.run, is_id);
+  add_load_test_command(app, a.common, a.run, is_id);
   add_cluster_commands(app, a);
   add_edge_commands(app, a);
   add_payment_commands(app, a);

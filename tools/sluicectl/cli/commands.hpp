@@ -3,6 +3,7 @@
 
 #include "sluicectl/cli/admin_api.hpp"
 #include "sluicectl/cli/failure.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 #include "sluicectl/import/area_builder.hpp"
 #include "sluicectl/import/seat_marks.hpp"
 
@@ -116,7 +117,7 @@ void show_places(const settings& s, std::vector<std::string> events);
 /// Waits up to `wait_seconds` for the event to arrive.
 void move_event(const settings& s, const std::string& event, std::uint32_t partition, unsigned wait_seconds);
 /// `hook`: shell command to run if there is advice, with the advice as JSON on its standard input; may be empty.
-void advise(const settings& s, const std::string& hook);
+void advise(const settings& s, const std::string& hook, const bridge_range& bridges);
 void make_certificates(const settings& s, const std::filesystem::path& folder, const std::vector<std::string>& names);
 
 // the first node of a cluster (founding.cpp)

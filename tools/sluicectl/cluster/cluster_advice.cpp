@@ -97,8 +97,11 @@ void run_hook(const std::string& command, const std::string& json) {
 
 } // namespace
 
-void advise(const settings& s, const std::string& hook) {
-  auto all = cluster_advice(admin_api{s}.get("/admin/v1/cluster").body);
+void advise(const settings& s, const std::string& hook, const bridge_range& bridges) {
+  if (bridges.most > 0 && bridges.most < bridges.least)
+    throw failure{exit_code::usage, "--max-bridges must not be below --min-bridges"};
+  auto cluster = admin_api{s}.get("/admin/v1/cluster").body;
+  auto all = bridges.most > 0 ? bridge_advice(cluster, bridges) : cluster_advice(cluster);
   if (s.json)
     put_line(to_json(all));
   else if (all.empty())

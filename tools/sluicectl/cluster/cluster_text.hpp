@@ -37,13 +37,22 @@ std::vector<std::string> cluster_notes(const json::document& cluster);
 
 /// One thing to do about the cluster's size or a node.
 struct advice {
-  std::string action; // add, remove, replace, replicate, free-disk
+  std::string action; // add, remove, replace, replicate, free-disk; add-bridge, remove-bridge
   std::string node;   // empty: no particular node
   std::string why;
 };
 
+struct bridge_range {
+  std::uint32_t least = 1;
+  std::uint32_t most = 0;             // 0: bridges are not scaled
+  std::uint32_t connections = 20'000; // for each
+};
+
 /// Whether to add, replace or remove a node, and why. The thresholds are in cluster_advice.cpp.
 std::vector<advice> cluster_advice(const json::document& cluster);
+
+/// Which bridges to add or remove, so that they can carry their load.
+std::vector<advice> bridge_advice(const json::document& cluster, const bridge_range& range);
 
 /// Advice to raise the replication factor; empty: none.
 std::string thin_replication(const json::document& cluster);

@@ -523,7 +523,7 @@ std::string text_of(const json::document* settings, const admission_row& row) {
   const auto* found = settings ? settings->find(row.name) : nullptr;
   using kind = json::document::kind;
   if (found == nullptr)
-    return row.text(row.usual()); // an older node
+    return row.text(row.usual()); // an older node, or a setting that is omitted by default
   return found->is == kind::boolean  ? (found->boolean ? "true" : "false")
          : found->is == kind::string ? found->text
                                      : std::to_string(found->integer);
@@ -594,6 +594,8 @@ void show_stats(const settings& s, const std::string& event) {
       t.add({name, flag_in(value, "finished") ? "finished" : "under way"});
     else if (name == "limitedBy")
       t.add({name, text_in(value, "code") + ": " + limiting_factor_text(value)});
+    else if (name == "visits")
+      t.add({name, visits_text(stats.body)});
     else if (value.is == json::document::kind::boolean)
       t.add({name, value.boolean ? "yes" : "no"});
     else if (name == "waitingList")

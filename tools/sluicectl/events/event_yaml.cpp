@@ -176,7 +176,8 @@ public:
     }
     line(0, "admission:");
     for (const auto& row : domain::admission_table)
-      line(1, std::string{row.name} + ": " + row.text_in(d_.admission));
+      if (!row.omits_usual || row.get(d_.admission) != row.usual())
+        line(1, std::string{row.name} + ": " + row.text_in(d_.admission));
     for (const auto& row : domain::event_table)
       if (!is_left_out(row))
         line(0, std::string{row.name} + ": " + row.text_in(d_));

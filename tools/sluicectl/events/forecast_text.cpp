@@ -92,6 +92,24 @@ std::string limiting_factor_text(const json::document& limited_by) {
   return found != texts.end() ? found->second : std::string{};
 }
 
+std::string visits_text(const json::document& stats) {
+  const auto* visits = stats.find("visits");
+  if (visits == nullptr)
+    return {};
+  auto text = figure_in(*visits, "inUse") + " of " + figure_in(stats, "activeUsers") +
+              " admitted visitors used the site in the last 30 s";
+  auto advised = number_in(*visits, "advisedTtlSeconds");
+  auto ttl = number_in(*visits, "ttlSeconds");
+  if (advised == 0)
+    return text;
+  if (advised > ttl)
+    return text + "; visits are cut off: raise activeTtlSeconds to " + std::to_string(advised);
+  if (2 * ttl <= 3 * advised)
+    return text + "; activeTtlSeconds fits";
+  bool has_queue = number_in(stats, "waitingUsers") > number_in(stats, "awayUsers");
+  return has_queue ? text + "; places stand idle: lower activeTtlSeconds to " + std::to_string(advised) : text;
+}
+
 std::vector<std::string> forecast_lines(const json::document& forecast) {
   if (text_in(forecast, "status") == "CLOSED")
     return {"the sale is closed, so there is nothing to forecast"};
@@ -113,6 +131,8 @@ std::vector<std::string> forecast_lines(const json::document& forecast) {
               " for the last in the queue";
   if (queue != nullptr)
     wait += ", from the opening";
+  if (text_in(forecast, "basis") == "NONE")
+    wait += ", if nobody gives up";
   if (sell_out != nullptr && flag_in(*sell_out, "beforeEndOfQueue"))
     wait += "; the seats probably run out first";
   lines.push_back(std::move(wait));

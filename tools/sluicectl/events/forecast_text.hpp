@@ -14,4 +14,7 @@ std::string limiting_factor_text(const json::document& limited_by);
 /// `forecast`: the answer of GET …/forecast.
 std::vector<std::string> forecast_lines(const json::document& forecast);
 
+/// How the visitors use the site behind a gate, from an event's stats. Empty: it has no gate.
+std::string visits_text(const json::document& stats);
+
 } // namespace sluice::ctl

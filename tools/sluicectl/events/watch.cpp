@@ -3,6 +3,7 @@
 #include "base/core/text/percent_encoding.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/events/forecast_text.hpp"
 
 #include <algorithm>
 #include <map>
@@ -122,6 +123,8 @@ private:
           w.field("standsStill", true);
         if (auto cap = number_in(s.stats, "admissionCap"); cap > 0)
           w.field("admissionCap", cap);
+        if (const auto* visits = s.stats.find("visits"))
+          w.key("visits").raw(json::canonical_json(*visits));
         w.end_object();
       } else {
         text += text_in(s.stats, "asOf") + ' ' + printable(s.id) + " phase=" + text_in(s.stats, "phase");
@@ -133,6 +136,8 @@ private:
           text += " STANDS STILL without a leader; see: sluicectl cluster status";
         else if (auto note = cap_note(s.stats); !note.empty())
           text.append(" CAPPED: ").append(note);
+        if (auto note = visits_text(s.stats); !note.empty())
+          text.append(" VISITS: ").append(note);
       }
       text += '\n';
     }
@@ -158,8 +163,9 @@ private:
       if (samples.size() > room)
         lines.push_back("… and " + std::to_string(samples.size() - room) + " more events");
       for (const auto& s : samples)
-        if (auto note = cap_note(s.stats); !note.empty())
-          lines.push_back(printable(s.id).append(": ").append(note));
+        for (const auto& note : {cap_note(s.stats), visits_text(s.stats)})
+          if (!note.empty())
+            lines.push_back(printable(s.id).append(": ").append(note));
       if (samples.empty())
         lines.emplace_back("no events yet");
     } else {

@@ -7,7 +7,10 @@ namespace sluice::gate {
 void access_check::on(node_reply reply, bool may_hold) {
   SLUICE_ASSERT(!is_decided(), "a decided request makes no calls");
   has_joined_ = has_joined_ || step_ == access_step::join;
-  if (reply == node_reply::unreachable)
+  if (request_.was_admitted && step_ == access_step::check &&
+      (reply == node_reply::unreachable || reply == node_reply::busy))
+    step_ = access_step::forward_admitted;
+  else if (reply == node_reply::unreachable)
     step_ = request_.fails_open ? access_step::forward_unchecked : access_step::refuse_unavailable;
   else if (reply == node_reply::busy)
     step_ = access_step::refuse_unavailable;
@@ -28,7 +31,8 @@ access_step access_check::after_check(node_reply reply) const {
     return access_step::forward;
   case node_reply::waiting:
   case node_reply::no_place:
-    return without_visit();
+  case node_reply::unattended:
+    return without_visit(reply == node_reply::unattended);
   case node_reply::blocked:
     return explained_by(access_step::refuse_blocked);
   case node_reply::overshared:
@@ -40,14 +44,22 @@ access_step access_check::after_check(node_reply reply) const {
   }
 }
 
-access_step access_check::without_visit() const {
+access_step access_check::without_visit(bool is_unattended) const {
+  // A program would follow the redirect, and take the waiting page for the site's.
+  bool may_be_program = is_unattended || (!request_.names_browser && !request_.accepts_safe);
+  if (request_.kind == client_kind::page && request_.is_safe && may_be_program)
+    return access_step::refuse_unattended;
   if (request_.kind == client_kind::page)
     return request_.is_safe ? access_step::to_waiting_page : access_step::refuse_form;
   if (request_.kind == client_kind::script)
     return access_step::relay;
   if (request_.cannot_be_held)
     return access_step::refuse_hold;
-  return request_.has_place ? access_step::claim : access_step::join;
+  if (request_.has_place)
+    return access_step::claim;
+  // A place for a program that never comes back would stay empty for the claim window.
+  bool must_return_first = request_.is_background || !(request_.accepts_safe || request_.is_acceptable());
+  return must_return_first && !request_.can_return ? access_step::deferred : access_step::join;
 }
 
 access_step access_check::after_join(node_reply reply) const {
@@ -63,8 +75,7 @@ access_step access_check::after_claim(node_reply reply, bool may_hold) const {
   case node_reply::waiting:
     if (may_hold)
       return access_step::claim;
-    return has_joined_ && (request_.is_safe || request_.accepts_unsafe) ? access_step::accepted
-                                                                        : access_step::too_early;
+    return has_joined_ && request_.is_acceptable() ? access_step::accepted : access_step::too_early;
   case node_reply::postponed:
     return access_step::too_early;
   case node_reply::no_place:

@@ -1,8 +1,9 @@
 // Decides what happens to one request for a path behind a queue. A pure state machine: `doorkeeper` makes the calls that it
 // asks for, and reports their results.
 //
-// Invariants: a request is forwarded only if a node admitted it, or if no node answers and the event fails open. An unsafe
-// request that is not forwarded gets no 2xx and no redirect, unless the operator asked for 202. A request joins at most once.
+// Invariants: a request is forwarded only if a node admitted it, if no node can tell and one admitted its visitor lately, or
+// if no node answers and the event fails open. An unsafe request that is not forwarded gets no 2xx and no redirect, unless
+// the operator asked for 202. A request joins at most once.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +23,14 @@ struct request_facts {
   bool cannot_be_held = false; // it asks to be held, but is too large or could take effect twice
   bool fails_open = false;     // the event's `gateWhenDown`
   bool accepts_unsafe = false; // `--queued-status 202`
+  bool accepts_safe = true;    // `--queued-get-status 202`
+  bool can_return = false;     // it asks to be held, or repeats a secret by which the gate finds its place
+  bool was_admitted = false;   // see recent_visitors
+  bool is_background = false;  // by the gate's rules
+  bool names_browser = true;   // its User-Agent does; feed readers and Java accept HTML too
+
+  /// Whether it is answered 202 if it gets a place.
+  bool is_acceptable() const { return is_safe ? accepts_safe : accepts_unsafe; }
 };
 
 /// The result of a call to the nodes.
@@ -29,9 +38,10 @@ enum class node_reply : std::uint8_t {
   unreachable,
   busy, // or a response that makes no sense
   admitted,
-  waiting,   // it has a place, and its turn has not come
-  postponed, // its turn has come, but cannot be claimed before the sale opens
-  no_place,  // none, or one that has ended
+  waiting,    // it has a place, and its turn has not come
+  postponed,  // its turn has come, but cannot be claimed before the sale opens
+  no_place,   // none, or one that has ended
+  unattended, // no place either, and no person waits for the response
   blocked,
   overshared, // too many clients use its visit
   no_event,
@@ -46,12 +56,14 @@ enum class access_step : std::uint8_t {
   claim,
   // Outcomes.
   forward,
+  forward_admitted, // by an earlier check
   forward_unchecked,
   to_waiting_page,
   accepted,  // 202 with the new place's token
   too_early, // 429 with the place's token
   deferred,  // 429 with a token that gets a place when it comes back
   relay,     // the node's refusal
+  refuse_unattended,
   refuse_form,
   refuse_hold,
   refuse_blocked,
@@ -75,7 +87,7 @@ private:
   access_step after_check(node_reply reply) const;
   access_step after_join(node_reply reply) const;
   access_step after_claim(node_reply reply, bool may_hold) const;
-  access_step without_visit() const;
+  access_step without_visit(bool is_unattended) const;
 
   request_facts request_;
   access_step step_ = access_step::check;

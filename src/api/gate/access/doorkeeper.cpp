@@ -26,48 +26,34 @@ std::string random_gate_name() {
   return "gate-" + sluice::hex(crypto::random_bytes<20>());
 }
 
-/// A field that a node would refuse as too large is cut short: it must not keep a visitor from the site.
-void set_for_node(node_client::question& q, beast::string_view name, beast::string_view value) {
-  constexpr std::size_t bytes_max = 8'000;
-  if (!value.empty())
-    q.set(name, value.substr(0, bytes_max));
+/// `usual` is for older nodes, which name none.
+std::uint32_t number_in_field(const said& response, beast::string_view name, std::uint32_t usual) {
+  auto text = response[name];
+  std::from_chars(text.data(), text.data() + text.size(), usual);
+  return usual;
 }
 
-node_client::question question_for(const access_request& request, web::verb method, std::string_view path) {
-  node_client::question q{method, "/api/v1/events/" + request.rule.event + std::string{path}, 11};
-  for (const auto* name : {"User-Agent", "Accept-Language", "X-Device"})
-    set_for_node(q, name, request.h[name].substr(0, 1'000));
-  // A node reads this list from its end; the client wrote its beginning.
-  const auto& chain = request.forwarded_for;
-  set_for_node(q, "X-Forwarded-For", chain.substr(chain.size() - std::min<std::size_t>(chain.size(), 1'000)));
-  q.set(web::field::accept, is_browser(request.h) ? "text/html" : "application/json");
-  if (method == web::verb::post) {
-    for (const auto* name : {"X-User-Token", "X-Challenge"})
-      set_for_node(q, name, request.h[name]);
-    q.set(web::field::content_type, "application/json");
-    q.body() = "{}";
-  }
-  return q;
+/// "NAME=VALUE" of a Set-Cookie field.
+std::string cookie_set_by(const std::string& field) {
+  return field.substr(0, field.find(';'));
 }
 
-/// The node gets none of the site's cookies.
-node_client::question check_for(const access_request& request, const std::string& token, bool may_enter) {
-  auto q = question_for(request, web::verb::get, may_enter ? "/gate?enter=1" : "/gate");
-  auto cookies = cookie_in(request.h, gate_cookie(request.rule.event));
-  if (auto probe = cookie_in(request.h, gate_probe_cookie(request.rule.event)); !probe.empty())
-    (cookies += cookies.empty() ? "" : "; ") += probe;
-  set_for_node(q, "Cookie", cookies);
-  for (const auto* name : {"Sec-Fetch-Site", "Sec-Fetch-Mode"})
-    set_for_node(q, name, request.h[name].substr(0, 100));
-  set_for_node(q, "X-Queue-Token", token);
-  return q;
+/// See recent_visitors. It includes the client's address and browser, so that a published cookie admits nobody else. Empty:
+/// the client shows nothing.
+std::string visitor_name(const access_request& request, const std::string& cookie, const std::string& token) {
+  const auto& shown = cookie.empty() ? token : cookie;
+  if (shown.empty())
+    return {};
+  return request.rule.event + ' ' + request.address.network(32, 64).text() + '\n' +
+         text_of(request.h[web::field::user_agent]) + '\n' + shown;
 }
 
-std::chrono::milliseconds renewal_interval_in(const said& response) {
-  std::uint32_t ms = 10'000; // older nodes name none
-  auto text = response["X-Gate-Renew-Ms"];
-  std::from_chars(text.data(), text.data() + text.size(), ms);
-  return std::chrono::milliseconds{ms};
+/// A check with the cookie and the token that the request's sender has once it has passed.
+node_client::question later_check(const access_request& request, const verdict& pass, check_purpose purpose) {
+  auto check = check_for(request, pass.visit_token.empty() ? token_in(request.h).text : pass.visit_token, purpose);
+  if (!pass.cookie.empty())
+    check.set(web::field::cookie, cookie_set_by(pass.cookie));
+  return check;
 }
 
 } // namespace
@@ -97,6 +83,13 @@ public:
     facts.cannot_be_held = request_.hold_obstacle.has_value();
     facts.fails_open = fails_open_;
     facts.accepts_unsafe = request_.accepts_unsafe;
+    facts.accepts_safe = request_.accepts_safe;
+    facts.is_background = request_.is_background;
+    facts.names_browser = request_.h[web::field::user_agent].starts_with("Mozilla/");
+    facts.can_return = is_held() || !name_.empty();
+    visitor_ = visitor_name(request_, cookie_in(request_.h, gate_cookie(request_.rule.event)), shown_.text);
+    earlier_visit_ = visitor_.empty() ? std::nullopt : memory_.visit_of(visitor_);
+    facts.was_admitted = earlier_visit_.has_value();
     access_check access{facts};
     while (!access.is_decided()) {
       node_reply reply{};
@@ -119,15 +112,20 @@ private:
   bool is_held() const { return request_.wait.count() > 0; }
 
   asio::awaitable<node_reply> ask(access_step call, node_client::question q, std::chrono::seconds wait) {
-    auto choice = fails_open_ ? when_silent::give_up : when_silent::wait;
+    auto choice =
+        fails_open_ || (earlier_visit_ && call == access_step::check) ? when_silent::give_up : when_silent::wait;
     response_ = co_await door_.nodes_.ask(std::move(q), wait + node_call_timeout, choice);
     co_return reply_to(call, response_);
   }
 
   asio::awaitable<node_reply> check() {
-    auto q = check_for(request_, place_.empty() ? shown_.text : place_, place_.empty());
+    auto q = check_for(request_, place_.empty() ? shown_.text : place_,
+                       place_.empty() ? check_purpose::pass_or_enter : check_purpose::pass);
     auto reply = co_await ask(access_step::check, std::move(q), std::chrono::seconds{0});
     door_.learn_from(request_.rule, reply, response_);
+    if (earlier_visit_ && reply != node_reply::admitted && reply != node_reply::unreachable &&
+        reply != node_reply::busy)
+      memory_.forget_visitor(visitor_);
     // With room to spare, only the admission rate delays a new place, and only for a moment.
     if (response_ && response_->count("X-Gate-Room") > 0)
       until_ = std::max(until_, clock::now() + std::chrono::seconds{1});
@@ -173,6 +171,8 @@ private:
     switch (outcome) {
     case access_step::forward:
       return admission();
+    case access_step::forward_admitted:
+      return readmission();
     case access_step::forward_unchecked:
       memory_.unasked(request_.rule.event)
           .note(request_.address.text(), std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
@@ -188,8 +188,10 @@ private:
       if (has_claimed_ && !place_.empty())
         response_->set("X-Queue-Token", place_); // the place stays, whatever keeps the turn from being claimed
       return verdict{std::move(*response_)};
+    case access_step::refuse_unattended:
+      return verdict{answer_for(trouble::queue_first, h, request_.rule.event)};
     case access_step::refuse_form:
-      return verdict{answer_for(trouble::visit_over, h)};
+      return verdict{answer_for(trouble::visit_over, h, request_.rule.event)};
     case access_step::refuse_hold:
       return verdict{answer_for(*request_.hold_obstacle, h)};
     case access_step::refuse_blocked:
@@ -210,7 +212,7 @@ private:
         has_claimed_ ? std::to_string(number_in(response, "ticketNumber")) : text_of(response["X-Queue-Ticket"]);
     pass.cookie = text_of(response[web::field::set_cookie]);
     pass.visit_token = place_.empty() ? shown_.text : place_;
-    pass.renewal = renewal_interval_in(response);
+    pass.renewal = std::chrono::milliseconds{number_in_field(response, "X-Gate-Renew-Ms", 10'000)};
     if (has_claimed_) {
       pass.token = place_;
     } else if (kind_ == client_kind::program && !pass.cookie.empty()) { // it has just entered, with or without a visit
@@ -220,6 +222,31 @@ private:
       else
         memory_.note_token(name_, pass.token);
     }
+    remember(pass);
+    return pass;
+  }
+
+  /// Under each name that the visitor's next request may have.
+  void remember(const verdict& pass) {
+    recent_visitors::visit v;
+    std::from_chars(pass.ticket.data(), pass.ticket.data() + pass.ticket.size(), v.ticket);
+    if (v.ticket == 0)
+      return;
+    v.timeout = std::chrono::milliseconds{number_in_field(*response_, "X-Gate-Visit-Ms", 60'000)};
+    v.is_renewed = response_->count("X-Gate-Renew-Ms") > 0;
+    for (const auto& name :
+         {visitor_, visitor_name(request_, cookie_set_by(pass.cookie), {}), visitor_name(request_, {}, pass.token)})
+      if (!name.empty())
+        memory_.note_admitted(name, v);
+  }
+
+  verdict readmission() {
+    if (earlier_visit_->is_renewed && !request_.is_background)
+      memory_.note_admitted(visitor_, *earlier_visit_);
+    verdict pass;
+    pass.ticket = std::to_string(earlier_visit_->ticket);
+    pass.visit_token = place_.empty() ? shown_.text : place_;
+    pass.renewal = earlier_visit_->timeout / 4;
     return pass;
   }
 
@@ -257,6 +284,8 @@ private:
   clock::time_point until_; // the end of its wait
   std::string name_;        // see gate_memory::name_of
   std::string place_;       // a program's queue token
+  std::string visitor_;     // see `visitor_name`
+  std::optional<recent_visitors::visit> earlier_visit_;
   bool fails_open_ = false;
   bool has_claimed_ = false;
   bool may_abandon_ = false;     // see unreturned_tokens
@@ -272,7 +301,7 @@ asio::awaitable<verdict> doorkeeper::judge(const access_request& request) {
 asio::awaitable<void> doorkeeper::look_at(const line_rule& rule) {
   head nobody;
   access_request request{rule, nobody};
-  auto q = check_for(request, {}, false);
+  auto q = check_for(request, {}, check_purpose::pass);
   auto response = co_await nodes_.ask(std::move(q));
   learn_from(rule, reply_to(access_step::check, response), response);
 }
@@ -289,21 +318,31 @@ asio::awaitable<std::string> doorkeeper::fault_of(const line_rule& rule) {
 
 std::function<void()> doorkeeper::renewal_for(const access_request& request, const verdict& pass,
                                               const asio::any_io_executor& executor) {
-  if (pass.ticket.empty())
+  if (pass.ticket.empty() || request.is_background)
     return {};
   return [this, &request, &pass, executor, last = std::chrono::steady_clock::now()]() mutable {
     auto now = std::chrono::steady_clock::now();
     if (now < last + pass.renewal)
       return;
     last = now;
-    auto check = check_for(request, pass.visit_token, false);
-    if (!pass.cookie.empty())
-      check.set(web::field::cookie, pass.cookie.substr(0, pass.cookie.find(';')));
-    asio::co_spawn(executor, renew(std::move(check)), asio::detached);
+    asio::co_spawn(executor, tell(later_check(request, pass, check_purpose::pass)), asio::detached);
   };
 }
 
-asio::awaitable<void> doorkeeper::renew(node_client::question check) {
+void doorkeeper::end_visit(const access_request& request, const verdict& pass, bool is_sites_command,
+                           const asio::any_io_executor& executor) {
+  auto check = later_check(request, pass, check_purpose::end_visit);
+  if (is_sites_command) // then it does not matter which page sent the request
+    check.erase("Sec-Fetch-Site");
+  auto visitor =
+      visitor_name(request, cookie_in(check, gate_cookie(request.rule.event)), text_of(check["X-Queue-Token"]));
+  if (visitor.empty())
+    return;
+  memory_.note_ended(visitor);
+  asio::co_spawn(executor, tell(std::move(check)), asio::detached);
+}
+
+asio::awaitable<void> doorkeeper::tell(node_client::question check) {
   co_await nodes_.ask(std::move(check), node_call_timeout, when_silent::give_up);
 }
 

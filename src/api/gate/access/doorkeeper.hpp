@@ -2,33 +2,15 @@
 #pragma once
 
 #include "api/gate/access/access_check.hpp"
+#include "api/gate/access/access_request.hpp"
 #include "api/gate/access/gate_memory.hpp"
-#include "api/gate/access/line_rules.hpp"
-#include "api/gate/access/node_client.hpp"
 #include "api/gate/access/verdict.hpp"
-#include "api/gate/answers.hpp"
-#include "base/net/client_address.hpp"
 
-#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
 
 namespace sluice::gate {
-
-/// A request for a path behind a queue.
-struct access_request {
-  access_request(const line_rule& r, const head& request_head) : rule{r}, h{request_head} {}
-
-  const line_rule& rule;
-  const head& h;
-  net::client_address address;
-  std::string forwarded_for;            // the address, with all proxies before the gate
-  std::chrono::seconds wait{0};         // how long the gate may hold it
-  std::function<bool()> must_end;       // its client has gone, or the gate is stopping
-  std::optional<trouble> hold_obstacle; // why it cannot be held, although it asks for that
-  bool accepts_unsafe = false;          // see request_facts
-};
 
 /// For one thread.
 class doorkeeper {
@@ -48,10 +30,15 @@ public:
   std::function<void()> renewal_for(const access_request& request, const verdict& pass,
                                     const asio::any_io_executor& executor);
 
+  /// Ends the visit of the request's sender, if it has one.
+  void end_visit(const access_request& request, const verdict& pass, bool is_sites_command,
+                 const asio::any_io_executor& executor);
+
 private:
   class passage;
 
-  asio::awaitable<void> renew(node_client::question check);
+  /// Sends a check whose response nobody needs.
+  asio::awaitable<void> tell(node_client::question check);
   /// Records and logs what the response to a check says about the nodes and the event.
   void learn_from(const line_rule& rule, node_reply reply, const std::optional<said>& response);
   void log_unchecked(const std::string& event);

@@ -55,6 +55,30 @@ void gate_memory::note_returned(const std::string& client, const std::string& to
   unreturned_.note_return(client, hash);
 }
 
+void gate_memory::note_admitted(const std::string& visitor, const recent_visitors::visit& v) {
+  auto hash = hash_for(visitor);
+  std::lock_guard lock{lock_};
+  visitors_.note_admitted(hash, v, clock::now());
+}
+
+void gate_memory::note_ended(const std::string& visitor) {
+  auto hash = hash_for(visitor);
+  std::lock_guard lock{lock_};
+  visitors_.note_ended(hash, clock::now());
+}
+
+void gate_memory::forget_visitor(const std::string& visitor) {
+  auto hash = hash_for(visitor);
+  std::lock_guard lock{lock_};
+  visitors_.forget(hash);
+}
+
+std::optional<recent_visitors::visit> gate_memory::visit_of(const std::string& visitor) const {
+  auto hash = hash_for(visitor);
+  std::lock_guard lock{lock_};
+  return visitors_.find(hash, clock::now());
+}
+
 bool gate_memory::note_event(const std::string& event, bool fails_open) {
   std::lock_guard lock{lock_};
   return std::exchange(fails_open_[event], fails_open) != fails_open;

@@ -1,6 +1,7 @@
-// What the access checks of all threads remember about events and API clients.
+// What the access checks of all threads remember about events, visitors and API clients.
 #pragma once
 
+#include "api/gate/access/recent_visitors.hpp"
 #include "api/gate/access/unreturned_tokens.hpp"
 #include "api/gate/access/used_keys.hpp"
 #include "api/gate/proxy/head_rules.hpp"
@@ -31,6 +32,12 @@ public:
   bool reserve_place(const std::string& client);
   void settle_place(const std::string& client, const std::string& token);
   void note_returned(const std::string& client, const std::string& token);
+
+  // See recent_visitors. `visitor` names an event, a client and its cookie or token.
+  void note_admitted(const std::string& visitor, const recent_visitors::visit& v);
+  void note_ended(const std::string& visitor);
+  void forget_visitor(const std::string& visitor);
+  std::optional<recent_visitors::visit> visit_of(const std::string& visitor) const;
 
   /// A node has checked a request for this event. True: `fails_open` has changed.
   bool note_event(const std::string& event, bool fails_open);
@@ -63,6 +70,7 @@ private:
   used_keys begun_{750'000};                            // up to three for each request; about 60 MB when full
   std::unordered_map<std::string, std::string> tokens_; // by name
   unreturned_tokens unreturned_;
+  recent_visitors visitors_;
 };
 
 } // namespace sluice::gate

@@ -52,10 +52,23 @@ std::string add_rule(rule_set& all, std::string_view text, const web_address& us
   return {};
 }
 
-std::string add_exemption(rule_set& all, std::string_view text) {
+struct pattern_list {
+  std::string_view name; // of its option, and of its lines in a file
+  std::string_view rule_sources::*source;
+  std::vector<request_pattern> rule_set::*patterns;
+};
+
+constexpr pattern_list pattern_lists[] = {{"exempt", &rule_sources::exemptions, &rule_set::exemptions},
+                                          {"background", &rule_sources::background, &rule_set::background},
+                                          {"end-visit", &rule_sources::ends, &rule_set::ends}};
+
+std::string add_pattern(rule_set& all, const pattern_list& list, std::string_view text) {
   std::string why;
-  if (auto read = read_exemption(text, why))
-    all.exemptions.push_back(std::move(*read));
+  auto read = read_pattern(text, why);
+  if (read && list.patterns == &rule_set::exemptions && !read->parameters.empty())
+    return "any client can add a parameter to any address: exempt by path=, address= or header= instead";
+  if (read)
+    (all.*list.patterns).push_back(std::move(*read));
   return why;
 }
 
@@ -87,14 +100,16 @@ std::optional<rule_set> read_rules(const rule_sources& sources, const web_addres
   };
   for (auto text : entries_of(sources.lines, ','))
     report("--lines", add_rule(all, text, site));
-  for (auto text : entries_of(sources.exemptions, ','))
-    report("--exempt", add_exemption(all, text));
+  for (const auto& list : pattern_lists)
+    for (auto text : entries_of(sources.*list.source, ','))
+      report("--" + std::string{list.name}, add_pattern(all, list, text));
   constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   std::size_t line = 0;
   for (auto text : entries_of(sources.file.substr(sources.file.starts_with(byte_order_mark) ? 3 : 0), '\n')) {
     auto where = std::string{sources.file_name} + ':' + std::to_string(++line);
-    if (auto word = text.substr(0, text.find_first_of(" \t")); word == "exempt")
-      report(where, add_exemption(all, text.substr(word.size())));
+    auto word = text.substr(0, text.find_first_of(" \t"));
+    if (const auto* list = std::ranges::find(pattern_lists, word, &pattern_list::name); list != std::end(pattern_lists))
+      report(where, add_pattern(all, *list, text.substr(word.size())));
     else if (!text.empty() && !text.starts_with('#'))
       report(where, add_rule(all, text, site));
   }

@@ -1,7 +1,7 @@
-// Which queue protects which part of a site, and which requests are exempt. Pure functions.
+// Which queue protects which part of a site, and which requests are treated specially. Pure functions.
 #pragma once
 
-#include "api/gate/access/exemption.hpp"
+#include "api/gate/access/request_pattern.hpp"
 #include "base/core/text/web_address.hpp"
 
 #include <optional>
@@ -21,13 +21,17 @@ struct line_rule {
 /// Everything that a reload replaces. Immutable once it is in use.
 struct rule_set {
   std::vector<line_rule> rules; // the longest path first
-  std::vector<exemption> exemptions;
+  std::vector<request_pattern> exemptions;
+  std::vector<request_pattern> background; // they neither begin nor renew a visit
+  std::vector<request_pattern> ends;       // they end the visit
 };
 
 struct rule_sources {
   std::string_view lines{};      // "/=shop, /static=, /courses=course@http://127.0.0.1:4000": after the @, another site
   std::string_view exemptions{}; // "path=/hooks method=POST, address=10.0.0.0/8"
-  std::string_view file{};       // on each line a rule, "exempt" and an exemption, or a comment after "#"
+  std::string_view background{}; // likewise
+  std::string_view ends{};       // likewise
+  std::string_view file{};       // on each line a rule, a pattern after the name of its option, or a comment after "#"
   std::string_view file_name{};
 };
 

@@ -11,7 +11,7 @@ node_reply reply_to_check(const said& response) {
   if (status == 204)
     return node_reply::admitted;
   if (status == 401)
-    return node_reply::no_place;
+    return response.count("X-Gate-Unattended") > 0 ? node_reply::unattended : node_reply::no_place;
   if (status == 404)
     return node_reply::no_event;
   if (status != 403)

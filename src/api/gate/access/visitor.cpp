@@ -4,6 +4,17 @@
 
 namespace sluice::gate {
 
+namespace {
+
+/// It has no body, and opens no tunnel.
+bool is_head_alone(const head& h) {
+  auto length = h[web::field::content_length];
+  return h.count(web::field::transfer_encoding) == 0 && (length.empty() || length == "0") &&
+         h.count(web::field::upgrade) == 0;
+}
+
+} // namespace
+
 client_kind kind_of_client(const head& h) {
   if (is_browser(h))
     return client_kind::page;
@@ -13,11 +24,12 @@ client_kind kind_of_client(const head& h) {
 }
 
 bool is_preflight(const head& h) {
-  auto length = h[web::field::content_length];
-  bool has_body = h.count(web::field::transfer_encoding) > 0 || (!length.empty() && length != "0");
   return h.method() == web::verb::options && h.count(web::field::origin) > 0 &&
-         h.count(web::field::access_control_request_method) > 0 && h.count(web::field::cookie) == 0 &&
-         h.count(web::field::upgrade) == 0 && !has_body;
+         h.count(web::field::access_control_request_method) > 0 && h.count(web::field::cookie) == 0 && is_head_alone(h);
+}
+
+bool only_fetches(const head& h) {
+  return (h.method() == web::verb::get || h.method() == web::verb::head) && is_head_alone(h);
 }
 
 std::string cookie_in(const web::fields& h, const std::string& name) {

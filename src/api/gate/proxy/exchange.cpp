@@ -120,6 +120,7 @@ web::response_header<> exchange::client_head() const {
     drop_hop_fields(out);
   if (request_.site != nullptr)
     keep_inside(out, *request_.site);
+  out.erase(visit_command_field);
   if (request_.drops_response_body) // browsers ignore both in the response to a preflight
     for (auto name : {web::field::set_cookie, web::field::location})
       out.erase(name);

@@ -35,10 +35,8 @@ private:
         co_return keeps_client_;
       note_site_failure(error);
     }
-    auto what = is_safe(in_.get().method()) ? trouble::site_away
-                : request_.was_sent         ? trouble::site_unsure
-                                            : trouble::site_not_asked;
-    co_return co_await report_failure(what);
+    bool is_unsure = request_.was_sent && !is_safe(in_.get().method());
+    co_return co_await report_failure(is_unsure ? trouble::site_unsure : trouble::site_away);
   }
 
   void note_site_failure(const error_code& why) {
@@ -115,9 +113,12 @@ private:
       // Visitors can ask for anything, so only the gate's own call can tell whether this node is a stray.
       if (response.result_int() == 404 && thread_.shared.how.nodes.size() > 1)
         thread_.recheck_events();
-    } else if (with_breaker([](breaker& b) { return b.on_answered(); })) {
-      logging::info("gate.site-back site={}", request_.site->at.text());
+      return;
     }
+    if (with_breaker([](breaker& b) { return b.on_answered(); }))
+      logging::info("gate.site-back site={}", request_.site->at.text());
+    if (request_.on_site_response)
+      request_.on_site_response(response);
   }
 
   /// Answers in place of the site or the node.

@@ -26,6 +26,8 @@ struct upstream_request {
   bool was_sent = false;           // at least in part
   /// Called at most once a second while bytes pass in a WebSocket or a long body. May be empty.
   std::function<void()> on_activity;
+  /// Called with the head of a site's response. May be empty.
+  std::function<void(const web::response_header<>&)> on_site_response;
 
   /// A request that was never sent may be retried. Call this before answering the client.
   void release_keys(gate_memory& memory);

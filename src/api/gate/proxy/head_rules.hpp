@@ -17,6 +17,9 @@ namespace web = boost::beast::http;
 
 using head = web::request_header<web::fields>;
 
+/// A site ends the visit by a response that has this field with the value "end".
+inline constexpr const char* visit_command_field = "Sluice-Visit";
+
 std::string text_of(beast::string_view v);
 
 /// A field that can stand on several lines, as one.

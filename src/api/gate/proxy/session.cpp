@@ -2,6 +2,7 @@
 
 #include "api/gate/access/public_routes.hpp"
 #include "api/gate/access/visitor.hpp"
+#include "api/gate/access/well_known_paths.hpp"
 #include "api/gate/answers.hpp"
 #include "api/gate/proxy/forwarder.hpp"
 #include "api/gate/proxy/head_rules.hpp"
@@ -10,6 +11,7 @@
 #include "base/net/client_address.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace sluice::gate {
 
@@ -28,11 +30,16 @@ std::string visitor_of(const web::fields& h, const std::string& event, const std
   return "ticket " + pass.substr(0, pass.find('.'));
 }
 
-bool has_exemption(const rule_set& rules, const head& h, const net::client_address& client) {
-  return std::any_of(rules.exemptions.begin(), rules.exemptions.end(), [&](const exemption& e) {
-    return is_exempt(e, text_of(h.method_string()), text_of(h.target()), client,
-                     [&h](const std::string& name) { return joined(h, name); });
+bool matches_any(const std::vector<request_pattern>& patterns, const head& h, const net::client_address& client) {
+  return std::ranges::any_of(patterns, [&](const request_pattern& pattern) {
+    return matches(pattern, text_of(h.method_string()), text_of(h.target()), client,
+                   [&h](const std::string& name) { return joined(h, name); });
   });
+}
+
+bool is_exempt(const rule_set& rules, const line_rule& rule, const head& h, const net::client_address& client) {
+  return (only_fetches(h) && is_always_open(text_of(h.target()), rule.path)) ||
+         matches_any(rules.exemptions, h, client);
 }
 
 class session {
@@ -79,13 +86,34 @@ private:
     const auto* rule = match.rule;
     e.site = rule == nullptr ? &how_.site : &rule->site;
     e.timeout = how_.site_patience;
-    if (rule == nullptr || rule->event.empty() || has_exemption(*rules, h, client))
+    e.on_site_response = [this, &rules, rule, &h, &client, &e](const web::response_header<>& response) {
+      end_visits_if_asked(*rules, rule, h, client, e, response);
+    };
+    if (rule == nullptr || rule->event.empty() || is_exempt(*rules, *rule, h, client))
       co_return co_await forward(in, e);
     // Anybody can send a preflight, and many sites answer it with the page itself.
     e.drops_response_body = is_preflight(h);
     if (e.drops_response_body)
       co_return co_await forward(in, e);
-    co_return co_await through_queue(in, e, *rule, client);
+    bool is_background = is_site_metadata(target) || matches_any(rules->background, h, client);
+    co_return co_await through_queue(in, e, *rule, client, is_background);
+  }
+
+  /// A path without a queue ends the visitor's visits to all events of this gate.
+  void end_visits_if_asked(const rule_set& rules, const line_rule* own, const head& h, net::client_address client,
+                           const upstream_request& e, const web::response_header<>& response) {
+    bool is_command = beast::iequals(response[visit_command_field], "end");
+    if (!is_command && (response.result_int() >= 400 || !matches_any(rules.ends, h, client)))
+      return;
+    std::set<std::string_view> ended{""};
+    for (const auto& rule : rules.rules) {
+      if ((own != nullptr && !own->event.empty() && own != &rule) || !ended.insert(rule.event).second)
+        continue;
+      access_request request{rule, h};
+      request.address = client;
+      request.forwarded_for = e.forwarded_for;
+      thread_.door.end_visit(request, e.pass, is_command, client_.io().socket().get_executor());
+    }
   }
 
   asio::awaitable<bool> to_node(request_parser& in, upstream_request& e, const rule_set& rules) {
@@ -106,12 +134,14 @@ private:
   }
 
   asio::awaitable<bool> through_queue(request_parser& in, upstream_request& e, const line_rule& rule,
-                                      net::client_address client) {
+                                      net::client_address client, bool is_background) {
     auto& h = in.get();
     access_request request{rule, h};
     request.address = client;
     request.forwarded_for = e.forwarded_for;
     request.must_end = [this] { return client_.has_gone() || thread_.shared.is_draining; };
+    request.is_background = is_background;
+    request.accepts_safe = how_.accepts_safe;
     request.accepts_unsafe = how_.accepts_unsafe;
     auto wait = wished_wait(h);
     request.wait = wait.value_or(std::chrono::seconds{0});

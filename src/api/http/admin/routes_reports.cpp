@@ -10,10 +10,19 @@ namespace sluice::http::routes {
 
 namespace {
 
+void write_visits(json::json_writer& w, const views::visit_activity& visits, const domain::board_update& figures) {
+  w.begin_object().field("inUse", std::min(visits.active, figures.active)).field("measured", visits.measured);
+  w.field("ttlSeconds", figures.admission.active_ttl_seconds);
+  if (visits.advised_ttl_seconds)
+    w.field("advisedTtlSeconds", *visits.advised_ttl_seconds);
+  w.end_object();
+}
+
 void event_stats(bridge& b, const call_ptr& c) {
   auto sale = views::sale_state::of(*c->event, *c->plan);
   auto limit =
       views::limiting_factor_of(sale, b.services().node.analytics->is_provider_away(c->plan->definition().payment));
+  auto visits = c->event->activity_of_visits();
   std::string text;
   json::json_writer w{text};
   c->event->with_board([&](const views::serving_board& board) {
@@ -26,6 +35,8 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     w.field("configuredUsersPerMinute", sale.configured_rate);
     views::write_limiting_factor(w.key("limitedBy"), sale, limit);
+    if (c->plan->definition().gate != domain::gate_mode::off)
+      write_visits(w.key("visits"), visits.value_or(views::visit_activity{}), f);
     if (!f.text.empty())
       w.field("message", f.text);
     views::write_counts(w, sale.stock);

@@ -18,9 +18,8 @@ class plain_page {
 public:
   explicit plain_page(const call_ptr& c);
 
-  std::string_view say(std::string_view english, std::string_view korean) const {
-    return is_korean_ ? korean : english;
-  }
+  /// A queue that only protects a site gets other words for the sentences that speak of a sale.
+  std::string_view say(std::string_view english, std::string_view korean) const;
 
   std::string time(wall_time t, const std::string& time_zone) const;
 

@@ -4,6 +4,7 @@
 #include "api/http/presence.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "api/http/unattended.hpp"
 #include "base/core/gate_cookies.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/percent_encoding.hpp"
@@ -61,15 +62,19 @@ bool is_blocked_at_gate(bridge& b, const call_ptr& c, const abuse::caller& who, 
          b.filter().check_block_list(*c, {who.event, {}, shown.pass->device, who.address});
 }
 
-/// A page view goes to the waiting page, and comes back from there. Any other request gets the status: a redirected form
-/// would end in a 200, and look delivered.
+/// A person's page view goes to the waiting page, and comes back from there. Any other request gets the status: a
+/// redirected form would end in a 200, and look delivered.
 net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_view detail) {
   auto page = c->req.parameter("page").value_or("");
   const auto& verb = c->req.forwarded_method;
   bool is_page_view =
       c->req.accept.find("text/html") != std::string::npos && (verb.empty() || verb == "GET" || verb == "HEAD");
-  if (!net::is_own_path(page) || !is_page_view)
-    return net::problem(why, detail, c->request_id, c->req.path);
+  if (bool is_alone = is_unattended(c->req); is_alone || !net::is_own_path(page) || !is_page_view) {
+    auto refusal = net::problem(why, detail, c->request_id, c->req.path);
+    if (is_alone)
+      refusal.field("X-Gate-Unattended", "true");
+    return refusal;
+  }
   const auto& from = c->req.forwarded_uri;
   const auto& id = c->plan->definition().id;
   auto location = page + "?event=" + id;
@@ -109,14 +114,29 @@ net::response gate_approval(ticket_number ticket) {
   return r;
 }
 
-/// Counts the request as a use of the visit, and tells the proxy how often a lasting connection must ask again.
-net::response use_visit(const call_ptr& c, ticket_number visit) {
+/// No other site may end a visit from within its own page.
+bool ends_visit(bridge& b, const net::request& check) {
+  bool is_embedded = check.fetch_site == "cross-site" && check.fetch_dest != "document";
+  return check.parameter("end") == "1" && !is_embedded && check.purpose.empty() &&
+         b.services().models.catalogue()->feature_level >= domain::visit_limit_level;
+}
+
+/// Counts the request as a use of the visit. Tells the proxy the visit's timeout, and how often a lasting connection must
+/// ask again.
+net::response use_visit(bridge& b, const call_ptr& c, ticket_number visit) {
   const auto& d = c->plan->definition();
+  auto timeout_ms = std::uint64_t{d.admission.visit_seconds()} * 1'000;
   auto r = gate_approval(visit);
-  if (d.gate == domain::gate_mode::renewed) {
+  r.field("X-Gate-Visit-Ms", std::to_string(timeout_ms));
+  if (d.gate == domain::gate_mode::renewed)
+    r.field("X-Gate-Renew-Ms", std::to_string(timeout_ms / 4));
+  if (ends_visit(b, c->req))
+    c->event->visits_ended().used(visit);
+  if (is_background(c->req))
+    return r;
+  c->event->heard_of(visit);
+  if (d.gate == domain::gate_mode::renewed)
     c->event->visits_used().used(visit);
-    r.field("X-Gate-Renew-Ms", std::to_string(std::uint64_t{d.admission.active_ttl_seconds} * 1'000 / 4));
-  }
   return r;
 }
 
@@ -131,14 +151,14 @@ void admit_visitor(bridge& b, const call_ptr& c, const abuse::caller& who, ticke
     return b.answer(c, std::move(r));
   }
   c->event->new_visitors().confirm(visit);
-  b.answer(c, use_visit(c, visit));
+  b.answer(c, use_visit(b, c, visit));
 }
 
 void admit_newcomer(bridge& b, const call_ptr& c, const abuse::caller& who) {
   enter_at_once(b, c, who, [&b, c](const instant_visit& visit) {
     if (!visit.passes)
       return send_to_queue(b, c, true);
-    auto r = visit.ticket ? use_visit(c, visit.ticket) : gate_approval({});
+    auto r = visit.ticket ? use_visit(b, c, visit.ticket) : gate_approval({});
     if (visit.ticket) {
       give_gate_pass(b, c, visit.ticket, r);
       r.field("X-Queue-Token", visit.token);

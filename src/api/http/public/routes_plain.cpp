@@ -156,10 +156,19 @@ std::string_view explain(const plain_page& page, const views::ticket_view& v, vi
   return page.say("The wait is not known yet.", "아직 대기 시간을 알 수 없습니다.");
 }
 
-std::string in_minutes(const views::wait_estimate& wait) {
-  auto most = std::to_string(std::max<std::uint32_t>((wait.max_seconds + 59) / 60, 1));
-  auto least = std::to_string(wait.min_seconds / 60);
-  return wait.min_seconds < 60 || least == most ? "≤ " + most : least + "–" + most;
+std::string wait_text(const plain_page& page, const views::wait_estimate& wait) {
+  auto minutes = wait.shown_minutes();
+  if (minutes == 0)
+    return std::string{page.say("less than a minute", "1분 미만")};
+  return std::string{page.say("about ", "약 ")} + std::to_string(minutes) +
+         std::string{page.say(minutes == 1 ? " minute" : " minutes", "분")};
+}
+
+/// A queue that only protects a site has no date.
+void add_heading(plain_page& page, const domain::event_definition& d, const std::string& name) {
+  auto date = d.sells() ? page.time(d.starts_at, d.time_zone) : std::string{};
+  if (!name.empty() || !date.empty())
+    page.paragraph(name + (name.empty() || date.empty() ? "" : " · ") + date);
 }
 
 void tell_of_wait(plain_page& page, const domain::event_definition& d, const views::ticket_view& v, wall_time now) {
@@ -175,7 +184,7 @@ void tell_of_wait(plain_page& page, const domain::event_definition& d, const vie
   if (opens_later)
     page.fact(page.say("The sale opens", "판매 시작"), page.time(*v.opens_at, d.time_zone));
   if (!v.wait.unknown)
-    page.fact(page.say("Estimated wait, in minutes", "예상 대기 시간(분)"), in_minutes(v.wait));
+    page.fact(page.say("Estimated wait", "예상 대기 시간"), wait_text(page, v.wait));
   page.add("</dl>");
 }
 
@@ -195,7 +204,7 @@ void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) 
 void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   plain_page page{c};
   const auto& d = c->plan->definition();
-  page.paragraph(d.name + " · " + page.time(d.starts_at, d.time_zone));
+  add_heading(page, d, d.name);
   if (!v.text.empty())
     page.add("<p class=\"message\">" + html_escaped(v.text) + "</p>");
   using state = domain::ticket_state;
@@ -256,8 +265,16 @@ std::string_view reason_for(const plain_page& page, errc why) {
   case errc::sold_out:
     return page.say("Everything is sold.", "매진되었습니다.");
   default:
-    return page.say("This page tries again by itself.", "이 화면이 자동으로 다시 시도합니다.");
+    return page.say("Try again in a moment.", "잠시 후 다시 시도해 주세요.");
   }
+}
+
+std::optional<errc> why_nobody_joins(const views::serving_board& board) {
+  using enum domain::event_phase;
+  auto phase = board.figures().phase;
+  if (phase == scheduled)
+    return errc::event_not_open;
+  return phase == closed || phase == draining ? std::optional{errc::event_closed} : std::nullopt;
 }
 
 /// Unlike `ask_leader`, this answers a missing leader with a page that refreshes itself.
@@ -288,9 +305,19 @@ void line(bridge& b, const call_ptr& c) {
   }
   plain_page page{c};
   const auto& d = c->plan->definition();
-  page.paragraph((d.venue.empty() ? "" : d.venue + " · ") + page.time(d.starts_at, d.time_zone));
+  add_heading(page, d, d.venue);
   if (d.challenge == domain::challenge_policy::at_join)
     return ask_for_script(b, c);
+  if (auto why = d.sells() ? std::nullopt : c->event->with_board(why_nobody_joins)) {
+    page.paragraph(reason_for(page, *why));
+    if (*why == errc::event_not_open && d.sale_opens_at)
+      page.add("<dl class=\"facts\">")
+          .fact(page.say("The sale opens", "판매 시작"), page.time(*d.sale_opens_at, d.time_zone))
+          .add("</dl>");
+    page.paragraph(
+        page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
+    return page.answer(b, d.name, 15);
+  }
   add_needs(page, d);
   offer_to_join(page, c, page.say("Join the line", "줄 서기"));
   net::response r;
@@ -328,6 +355,7 @@ void join_line(bridge& b, const call_ptr& c) {
       return go_to_line(b, c, queue_token(b, c, j, ticket->ticket));
     plain_page page{c};
     page.paragraph(reason_for(page, std::get<domain::refusal>(reply).why));
+    offer_to_join(page, c, page.say("Try again", "다시 시도"));
     page.answer(b, page.say("Nobody can join just now", "지금은 줄을 설 수 없습니다"), 30);
   });
 }

@@ -181,10 +181,14 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
   if (pays && watch_.is_due(now, true))
     tell_bookings();
   auto changes = event_->board_changes();
-  if (asking_ || changes == seen_)
+  // The wait also changes while the queue stands still.
+  constexpr std::chrono::seconds estimate_every{10};
+  bool is_estimate_old = state_ == domain::ticket_state::waiting && now >= estimated_ + estimate_every;
+  if (asking_ || (changes == seen_ && !is_estimate_old))
     return;
   if (!event_->plan())
     return close(); // the event was removed
+  estimated_ = now;
   if (auto v = views::look_up(*event_, who_.ticket)) {
     is_at_back_ = v->state == domain::ticket_state::waiting && v->users_ahead >= queue_front;
     if (now < due_at(*v))
@@ -224,7 +228,7 @@ std::chrono::steady_clock::time_point ticket_stream::due_at(const views::ticket_
 }
 
 void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::time_point now) {
-  auto tag = views::etag_of(v);
+  auto tag = views::etag_of(v) + (v.wait.unknown ? std::string{} : std::to_string(v.wait.shown_minutes()));
   if (tag == known_)
     return;
   // A visitor who connects after admission also gets the bookings made so far.

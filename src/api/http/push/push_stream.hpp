@@ -148,6 +148,7 @@ private:
   bool is_at_back_ = false; // see position_pace.hpp
   std::uint64_t seen_ = 0;
   std::chrono::steady_clock::time_point said_{};
+  std::chrono::steady_clock::time_point estimated_{};
   lasting_presence presence_;
   std::chrono::steady_clock::time_point ask_again_{};
   bool asking_ = false;

@@ -13,13 +13,16 @@ import { loadPurchase } from './purchase_loader.js';
 import * as store from './client/store.js';
 import * as viewCancelled from './events/view_cancelled.js';
 import * as viewEvents from './events/view_events.js';
+import * as viewGate from './queue/view_gate.js';
 import * as viewInside from './queue/view_inside.js';
 import * as viewJoin from './queue/view_join.js';
 import * as viewLine from './queue/view_line.js';
 import * as viewSeries from './events/view_series.js';
-import { arriveFromGate, noteWayBack } from './queue/way_back.js';
+import { speakOfSite, speaksOfSite } from './ui/site_words.js';
+import { arriveFromGate, noteWayBack, wayOn } from './queue/way_back.js';
 
 const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
+const frontView = viewGate.isUnderGate() ? viewGate : viewEvents;
 const steps = [
   ['line', t`Line`],
   ['seats', t`Choose`],
@@ -33,6 +36,7 @@ const fallback = document.getElementById('fallback'); // offers the line without
 let dressedAs = null; // the event whose organiser the page looks like
 const freeEvents = new Set(); // they have no payment step
 const cancelledEvents = new Set();
+const siteEvents = new Map(); // whether each only protects a site
 let stepShown = null;
 let shown = '';
 let shownFor = ''; // whose data the view shows
@@ -52,7 +56,7 @@ const addressOf = (id, step) => `#/event/${encodeURIComponent(id)}${step === 'jo
 const purchaseView = (group, name) => ({
   async mount(root, context) {
     const views = (await loadPurchase(context.signal))[group];
-    if (!context.signal.aborted) await (Object.keys(views).includes(name) ? views[name] : viewEvents).mount(root, context);
+    if (!context.signal.aborted) await (Object.keys(views).includes(name) ? views[name] : frontView).mount(root, context);
   },
 });
 
@@ -71,7 +75,7 @@ function wanted() {
   }
   if (kind === 'series' && id) return { view: viewSeries, id, name: `series:${id}` };
   if (/^[a-z-]+$/.test(kind) && id) return { view: purchaseView('views', kind), id, rest, name: [kind, id, ...rest].join(':') };
-  return { view: viewEvents, name: 'events' };
+  return { view: frontView, name: 'events' };
 }
 
 function showSteps(step) {
@@ -119,6 +123,14 @@ function placeInList(signal) {
   };
 }
 
+/// Whoever waits in front of a site has nothing to look for in the list of events, or in the API.
+function frameFor(id) {
+  const isFromGate = Boolean(id && store.wayBack(id));
+  speakOfSite(id ? (siteEvents.get(id) ?? isFromGate) : viewGate.isUnderGate());
+  document.querySelector('.brand').href = id && (isFromGate || speaksOfSite()) ? addressOf(id, 'join') : '#/';
+  document.querySelector('.foot a').hidden = speaksOfSite();
+}
+
 /// Shows what the address and the store ask for.
 function show(known) {
   const handed = takeOver(place());
@@ -128,8 +140,7 @@ function show(known) {
   if (back) history.replaceState(null, '', back);
   const next = wanted();
   if (next.address && next.address !== location.hash) history.replaceState(null, '', next.address);
-  // Whoever waits in front of a site has nothing to look for in the list of events.
-  document.querySelector('.brand').href = next.id && store.wayBack(next.id) ? addressOf(next.id, 'join') : '#/';
+  frameFor(next.id);
   const { token, reservation } = next.step ? store.journey(next.id) : { token: store.hiddenBookings().join(), reservation: '' };
   const owner = [token, reservation].join();
   if (next.name === shown && owner === shownFor) return;
@@ -166,7 +177,7 @@ function show(known) {
         { class: 'card notice', role: 'alert' },
         el('h1', { text }),
         el('p', { text: todo }),
-        el('p', {}, el('a', { class: 'button', href: '#/', text: t`All events` })),
+        el('p', {}, wayOn(next.id)),
       ),
     );
     if (!problem.code) root.append(fallback); // a script has failed in this browser
@@ -180,7 +191,9 @@ function show(known) {
 onEvent((event) => {
   if (event.cancelled) cancelledEvents.add(event.id);
   else cancelledEvents.delete(event.id);
+  siteEvents.set(event.id, event.categories?.length === 0);
   if (event.id !== dressedAs) return;
+  frameFor(event.id);
   if (event.cancelled && wanted().view === viewCancelled) show({ event });
   wear(event.organiser);
   if (isFree(event)) freeEvents.add(event.id);

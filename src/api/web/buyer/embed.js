@@ -10,7 +10,7 @@
 import { follow } from '../connection/follower.js';
 import { browser, whileShown } from '../connection/platform.js';
 import { pause, Problem, request } from '../connection/request.js';
-import { ticketSubject } from '../connection/ticket.js';
+import { shownMinutes, ticketSubject } from '../connection/ticket.js';
 import { ask } from './client/widget.js';
 import { solve } from './client/work.js';
 
@@ -19,12 +19,12 @@ const texts = {
   en: {
     join: 'Join the line',
     place: (n) => `You are number ${n} in line`,
-    wait: (minutes) => (minutes > 1 ? `about ${minutes} minutes` : 'about a minute'),
+    wait: (minutes) => (minutes > 1 ? `about ${minutes} minutes` : minutes ? 'about a minute' : 'less than a minute'),
     unknown: 'The wait is not known yet.',
     joined: 'You are in line',
-    closed: 'The sale has ended.',
-    early: 'People are let in when the sale opens.',
-    paused: 'The sale is paused. You keep your position.',
+    closed: 'Entry is closed.',
+    early: 'People are let in when entry begins.',
+    paused: 'Entry is paused. You keep your position.',
     standby: 'You are on stand-by: everything may be sold when your turn comes.',
     stay: 'Keep this page open. Your position is kept if you reload it.',
     stayHere: 'Keep this page open and do not reload it: this browser cannot store your position.',
@@ -40,12 +40,12 @@ const texts = {
   ko: {
     join: '줄 서기',
     place: (n) => `대기 순서 ${n}번째`,
-    wait: (minutes) => `약 ${Math.max(minutes, 1)}분`,
+    wait: (minutes) => (minutes ? `약 ${minutes}분` : '1분 미만'),
     unknown: '아직 대기 시간을 알 수 없습니다.',
     joined: '대기 중입니다',
-    closed: '판매가 끝났습니다.',
-    early: '판매가 시작되면 차례대로 입장합니다.',
-    paused: '판매가 잠시 멈췄습니다. 내 순서는 유지됩니다.',
+    closed: '입장이 마감되었습니다.',
+    early: '입장이 시작되면 차례대로 들어갑니다.',
+    paused: '입장이 잠시 멈췄습니다. 내 순서는 유지됩니다.',
     standby: '예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.',
     stay: '이 페이지를 열어 두세요. 새로 고쳐도 순서는 유지됩니다.',
     stayHere: '이 페이지를 닫거나 새로 고치지 마세요. 이 브라우저에는 순서를 저장할 수 없습니다.',
@@ -235,10 +235,10 @@ class SluiceLine extends HTMLElement {
     whileShown(this.following.signal, () => follow(browser, subject));
   }
 
-  tell(token, { state, phase, position, inDraw, estimatedWaitSeconds: wait = {} }) {
+  tell(token, { state, phase, position, inDraw, estimatedWaitSeconds: wait }) {
     if (['ADMITTED', 'ACTIVE'].includes(state)) return this.enter(token);
     if (hasEnded(state)) return this.end(phase);
-    const minutes = Math.ceil((wait.likely ?? wait.max ?? 0) / 60);
+    const minutes = shownMinutes(wait);
     const halt = { SCHEDULED: this.t.early, PREQUEUE: this.t.early, PAUSED: this.t.paused }[phase];
     const outlook = halt ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? this.t.standby : wait.unknown ? this.t.unknown : this.t.wait(minutes));
     const place = (inDraw ?? phase === 'PREQUEUE') ? this.t.joined : this.t.place(position); // places may still be drawn

@@ -49,6 +49,8 @@ sale_state sale_state::of(const domain::event_definition& d, const domain::board
   s.awaits_draw = d.raffle && figures.raffle.at == domain::raffle_state::stage::closed;
   s.opens_at = d.sale_opens_at;
   s.closes_at = d.sale_closes_at;
+  s.gate = d.gate;
+  s.has_lanes = !d.lanes.empty();
   return s;
 }
 

@@ -30,6 +30,8 @@ struct sale_state {
   bool awaits_draw = false;    // entry to the raffle has closed
   std::optional<wall_time> opens_at;
   std::optional<wall_time> closes_at;
+  domain::gate_mode gate{};
+  bool has_lanes = false;
 
   static sale_state of(const domain::event_definition& d, const domain::board_update& figures, std::uint32_t away,
                        const domain::stock_counts& stock);

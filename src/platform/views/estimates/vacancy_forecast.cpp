@@ -38,7 +38,7 @@ vacancy_forecast::vacancy_forecast(const survival_curve& lengths, const occupanc
   double free = room.cap - room.active;
   while (times_.back() < generations * mean) {
     auto from = times_.back();
-    auto step = std::clamp(from * 0.15, mean / 100, mean / 6);
+    auto step = std::clamp(from * 0.15, mean / 100, mean / (from < 1.5 * mean ? 24 : 6));
     auto time = from + step;
     vacancies total;
     auto add_open = [&](double size, double gone) {
@@ -62,7 +62,8 @@ vacancy_forecast::vacancy_forecast(const survival_curve& lengths, const occupanc
   }
   steady_.count = std::min(room.rate, room.cap / mean);
   steady_.variance = steady_.count * dispersion;
-  error_ = std::sqrt(dispersion / std::max(room.measured, 1.0) + drift * drift);
+  constexpr double error_max = 0.25; // any more, and a slow outlook would free no place at all
+  error_ = std::min(std::sqrt(dispersion / std::max(room.measured, 1.0) + drift * drift), error_max);
 }
 
 vacancy_forecast::vacancies vacancy_forecast::until(double time) const {

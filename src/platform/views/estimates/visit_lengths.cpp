@@ -41,16 +41,21 @@ bool visit_lengths::is_sampled(ticket_number t) const {
 
 void visit_lengths::begin(ticket_number t, double now) {
   if (is_sampled(t))
-    open_.emplace(t, now);
+    open_.emplace(t, span{now});
   while (open_.size() > open_max) {
     stride_ *= 2;
     std::erase_if(open_, [&](const auto& visit) { return !is_sampled(visit.first); });
   }
 }
 
+void visit_lengths::claim(ticket_number t) {
+  if (auto visit = open_.find(t); visit != open_.end())
+    visit->second.is_claimed = true;
+}
+
 void visit_lengths::end(ticket_number t, double now) {
   if (auto visit = open_.extract(t))
-    ended_.push_back({visit.mapped(), now});
+    ended_.push_back({visit.mapped().begun, now, visit.mapped().is_claimed});
   if (ended_.size() > ended_max) {
     complete_since_ = ended_.front().ended;
     ended_.pop_front();
@@ -59,48 +64,43 @@ void visit_lengths::end(ticket_number t, double now) {
     stride_ = std::max(stride_ / 2, 1u);
 }
 
-survival_curve visit_lengths::curve(double now) const {
-  enum class change : std::uint8_t { observed_from, ends, still_open };
-  std::vector<std::pair<double, change>> changes;
-  survival_curve result;
-  // A visit is evidence only from the age at which its end would have been kept.
-  auto add = [&](double begun, double until, change last) {
-    changes.emplace_back(std::max(complete_since_ - begun, 0.0), change::observed_from);
-    changes.emplace_back(until - begun, last);
-    result.oldest = std::max(result.oldest, until - begun);
+std::vector<age_bin> visit_lengths::count(const std::vector<double>& edges, double now) const {
+  std::vector<age_bin> bins(edges.size() - 1);
+  auto add = [&](double begun, double until, bool has_ended) {
+    // A visit is evidence only from the age at which its end would have been kept.
+    auto from = std::max(complete_since_ - begun, 0.0);
+    auto to = until - begun;
+    for (std::size_t i = 0; i < bins.size() && edges[i] <= to; ++i) {
+      bins[i].exposure +=
+          std::max(std::min(to, edges[i + 1]) - std::max(from, edges[i]), 0.0) / (edges[i + 1] - edges[i]);
+      bins[i].ended += has_ended && to < edges[i + 1] ? 1 : 0;
+    }
   };
   for (const auto& visit : ended_)
-    add(visit.begun, visit.ended, change::ends);
-  for (const auto& [ticket, begun] : open_)
-    add(begun, now, change::still_open);
-  std::sort(changes.begin(), changes.end());
+    add(visit.begun, visit.ended, true);
+  for (const auto& [ticket, visit] : open_)
+    add(visit.begun, now, false);
+  return bins;
+}
 
-  double at_risk = 0;
-  double hazard = 0;
-  double before = 0;
-  double late_seconds = 0; // in the later half of the observed ages
-  double late_ends = 0;
-  auto half = result.oldest / 2;
-  for (const auto& [age, what] : changes) {
-    late_seconds += at_risk * (std::max(age, half) - std::max(before, half));
-    before = age;
-    if (what == change::ends) {
-      hazard += 1 / std::max(at_risk, 1.0);
-      late_ends += age > half ? 1 : 0;
-      result.ages.push_back(age);
-      result.shares.push_back(std::exp(-hazard));
-    }
-    at_risk += what == change::observed_from ? 1 : -1;
+double visit_lengths::no_shows(double claimed_within, double claim_window, double now) const {
+  double turns = 2 + static_cast<double>(ended_.size()); // two are assumed, of which a twentieth expires
+  double unclaimed = 0.1;
+  for (const auto& visit : ended_)
+    unclaimed += !visit.is_claimed && visit.ended - visit.begun > 0.9 * claim_window ? 1 : 0;
+  for (const auto& [ticket, visit] : open_) {
+    bool is_late = !visit.is_claimed && now - visit.begun > claimed_within;
+    turns += visit.is_claimed || is_late ? 1 : 0;
+    unclaimed += is_late ? 1 : 0;
   }
-  result.residual = std::max(late_seconds / (late_ends + 0.5), 0.1);
-  return result;
+  return unclaimed / turns;
 }
 
 std::vector<double> visit_lengths::ages(double now) const {
   std::vector<double> all;
   all.reserve(open_.size());
-  for (const auto& [ticket, begun] : open_)
-    all.push_back(now - begun);
+  for (const auto& [ticket, visit] : open_)
+    all.push_back(now - visit.begun);
   std::sort(all.begin(), all.end());
   return all;
 }

@@ -29,6 +29,12 @@ struct survival_curve {
   moments summary() const;
 };
 
+/// What was seen of the visits between two ages.
+struct age_bin {
+  double ended = 0;
+  double exposure = 0; // the time that they spent there, in widths of the bin
+};
+
 /// Follows visits from their admission until they free their slot, whether or not the turn was claimed. Pure: times come
 /// with the calls, in seconds. Not thread-safe.
 class visit_lengths {
@@ -37,14 +43,18 @@ public:
   static constexpr std::size_t ended_max = 512;
 
   void begin(ticket_number t, double now);
+  void claim(ticket_number t);
   void end(ticket_number t, double now);
 
   /// Forgets the open visits, after updates may have been missed.
   void forget_open() { open_.clear(); }
 
-  /// The Nelson-Aalen estimate, without a `limit`. It counts open visits too: the first ones to end are the short ones, so
-  /// their mean alone would be too low.
-  survival_curve curve(double now) const;
+  /// One bin between each two of the ascending `edges`. Open visits count too: the first ones to end are the short ones,
+  /// so their mean alone would be too low.
+  std::vector<age_bin> count(const std::vector<double>& edges, double now) const;
+
+  /// The share of turns that expire unclaimed. Open ones count once they are older than `claimed_within`.
+  double no_shows(double claimed_within, double claim_window, double now) const;
 
   /// Of the sampled open visits, ascending.
   std::vector<double> ages(double now) const;
@@ -57,15 +67,16 @@ public:
 private:
   struct span {
     double begun = 0;
-    double ended = 0;
+    double ended = 0; // of an open visit: 0
+    bool is_claimed = false;
   };
 
   bool is_sampled(ticket_number t) const;
 
-  std::map<ticket_number, double> open_; // when each began
-  std::deque<span> ended_;               // the latest
-  double complete_since_ = 0;            // every sampled visit that ended later is in `ended_`
-  std::uint32_t stride_ = 1;             // a power of two
+  std::map<ticket_number, span> open_;
+  std::deque<span> ended_;    // the latest
+  double complete_since_ = 0; // every sampled visit that ended later is in `ended_`
+  std::uint32_t stride_ = 1;  // a power of two
 };
 
 } // namespace sluice::views

@@ -48,13 +48,18 @@ std::string_view word_of(unknown_wait why) {
 }
 
 sale_outline sale_outline::of(const domain::event_definition& d) {
-  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate == domain::gate_mode::renewed, domain::lane_weights(d)};
+  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate, domain::lane_weights(d)};
 }
 
 // ---- measuring -------------------------------------------------------------------------------------------------------
 
 void wait_estimator::set_outline(sale_outline outline) {
   outline_ = std::move(outline);
+  cache_.reset();
+}
+
+void wait_estimator::set_usual_visit(double seconds) {
+  usual_visit_ = seconds;
   cache_.reset();
 }
 
@@ -115,6 +120,8 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
     visits_.forget_open(); // some ended unseen
   for (auto t : u.admitted)
     visits_.begin(t, time);
+  for (auto t : u.entered)
+    visits_.claim(t);
   for (auto t : u.vacated)
     visits_.end(t, time);
 
@@ -181,9 +188,11 @@ wait_estimate wait_estimator::estimate(const queue_place& place, steady_time now
 wait_estimate wait_estimator::compute(const queue_place& place, double delay) const {
   using enum outlook;
   auto likely_time = solve(place, delay, likely, likely);
-  auto least = std::min(solve(place, delay, fast, fast), likely_time);
-  auto most = std::max(solve(place, delay, slow, slow), likely_time) + settings_.batch_ms / 1'000.0;
   auto turns = demand_until(place, 0, 0, likely).turns;
+  // The forecast of free places works in steps of time, which matter even where nothing is left to chance.
+  auto margin = active_ + turns > settings_.max_active_users ? 0.08 * likely_time + 4 : 0;
+  auto least = std::min(solve(place, delay, fast, fast), std::max(likely_time - margin, 0.0));
+  auto most = std::max(solve(place, delay, slow, slow), likely_time + margin) + settings_.batch_ms / 1'000.0;
   wait_estimate wait;
   wait.min_seconds = whole_seconds(delay + least);
   wait.max_seconds = whole_seconds(std::ceil(delay + std::min(most, longest_wait)));
@@ -191,10 +200,16 @@ wait_estimate wait_estimator::compute(const queue_place& place, double delay) co
   wait.soonest_seconds = whole_seconds(delay + turns * 60 / std::max(settings_.users_per_minute, 1u));
   if (may_sell_out(demand_until(place, delay, likely_time, likely).turns, likely_time))
     wait.unknown = unknown_wait::may_sell_out;
-  else if (most >= longest_wait ||
-           delay + solve(place, delay, likely, slow) > 3 * (delay + solve(place, delay, likely, fast)) + 5)
+  else if (likely_time >= longest_wait || depends_on_guess(place, delay))
     wait.unknown = unknown_wait::measuring;
   return wait;
+}
+
+bool wait_estimator::depends_on_guess(const queue_place& place, double delay) const {
+  using enum outlook;
+  constexpr double ratio_max = 6;
+  return outline_.gate != domain::gate_mode::fixed &&
+         delay + solve(place, delay, likely, slow) > ratio_max * (delay + solve(place, delay, likely, fast)) + 60;
 }
 
 wait_estimator::demand wait_estimator::demand_until(const queue_place& place, double delay, double time,
@@ -260,8 +275,11 @@ double wait_estimator::solve(const queue_place& place, double delay, outlook cha
       return true;
     // Visits that end before the opening leave their slots free.
     auto freed = vacancies(visits).until(delay + time);
+    // Some always give up without saying so. That shows only near the front, and their places are soon free again.
+    auto silent = (chance == outlook::fast ? 0.25 : chance == outlook::likely ? 0.1 : 0) * -std::expm1(-time / 1'200);
+    auto needed = wanted.turns - silent * (wanted.turns - 1);
     auto luck = sigmas * std::sqrt(std::max(freed.variance, 0.0) + wanted.variance);
-    return free + freed.count + luck + 0.4 >= wanted.turns && free + freed.count > 0; // slots are whole numbers
+    return free + freed.count + luck + 0.6 >= needed && free + freed.count > 0; // slots are whole numbers
   });
 }
 
@@ -284,17 +302,12 @@ const vacancy_forecast& wait_estimator::vacancies(outlook visits) const {
     room.rate = rate(outlook::likely);
     room.ages = visits_.ages(cache_->made);
     room.stride = visits_.stride();
-    room.measured = static_cast<double>(visits_.ended());
-    auto lengths = visits_.curve(cache_->made);
-    double longest = std::max(settings_.active_ttl_seconds, settings_.claim_window_seconds);
-    lengths.limit = outline_.renews_visits ? longest + 4 * lengths.oldest : std::max(longest, lengths.oldest) * 1.02;
-    // Nothing is known of visits that outlast all observed ones: they may end soon, or use up their time.
-    auto usual = std::max(std::min(lengths.residual, lengths.oldest), 0.1);
-    auto slowest = visits_.ended() < 5 ? 100 * lengths.limit : 4 * lengths.residual;
-    for (auto residual : {usual / 3, usual, slowest}) {
-      lengths.residual = residual;
+    constexpr double prior_visits = 5; // what the assumptions are worth
+    room.measured = static_cast<double>(visits_.ended()) + prior_visits;
+    auto assumed = visit_assumptions::of(outline_.gate, settings_);
+    assumed.usual = usual_visit_;
+    for (const auto& lengths : predict_lengths(assumed, visits_, cache_->made))
       made.emplace_back(lengths, room);
-    }
   }
   return made[static_cast<std::size_t>(visits)];
 }

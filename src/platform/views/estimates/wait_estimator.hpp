@@ -1,10 +1,10 @@
-// Estimates how long somebody in a queue still waits, or says why that is unknown. docs/reference/http.md has the method and its accuracy.
+// Estimates how long somebody in a queue still waits, or says why that is unknown. docs/explanation/waits.md has the method and its accuracy.
 #pragma once
 
 #include "base/core/time/clock_source.hpp"
 #include "domain/publications.hpp"
 #include "platform/views/estimates/vacancy_forecast.hpp"
-#include "platform/views/estimates/visit_lengths.hpp"
+#include "platform/views/estimates/visit_model.hpp"
 
 #include <cstdint>
 #include <map>
@@ -23,7 +23,7 @@ enum class unknown_wait : std::uint8_t {
   opening_delayed,
   standby,
   may_sell_out,
-  measuring, // the wait depends on how long visits last, and too few have ended
+  measuring, // the wait depends on how long visits last, and too little is known of that
 };
 
 std::string_view word_of(unknown_wait why);
@@ -33,7 +33,13 @@ struct wait_estimate {
   std::uint32_t max_seconds = 0;
   std::uint32_t likely_seconds = 0;
   std::uint32_t soonest_seconds = 0;                  // if only the rate held the queue back; sets the poll interval
-  std::optional<unknown_wait> unknown = std::nullopt; // then `min` and `max` are only loose bounds
+  std::optional<unknown_wait> unknown = std::nullopt; // then `min` and `max` say little
+
+  /// The figure that pages show; 0: less than a minute. `shownMinutes` in connection/ticket.js rounds alike.
+  std::uint32_t shown_minutes() const {
+    auto step = likely_seconds < 20 * 60 ? 1u : likely_seconds < 120 * 60 ? 5u : 15u;
+    return likely_seconds < 60 ? 0 : (likely_seconds + 20 * step) / (60 * step) * step;
+  }
 };
 
 /// What the estimate needs of an event's definition.
@@ -41,7 +47,7 @@ struct sale_outline {
   std::optional<wall_time> opens_at;
   std::uint64_t capacity = 0; // 0: it sells nothing
   bool has_raffle = false;
-  bool renews_visits = false;
+  domain::gate_mode gate{};
   std::vector<std::uint32_t> lane_weights{1};
 
   static sale_outline of(const domain::event_definition& d);
@@ -62,6 +68,12 @@ public:
   void set_outline(sale_outline outline);
 
   const sale_outline& outline() const { return outline_; }
+
+  /// The mean length of a visit in earlier sales, or in this one before the node started.
+  void set_usual_visit(double seconds);
+
+  /// Whether its own measurements outweigh that length.
+  bool has_measured_visits() const { return visits_.ended() >= 100; }
 
   /// `present`: by lane, who waits and is not away after this update.
   void observe(const domain::board_update& u, std::vector<std::uint32_t> present, steady_time now);
@@ -120,9 +132,11 @@ private:
   /// `delay`: seconds until the sale opens. So in the next ones, whose times count from the opening.
   wait_estimate compute(const queue_place& place, double delay) const;
   demand demand_until(const queue_place& place, double delay, double time, outlook crowd_outlook) const;
-  /// The time at which rate and free slots meet the demand, if chance and the crowd follow one outlook, and the visits that
-  /// outlast all observed ones another.
+  /// The time at which rate and free slots meet the demand, if chance and the crowd follow one outlook, and the lengths of
+  /// visits another.
   double solve(const queue_place& place, double delay, outlook chance, outlook visits) const;
+  /// Whether long visits would make the wait many times that of short ones. Fixed visits mostly last their full time.
+  bool depends_on_guess(const queue_place& place, double delay) const;
   bool may_sell_out(double turns, double time) const;
   const vacancy_forecast& vacancies(outlook visits) const;
   /// Admissions per second.
@@ -130,6 +144,7 @@ private:
 
   sale_outline outline_;
   visit_lengths visits_;
+  std::optional<double> usual_visit_;
   crowd seen_;
   std::optional<double> observed_; // when, last
   // Of the last update:

@@ -62,6 +62,8 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::visits_renewed& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void end_entry(const entry_stamp& at, event_number event);
+  /// The event has executed this command, which leaves no record.
+  void executed(const entry_stamp& at, event_number event, const domain::end_visits& c);
 
   /// The event's machine gets a message, at any replica. It reads its schedule then, which may leave no fact.
   void addressed(const entry_stamp& at, event_number event);
@@ -84,7 +86,11 @@ public:
     ticket_number former{}; // that lots were drawn for
     std::vector<std::string> party{};
     std::uint32_t lane = 0;
-    bool is_renewed = false; // its visit lasts longer than the first claim's answer says
+    bool is_renewed = false;          // its visit lasts longer than the first claim's answer says
+    log_time limit = log_time::max(); // by `maxVisitSeconds`
+    log_time unlimited_deadline{};    // if a restart of its timeout has lifted that limit
+    log_index claimed_at = 0;
+    std::optional<log_index> ended_at{}; // the entry in which the site ended its visit
     log_index joined_at = 0, admitted_at = 0;
     std::uint32_t found_waiting = 0; // tickets that waited, and were not away, when it joined
     std::uint32_t claim_level = 0;   // the feature level of its claim
@@ -267,6 +273,8 @@ private:
   bool is_postponed(event_number event, const line& l, wall_time now) const;
   void check_expiry(const entry_stamp& at, event_number event, line& l, ticket_number t);
   /// `restarted`: when the timeouts of waiting tickets last started again.
+  /// Gives an active ticket its full time from `now`, up to its limit.
+  static void extend(ticket& k, const domain::admission_settings& a, log_time now);
   static log_time waiting_deadline(const line& l, const ticket& k, std::optional<log_time> restarted);
   static log_time earliest_expiry(const line& l, const ticket& k);
   static log_time latest_expiry(const line& l, const ticket& k);

@@ -34,15 +34,16 @@ void line_checker::allow_for_suspension(const entry_stamp& at, event_number even
   const auto& a = l.definition->admission;
   auto now = phase(event, l, at.wall);
   bool postponed = is_postponed(event, l, at.wall);
-  auto extend = [&at](log_time& grace, std::uint32_t timeout) {
+  auto allow = [&at](log_time& grace, std::uint32_t timeout) {
     grace = std::max(grace, at.log + std::chrono::seconds{timeout});
   };
   if (l.waits.is_on || l.may_be_cold || postponed || now == domain::event_phase::paused)
     l.waits.last_possible = at.log;
   if (l.visits.is_on || l.may_be_cold || postponed) {
     l.visits.last_possible_at = at.index;
-    extend(l.claim_grace, a.claim_window_seconds);
-    extend(l.visit_grace, a.active_ttl_seconds);
+    l.visits.last_possible = at.log;
+    allow(l.claim_grace, a.claim_window_seconds);
+    allow(l.visit_grace, a.active_ttl_seconds);
   }
 }
 
@@ -60,7 +61,7 @@ void line_checker::restart_timeouts(const entry_stamp& at, event_number event, l
     auto shortest = std::numeric_limits<std::uint32_t>::max();
     for (const auto* d : definitions)
       shortest = std::min(shortest, k.state == ticket_state::admitted ? d->admission.claim_window_seconds
-                                                                      : d->admission.active_ttl_seconds);
+                                                                      : d->admission.visit_seconds());
     k.deadline = std::max(k.deadline, at.log + std::chrono::seconds{shortest});
   }
 }
@@ -73,6 +74,8 @@ void line_checker::check_expiry(const entry_stamp& at, event_number event, line&
   };
   if (is_suspended(l, k))
     return complain("while it could not have entered");
+  if (k.ended_at && *k.ended_at < at.index)
+    return complain("instead of completing");
   if (auto due = earliest_expiry(l, k); at.log < due)
     return complain(std::to_string((due - at.log).count()) + " ms early");
   auto due = std::max(latest_expiry(l, k), l.rates.back().from); // settings may have made it due at once
@@ -95,7 +98,18 @@ log_time line_checker::earliest_expiry(const line& l, const ticket& k) {
 log_time line_checker::latest_expiry(const line& l, const ticket& k) {
   if (k.state == ticket_state::waiting)
     return waiting_deadline(l, k, l.waits.last_possible);
-  return std::max(k.deadline, k.state == ticket_state::admitted ? l.claim_grace : l.visit_grace);
+  if (k.state == ticket_state::admitted)
+    return std::max(k.deadline, l.claim_grace);
+  bool may_have_restarted = l.visits.last_possible >= k.since;
+  return std::max({k.deadline, may_have_restarted ? k.unlimited_deadline : log_time{}, l.visit_grace});
+}
+
+void line_checker::extend(ticket& k, const domain::admission_settings& a, log_time now) {
+  auto deadline = now + std::chrono::seconds{a.active_ttl_seconds};
+  if (a.max_visit_seconds > 0)
+    k.limit = std::min(k.limit, now + std::chrono::seconds{a.max_visit_seconds});
+  k.deadline = std::max(k.deadline, std::min(deadline, k.limit));
+  k.unlimited_deadline = std::max(k.unlimited_deadline, deadline);
 }
 
 bool line_checker::is_suspended(const line& l, const ticket& k) {
@@ -125,7 +139,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   const auto& d = *l->definition;
   k->state = ticket_state::active;
   k->since = at.log;
-  k->deadline = at.log + std::chrono::seconds{d.admission.active_ttl_seconds};
+  k->deadline = at.log;
+  extend(*k, d.admission, at.log);
+  k->claimed_at = at.index;
   k->claim_level = at.level;
   l->last_visit[k->user] = f.ticket;
   if (!k->party.empty())
@@ -144,9 +160,22 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::v
     bool used_site = l->definition->gate == domain::gate_mode::renewed && asked_.used(event, t);
     if (k == nullptr || k->state != ticket_state::active || (!used_site && l->visits.last_possible_at != at.index))
       return fail(at, event, "the visit of ticket " + std::to_string(t.value) + " cannot go on");
+    if (k->deadline >= k->limit && l->visits.last_possible < k->since)
+      return fail(at, event, "the visit of ticket " + std::to_string(t.value) + " outlasts its limit", "timeouts");
+    if (k->ended_at && *k->ended_at < at.index)
+      return fail(at, event, "the visit of ticket " + std::to_string(t.value) + " goes on after its end", "timeouts");
     k->is_renewed = true;
-    k->deadline = std::max(k->deadline, at.log + std::chrono::seconds{l->definition->admission.active_ttl_seconds});
+    extend(*k, l->definition->admission, at.log);
   }
+}
+
+void line_checker::executed(const entry_stamp& at, event_number event, const domain::end_visits& c) {
+  const auto* d = definition(event);
+  if (d == nullptr || d->gate == domain::gate_mode::off)
+    return;
+  for (auto t : c.tickets)
+    if (auto* k = lines_.at(event).at(t); k != nullptr && k->claimed_at > 0 && k->claimed_at < at.index && !k->ended_at)
+      k->ended_at = at.index;
 }
 
 void line_checker::on(const entry_stamp& at, event_number event, const domain::ticket_ended& f) {

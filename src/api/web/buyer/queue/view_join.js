@@ -8,7 +8,8 @@ import { eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/
 import { preparation, waitingListLink } from './preparation.js';
 import { phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
-import { keepsCookies } from './way_back.js';
+import { worded } from '../ui/site_words.js';
+import { keepsCookies, wayOn } from './way_back.js';
 
 const eventFreshFor = 60_000;
 
@@ -76,7 +77,7 @@ export async function mount(root, { id, signal, go, title, step }) {
   const note = operatorMessage();
   const box = problemBox();
   const state = el('p', { class: 'state' });
-  const opens = timer(t`The sale opens in`, signal);
+  const opens = timer(worded(t`The sale opens in`), signal);
   opens.node.hidden = true;
   const who = joiner(event);
   const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
@@ -97,9 +98,9 @@ export async function mount(root, { id, signal, go, title, step }) {
   const form = el(
     'form',
     { class: 'join', novalidate: true },
-    el('label', { for: 'name', text: t`Your name (optional)` }),
-    name,
-    el('p', {
+    sells && el('label', { for: 'name', text: t`Your name (optional)` }),
+    sells && name,
+    sells && el('p', {
       id: 'name-help',
       class: 'muted small',
       text: t`Only you can see it, and it stays on this device. Your position in line is stored in this browser.`,
@@ -122,6 +123,8 @@ export async function mount(root, { id, signal, go, title, step }) {
       })
     : null;
   const elsewhere = el('p', { text: t`Join this line on the organiser's own website.` });
+  const invitation = el('h2', { text: t`Get in line` });
+  const toSite = el('p', { hidden: true }, wayOn(id));
 
   form.addEventListener('submit', async (e) => {
     e.preventDefault();
@@ -165,7 +168,7 @@ export async function mount(root, { id, signal, go, title, step }) {
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
       ),
-      el('section', { class: 'card' }, el('h2', { text: t`Get in line` }), state, opens.node, booked, who ? form : elsewhere),
+      el('section', { class: 'card' }, invitation, state, opens.node, booked, who ? form : elsewhere, toSite),
     ),
   );
 
@@ -186,37 +189,39 @@ export async function mount(root, { id, signal, go, title, step }) {
     const { opensAt, lineOpensAt } = event.saleWindow ?? {};
     const outside =
       s.phase === 'SCHEDULED' && opensAt
-        ? [t`The sale opens on ${opening(event)}.`, lineOpensAt ? t`You can join the line from ${lineOpening(event)}.` : ''].join(' ').trim()
+        ? [sells ? t`The sale opens on ${opening(event)}.` : t`Entry begins on ${opening(event)}.`, lineOpensAt ? t`You can join the line from ${lineOpening(event)}.` : ''].join(' ').trim()
         : event.raffle && s.phase === 'PREQUEUE'
           ? t`You can join the line already.`
           : p.outside;
     const isLate = opensLate(event, s.phase);
     const delay =
       s.phase === 'PREQUEUE'
-        ? t`The opening is delayed. You can join the line already.`
-        : t`The opening is delayed. You can join here as soon as the sale begins.`;
+        ? worded(t`The opening is delayed. You can join the line already.`)
+        : worded(t`The opening is delayed. You can join here as soon as the sale begins.`);
     const notOpen = isLate ? delay : `${p.name}. ${outside}`;
     const isAhead = !isLate && ['SCHEDULED', 'PREQUEUE'].includes(s.phase) && Boolean(event.saleWindow?.opensAt);
     opens.node.hidden = !isAhead;
     if (isAhead) opens.until(event.saleWindow.opensAt);
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
-    setText(state, isFull ? t`Everybody inside still has time to choose: you may have to wait a little.` : p.open ? waiting : notOpen);
+    setText(state, isFull ? worded(t`Everybody inside still has time to choose: you may have to wait a little.`) : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
     isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
     if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
     setText(submit, isForLists ? t`Go to the waiting list` : t`Join the line`);
     const shut = !isForLists && ['SCHEDULED', 'DRAINING', 'CLOSED', 'SOLD_OUT'].includes(s.phase);
     form.hidden = elsewhere.hidden = shut || (isMost && !isForLists && !store.journey(id).resume);
+    invitation.hidden = shut && !sells;
+    toSite.hidden = sells || (who && !['DRAINING', 'CLOSED'].includes(s.phase));
     if (prepare && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
-    if (comesToWait && !form.hidden && wasHidden) submit.click();
-    wasHidden = form.hidden;
+    if (comesToWait && !form.hidden && wasHidden && !document.prerendering) submit.click();
+    wasHidden = form.hidden || document.prerendering;
     table.show(a);
     note.show(s.message);
   };
   if (event.raffle)
-    opens.node.after(el('p', { class: 'muted small', text: t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.` }));
+    opens.node.after(el('p', { class: 'muted small', text: worded(t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.`) }));
   await refresh();
   every(3_000, () => document.visibilityState === 'visible' && refresh().catch(() => {}), signal);
 }

@@ -1,5 +1,5 @@
 // The position in line, until it is one's turn.
-import { ticketSubject } from '../../connection/ticket.js';
+import { shownMinutes, ticketSubject } from '../../connection/ticket.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
@@ -13,6 +13,8 @@ import { preloadPurchase } from '../purchase_loader.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
 import { follow } from '../client/stream.js';
+import { worded } from '../ui/site_words.js';
+import { wayOn } from './way_back.js';
 
 const speakEvery = 15_000;
 const stockEvery = 10_000;
@@ -29,11 +31,10 @@ const ends = {
   COMPLETED: [t`Your visit is complete`, t`Your bookings are kept. To book more, join the line again.`],
 };
 
-/// "20 to 25 minutes, by 19:42": from a few minutes on people look at the clock.
+/// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock.
 function turnAt(estimate) {
-  const text = wait(estimate);
-  if (estimate.max < 300) return text;
-  return t`${text}, by ${timeOfDay(api.now() + estimate.max * 1000)}`;
+  const minutes = shownMinutes(estimate);
+  return minutes < 5 ? wait(minutes) : t`${wait(minutes)}, at around ${timeOfDay(api.now() + minutes * 60_000)}`;
 }
 
 /// What is left of each price, as long as somebody looks.
@@ -83,7 +84,7 @@ export async function mount(root, context) {
   const behind = el('dd', { text: '…' });
   const why = el('p', { class: 'why', hidden: true });
   const advice = el('p', { class: 'muted small' });
-  const opens = timer(t`The sale opens in`, signal);
+  const opens = timer(worded(t`The sale opens in`), signal);
   opens.node.hidden = true;
   const calls = caller(event, signal);
   const fact = (name, value) => el('div', {}, el('dt', { text: name }), value);
@@ -123,8 +124,8 @@ export async function mount(root, context) {
 
   const enter = button(t`Enter now`, () => claim({ isPressed: true }), { class: 'main' });
   const left = timer(t`Time left to enter`, signal, () => claim());
-  const reopens = timer(t`The sale opens in`, signal);
-  const postponed = el('div', { hidden: true }, el('p', { text: t`Your turn is kept until the sale opens.` }), reopens.node);
+  const reopens = timer(worded(t`The sale opens in`), signal);
+  const postponed = el('div', { hidden: true }, el('p', { text: worded(t`Your turn is kept until the sale opens.`) }), reopens.node);
   const turn = el(
     'section',
     { class: 'card turn', hidden: true },
@@ -155,7 +156,7 @@ export async function mount(root, context) {
     const [what, text] = unknown
       ? [unknown.text, t`If you came by a link from another device, copy it there once more.`]
       : closed
-        ? [t`The sale has ended`, t`Nobody else is let in.`]
+        ? [worded(t`The sale has ended`), t`Nobody else is let in.`]
         : (ends[state] ?? ends.EXPIRED);
     waiting.hidden = turn.hidden = true;
     prepare?.remove();
@@ -163,14 +164,15 @@ export async function mount(root, context) {
     setText(heading, what);
     title(what);
     over.replaceChildren(
-      el('p', { text }),
+      el('p', { text: worded(text) }),
       el(
         'p',
         { class: 'actions' },
         closed ? null : button(t`Join again`, () => (store.restart(id), go()), { class: 'main' }),
-        el('a', { class: 'button', href: '#/', on: { click: () => store.restart(id) }, text: t`All events` }),
+        wayOn(id, () => store.restart(id)),
       ),
     );
+    say('');
     say(what, true);
     if (closed) {
       api.checkCancelled(id, signal);
@@ -201,7 +203,7 @@ export async function mount(root, context) {
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
     setText(label, lots ? t`taking part in the draw` : t`your position in line`);
-    setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
+    setText(ahead, lots ? worded(t`drawn when the sale opens`) : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
     const stopped = ['PAUSED', 'SOLD_OUT'].includes(v.phase);
     const { unknown } = v.estimatedWaitSeconds;
@@ -219,7 +221,8 @@ export async function mount(root, context) {
     if (v.state === 'AWAY') welcomed = api.now();
     const isBack = api.now() - welcomed < welcomeFor;
     const personal = [isBack && special.AWAY, isStandby ? special.STANDBY : !lots && special[unknown]].filter(Boolean).join(' ');
-    const reason = isLate && !isLatecomer ? t`The opening is delayed. You stay in line.` : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
+    const reason = isLate && !isLatecomer ? worded(t`The opening is delayed. You stay in line.`) : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
+    if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;
     setText(why, reason);
     title(lots ? t`In line` : t`${count(v.position)} in line`);
@@ -250,8 +253,8 @@ export async function mount(root, context) {
     if (isPostponed) {
       reopens.until(v.opensAt);
       left.node.hidden = true;
-      setText(heading, t`The sale is postponed`);
-      return title(t`The sale is postponed`);
+      setText(heading, worded(t`The sale is postponed`));
+      return title(worded(t`The sale is postponed`));
     }
     const turnEnds = v.claimBefore ?? v.expiresAt ?? claimed?.expiresAt;
     const holdEnds = Date.parse(claimed?.hold?.expiresAt); // the claim has started the hold of an `intent`

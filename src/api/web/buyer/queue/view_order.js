@@ -1,7 +1,7 @@
 // The order of one line, open to everybody: what is signed of it, and whether one's own receipt holds.
 import * as api from '../client/api.js';
 import { button, busy, el, isBusy, say } from '../ui/dom.js';
-import { count, moment, t, wait } from '../ui/format.js';
+import { count, moment, spokenTime, t } from '../ui/format.js';
 import { eventHead, problemBox } from '../ui/parts.js';
 import { canCheck, checkReceipt, isReceipt } from './receipt_check.js';
 import * as store from '../client/store.js';
@@ -16,7 +16,7 @@ function reportOf({ report, tickets, at }) {
     facts.push(
       fact(t`Let in`, count(report.admitted)),
       fact(t`Let in past somebody earlier`, report.overtaken === 0 ? t`nobody` : count(report.overtaken)),
-      fact(t`Half waited less than`, wait({ min: half, max: half })),
+      fact(t`Half waited less than`, spokenTime(Math.max(half, 1) * 1000)),
     );
   }
   return el('dl', { class: 'facts' }, facts);

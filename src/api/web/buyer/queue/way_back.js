@@ -1,5 +1,8 @@
 // A line in front of another site: where on that site somebody wanted to go before they came to wait.
 import * as store from '../client/store.js';
+import { el } from '../ui/dom.js';
+import { t } from '../ui/format.js';
+import { speaksOfSite } from '../ui/site_words.js';
 
 /// Takes `?to=` out of the address, and keeps it with the event. The server that sent people here may not have encoded it, so it
 /// is all that follows.
@@ -40,3 +43,13 @@ export function keepsCookies() {
 
 /// The site's front page for those who came here by themselves.
 export const wayBack = (event) => store.wayBack(event) ?? '/';
+
+/**
+ * A link for a page that has nothing more to offer: to the site behind the queue, or to the other events.
+ * @param {string} event
+ * @param {() => void} [onClick]
+ */
+export function wayOn(event, onClick = () => {}) {
+  const [href, text] = speaksOfSite() ? [wayBack(event), t`Try the site again`] : ['#/', t`All events`];
+  return el('a', { class: 'button', href, text, on: { click: onClick } });
+}

@@ -132,14 +132,12 @@ export function spokenTime(ms) {
   return words.join(' ');
 }
 
-export function wait({ min, max }) {
-  if (max < 10) return t`a few seconds`;
-  if (max < 60) return t`less than a minute`;
-  const [low, high] = [Math.floor(min / 60), Math.ceil(max / 60)];
-  if (high < 120)
-    return low >= 1 && low !== high ? t`${low} to ${high} minutes` : high === 1 ? t`about 1 minute` : t`about ${high} minutes`;
-  const [from, to] = [Math.floor(min / 3600), Math.ceil(max / 3600)];
-  return from === to ? t`about ${to} hours` : t`${from} to ${to} hours`;
+/** @param {number} minutes 0: less than one */
+export function wait(minutes) {
+  if (minutes < 2) return minutes ? t`about 1 minute` : t`less than a minute`;
+  if (minutes < 120) return t`about ${minutes} minutes`;
+  const hours = Math.floor(minutes / 60);
+  return minutes % 60 && hours < 6 ? t`about ${hours} hours ${minutes % 60} minutes` : t`about ${Math.round(minutes / 60)} hours`;
 }
 
 export const tickets = (n) => (n === 1 ? t`1 ticket` : t`${count(n)} tickets`);

@@ -1,5 +1,6 @@
 // Every code a visitor can meet, as a sentence and what to do next.
 import { moment, t } from './format.js';
+import { worded } from './site_words.js';
 
 const known = {
   SEAT_NOT_AVAILABLE: [t`Somebody else was faster: at least one of these seats is taken.`, t`Choose other seats.`],
@@ -80,7 +81,7 @@ const declined = {
 export function explain(problem) {
   const [text, next] = known[problem?.code] ?? [t`Something went wrong.`, t`Reload the page and try again.`];
   const isLong = ['TOO_MANY_REQUESTS', 'CLIENT_BLOCKED'].includes(problem?.code) && problem.retryAfterMs > 90_000;
-  return { text, next: isLong ? t`Try again after ${moment(Date.now() + problem.retryAfterMs)}.` : next };
+  return { text: worded(text), next: isLong ? t`Try again after ${moment(Date.now() + problem.retryAfterMs)}.` : worded(next) };
 }
 
 /// Why a payment failed, from the reservation's reason.
@@ -134,5 +135,5 @@ const phases = {
 /// `text` is for those in the line, `outside` for those in front of it.
 export function phase(word) {
   const [name, text, outside] = phases[word] ?? [word, ''];
-  return { name, text, outside: outside ?? text, open: word === 'OPEN' || word === 'QUEUEING' };
+  return { name: worded(name), text: worded(text), outside: worded(outside ?? text), open: word === 'OPEN' || word === 'QUEUEING' };
 }

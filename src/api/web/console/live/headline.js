@@ -31,6 +31,13 @@ function salesFigures(stats, failures) {
   ];
 }
 
+/** @param {{ttlSeconds: number, advisedTtlSeconds?: number}} visits */
+function timeoutAdvice({ ttlSeconds, advisedTtlSeconds: advised }, /** @type {boolean} */ hasQueue) {
+  if (advised && advised > ttlSeconds) return t`Visits are cut off: raise the timeout to ${count(advised)} s`;
+  if (advised && hasQueue && 2 * ttlSeconds > 3 * advised) return t`Places stand idle: lower the timeout to ${count(advised)} s`;
+  return t`in the last 30 s`;
+}
+
 /**
  * @param {any} event
  * @param {boolean} sells
@@ -72,6 +79,7 @@ export function headline(event, sells) {
       { label: t`Waiting`, value: count(stats.waitingUsers), detail: waitingDetail },
       { label: t`Admitted now`, value: count(stats.activeUsers), detail: t`of at most ${count(stats.maxActiveUsers)}` },
     ];
+    if (stats.visits) queue.push({ label: t`Using the site`, value: count(stats.visits.inUse), detail: timeoutAdvice(stats.visits, stats.waitingUsers > stats.awayUsers) });
     update(numbers, figures([...queue, ...(sells ? salesFigures(stats, failures) : [])]));
   }
 
