@@ -114,6 +114,10 @@ constexpr std::uint32_t screening_level = 6;
 constexpr std::uint32_t owner_index_level = 6;
 /// A payment is not restored under the id of a buyer's hold.
 constexpr std::uint32_t hold_check_level = 6;
+/// After a restore, bookings are frozen until they are compared, and sales can wait for an operator.
+constexpr std::uint32_t freeze_level = 6;
+/// A refund's id includes a time, so that a restored cluster does not use it again.
+constexpr std::uint32_t refund_stamp_level = 6;
 /// An event refuses joins before it runs out of queue numbers.
 constexpr std::uint32_t queue_bound_level = 6;
 /// A dispute can be an inquiry, and can change after it was decided.

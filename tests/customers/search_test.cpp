@@ -95,8 +95,9 @@ TEST_CASE("search: everything that a customer can tell finds them", "[support]")
     CHECK(feed.find(text) == texts{"ann 1 providerId"});
   tickets::ticket_signer signer{secret};
   auto code = signer.code_of({id, {{1}, 7, 0}});
-  for (const auto& text : {to_text(id), refund_id(id, 1), code, tickets::qr_text("https://t.example", code),
-                           tickets::booking_link("https://t.example", id, signer.booking_key_of(id))})
+  for (const auto& text :
+       {to_text(id), to_text(id) + "-1", to_text(id) + "-1_mjq3k0a1", code, tickets::qr_text("https://t.example", code),
+        tickets::booking_link("https://t.example", id, signer.booking_key_of(id))})
     CHECK(feed.find(text) == texts{"ann 1 reservationId"});
   auto as_on_receipt = to_text(id);
   for (std::size_t at = 28; at > 0; at -= 4)

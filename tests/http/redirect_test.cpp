@@ -212,7 +212,7 @@ TEST_CASE("refunds: buyers see amounts and states, and operators also reasons", 
   CHECK(r.text("/seats/0/id") == "A-1-3");
   CHECK(r.number("/amount") == 15'000);
   CHECK(r.number("/refundedAmount") == 5'000);
-  CHECK(r.text("/refunds/0/id") == id + "-1");
+  CHECK(r.text("/refunds/0/id").starts_with(id + "-1_"));
   CHECK(r.text("/refunds/0/seats/0/id") == "A-1-1");
   CHECK(r.text("/refunds/0/state") == "SUCCEEDED");
   CHECK(r.text("/refunds/1/state") == "FAILED");

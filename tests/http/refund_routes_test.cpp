@@ -36,6 +36,11 @@ struct booked_show {
                      {{"Idempotency-Key", key}});
   }
 
+  void check_names(const http_response& response, int number) {
+    CHECK(response.text("/refundId").starts_with(id + "-" + std::to_string(number) + "_"));
+    CHECK(response.text("/refundId") == shown().text("/refunds/" + std::to_string(number - 1) + "/id"));
+  }
+
   http_response stats() { return node.admin("GET", "/events/show/stats"); }
 
   std::ptrdiff_t refunds_sent() { return node.provider().count(domain::charge_step::refund); }
@@ -49,9 +54,9 @@ struct booked_show {
 } // namespace
 
 TEST_CASE_METHOD(booked_show, "scenario 18: two seats are refunded one after the other, each once", "[http]") {
-  CHECK(refund("k1", R"("seats":["A-1-2"])").text("/refundId") == id + "-1");
-  CHECK(refund("k2", R"("seats":["A-1-3"])").text("/refundId") == id + "-2");
-  CHECK(refund("k1", R"("seats":["A-1-2"])").text("/refundId") == id + "-1");
+  check_names(refund("k1", R"("seats":["A-1-2"])"), 1);
+  check_names(refund("k2", R"("seats":["A-1-3"])"), 2);
+  check_names(refund("k1", R"("seats":["A-1-2"])"), 1);
   CHECK(refund("k1", R"("seats":["A-1-4"])").problem() == "422 IDEMPOTENCY_KEY_REUSED");
   CHECK(refund("k3", R"("seats":["A-1-2"])").problem() == "422 BAD_VALUE");
   await("/refunds/1/state", "SUCCEEDED");
@@ -124,8 +129,9 @@ TEST_CASE_METHOD(booked_show, "scenario 19: a refused refund is owed until it is
   };
   CHECK(resolve("7").problem() == "404 NOT_FOUND");
   CHECK(resolve("1x").problem() == "400 BAD_ID");
-  CHECK(resolve("1").text("/refundId") == id + "-2");
-  CHECK(resolve("1").text("/refundId") == id + "-2");
+  CHECK(resolve("1_other").problem() == "404 NOT_FOUND");
+  check_names(resolve(shown().text("/refunds/0/id").substr(id.size() + 1)), 2);
+  check_names(resolve("1"), 2);
   await("/state", "REFUNDED");
   node.pass(1s);
   CHECK(refunds_sent() == 2);

@@ -140,11 +140,11 @@ public:
     feed(observe());
   }
 
-  void restore() {
+  void restore(restore_loss loss = {}) {
     ++catalogue.epoch;
     catalogue.restored_at = cluster.now.wall;
     restart();
-    feed(restore_begun{observe().sales, false});
+    feed(restore_begun{observe().sales, loss});
     pass(200ms);
   }
 

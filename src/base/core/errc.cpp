@@ -28,6 +28,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::too_many_seats, "TOO_MANY_SEATS"},
     {errc::sale_stopped, "SALE_STOPPED"},
     {errc::cancellation_closed, "CANCELLATION_CLOSED"},
+    {errc::reservation_frozen, "RESERVATION_FROZEN"},
     {errc::amount_mismatch, "AMOUNT_MISMATCH"},
     {errc::order_conflict, "ORDER_CONFLICT"},
     {errc::refund_too_large, "REFUND_TOO_LARGE"},

@@ -25,6 +25,7 @@ enum class errc : std::uint8_t {
   too_many_seats = 21,
   sale_stopped = 22,        // in this block, while its counts are in doubt
   cancellation_closed = 23, // the event's `cancelUntil` has passed, or is `never`
+  reservation_frozen = 24,  // it may have changed after the backup that was restored
 
   // 155..: a rule of the event refuses the items
   credits_exceeded = 155,

@@ -123,6 +123,7 @@ enum class planted : std::uint8_t {
   restarts_list_after_429, // a list that is throttled begins again at its first page
   accepts_for_good,        // an accepted mismatch hides every later difference of its payment
   sells_before_lag,        // after a restore, sales resume before the provider's list has caught up
+  refunds_frozen,          // after a restore, a frozen booking can be refunded
   stops_at_unknown_state,  // one payment in an unknown state ends the comparison
   // the catalogue
   blocks_again, // a request that comes twice takes effect twice, and blocks somebody who was let go
@@ -226,7 +227,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(cancel_skips_buyer), SLUICE_PLANTED(forgets_failed_refund), SLUICE_PLANTED(repeats_spent_key),
     SLUICE_PLANTED(resends_uncertain_refund), SLUICE_PLANTED(new_key_after_silence), SLUICE_PLANTED(ignores_provider_cap),
     SLUICE_PLANTED(restarts_list_after_429), SLUICE_PLANTED(accepts_for_good), SLUICE_PLANTED(sells_before_lag),
-    SLUICE_PLANTED(stops_at_unknown_state), SLUICE_PLANTED(keeps_withheld_refund),
+    SLUICE_PLANTED(refunds_frozen), SLUICE_PLANTED(stops_at_unknown_state), SLUICE_PLANTED(keeps_withheld_refund),
     SLUICE_PLANTED(keeps_late_payment), SLUICE_PLANTED(refunds_twice), SLUICE_PLANTED(repeats_stored_error),
     SLUICE_PLANTED(blocks_again), SLUICE_PLANTED(any_generation), SLUICE_PLANTED(commits_for_others),
     SLUICE_PLANTED(overtakes_stay), SLUICE_PLANTED(skips_rest), SLUICE_PLANTED(sells_in_doubt),

@@ -130,6 +130,7 @@ unsigned status_of(errc e) {
   case errc::in_a_party:
   case errc::already_queued:
   case errc::sale_stopped:
+  case errc::reservation_frozen:
   case errc::generation_over:
   case errc::amount_mismatch:
   case errc::order_conflict:

@@ -49,20 +49,20 @@ void area_cancellation::start(event_context& ctx, const placed_event& before, co
       continue;
     // The walk begins anew, and in a later entry, when the holds of this one are settled.
     auto areas = walk_ ? std::move(walk_->areas) : std::vector<cancelled_area>{};
-    areas.push_back({block, reason, clipped(by, reason_max)});
+    areas.push_back({block, reason, clipped(by, reason_max), refund_stamp(ctx.now())});
     record_area(ctx, "area_cancelled", areas.back());
     walk_ = area_cancellation_walk{std::move(areas), {}, std::nullopt, ctx.now().log + milliseconds{1}};
   }
 }
 
-std::optional<log_time> area_cancellation::next_deadline(const payment_totals& payments) const {
-  if (!walk_ || refund_capacity(payments) <= 0)
+std::optional<log_time> area_cancellation::next_deadline(const refund_sources& from) const {
+  if (!walk_ || refund_capacity(from) <= 0)
     return std::nullopt;
   return walk_->due;
 }
 
 void area_cancellation::advance(event_context& ctx, const refund_sources& from) {
-  auto due = next_deadline(from.payments);
+  auto due = next_deadline(from);
   if (!due || ctx.now().log < *due)
     return;
   walk_->due = ctx.now().log + cancellation_step;
@@ -77,9 +77,13 @@ void area_cancellation::advance(event_context& ctx, const refund_sources& from) 
   walk_.reset();
 }
 
-void area_cancellation::refund_late_owner(event_context& ctx, const std::string& user) const {
-  if (walk_)
-    ctx.send_to_session(user, areas_cancelled{walk_->areas});
+void area_cancellation::refund_late_owner(event_context& ctx, const refund_sources& from, const std::string& user) {
+  if (!walk_)
+    return;
+  if (!from.has_frozen)
+    return ctx.send_to_session(user, areas_cancelled{walk_->areas});
+  walk_->done = {};
+  walk_->after.reset();
 }
 
 bool area_cancellation::walk_owners(event_context& ctx, const refund_sources& from) {
@@ -87,7 +91,7 @@ bool area_cancellation::walk_owners(event_context& ctx, const refund_sources& fr
   auto rows = index.is_complete ? owner_index::rows_per_step : unindexed_rows_per_step;
   auto& walk = *walk_;
   const auto& book = from.room.book();
-  auto budget = from.sales.revenue() > 0 ? refund_capacity(from.payments) : unpaid_sessions_per_step;
+  auto budget = from.sales.revenue() > 0 ? refund_capacity(from) : unpaid_sessions_per_step;
   auto notify = [&](std::string user) {
     ctx.send_to_session(std::move(user), areas_cancelled{walk.areas});
     --budget;

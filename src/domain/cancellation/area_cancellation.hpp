@@ -45,11 +45,12 @@ public:
   /// Begins to refund the areas that were not cancelled `before`.
   void start(event_context& ctx, const placed_event& before, const std::string& reason, const std::string& by);
   void advance(event_context& ctx, const refund_sources& from);
-  /// If a walk is in progress, refunds a user whom it may have passed.
-  void refund_late_owner(event_context& ctx, const std::string& user) const;
+  /// If a walk is in progress, refunds a user whom it may have passed. While bookings are frozen, the walk
+  /// starts over instead.
+  void refund_late_owner(event_context& ctx, const refund_sources& from, const std::string& user);
 
-  /// Empty: there is no step left, or it waits for the provider.
-  std::optional<log_time> next_deadline(const payment_totals& payments) const;
+  /// Empty: there is no step left, or it waits for the provider or for frozen bookings.
+  std::optional<log_time> next_deadline(const refund_sources& from) const;
 
 private:
   /// Tells the next sessions. True: all were told.

@@ -24,6 +24,7 @@ bool event_cancellation::start(event_context& ctx, const cancel_event& c, const 
   walk_ = cancellation_walk{};
   walk_->progress = {c.reason, ctx.now().wall, from.sales.sold(), from.sales.revenue(), false};
   walk_->by = clipped(c.by, reason_max);
+  walk_->stamp = refund_stamp(ctx.now());
   // The walk begins in a later entry, when the pins of this one are settled and the blocks refuse new ones.
   walk_->due = ctx.now().log + milliseconds{1};
   begin_pass(from.room);
@@ -35,14 +36,14 @@ void event_cancellation::record_start(event_context& ctx) const {
   ctx.mark_board_changed();
 }
 
-std::optional<log_time> event_cancellation::next_deadline(const payment_totals& payments) const {
-  if (!is_in_progress() || (walk_->refunds && refund_capacity(payments) <= 0))
+std::optional<log_time> event_cancellation::next_deadline(const refund_sources& from) const {
+  if (!is_in_progress() || (walk_->refunds && refund_capacity(from) <= 0))
     return std::nullopt;
   return walk_->due;
 }
 
 void event_cancellation::advance(event_context& ctx, const refund_sources& from) {
-  auto due = next_deadline(from.payments);
+  auto due = next_deadline(from);
   if (!due || ctx.now().log < *due)
     return;
   auto& walk = *walk_;
@@ -57,7 +58,7 @@ void event_cancellation::advance(event_context& ctx, const refund_sources& from)
   }
   // A payment that completes later is refunded when its session reports it.
   if (from.sales.sold() > 0) {
-    auto budget = walk_queue(ctx, from, refund_capacity(from.payments));
+    auto budget = walk_queue(ctx, from, refund_capacity(from));
     if (walk.rows_left > 0 || !walk_restored(ctx, from.owners, budget))
       return;
   }
@@ -66,9 +67,15 @@ void event_cancellation::advance(event_context& ctx, const refund_sources& from)
   ctx.mark_board_changed();
 }
 
-void event_cancellation::refund_late_owner(event_context& ctx, const std::string& user) const {
-  if (walk_)
-    notify(ctx, user, true);
+void event_cancellation::refund_late_owner(event_context& ctx, const refund_sources& from, const std::string& user) {
+  if (!walk_)
+    return;
+  if (!from.has_frozen)
+    return notify(ctx, user, true);
+  walk_->progress.visited_all = false;
+  walk_->after.reset();
+  begin_pass(from.room);
+  ctx.mark_board_changed();
 }
 
 void event_cancellation::begin_pass(const waiting_room& room) {
@@ -109,7 +116,7 @@ bool event_cancellation::walk_restored(event_context& ctx, const owner_directory
 }
 
 void event_cancellation::notify(event_context& ctx, std::string user, bool refunds) const {
-  ctx.send_to_session(std::move(user), event_cancelled{refunds, walk_->progress.reason, walk_->by});
+  ctx.send_to_session(std::move(user), event_cancelled{refunds, walk_->progress.reason, walk_->by, walk_->stamp});
 }
 
 } // namespace sluice::domain

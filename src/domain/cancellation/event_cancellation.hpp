@@ -20,9 +20,10 @@ struct cancellation_walk {
   std::uint32_t rows_left = 0;         // of the queue table, in this pass
   std::optional<reservation_id> after; // the last of the restored reservations whose owner was told
   log_time due{};                      // of the next step
+  wall_time stamp{};                   // of its refunds
 
   static void fields(auto& m, auto& f) {
-    f(1, m.progress)(2, m.by)(3, m.refunds)(4, m.next)(5, m.after)(6, m.due)(7, m.rows_left);
+    f(1, m.progress)(2, m.by)(3, m.refunds)(4, m.next)(5, m.after)(6, m.due)(7, m.rows_left)(8, m.stamp);
   }
 
   friend bool operator==(const cancellation_walk&, const cancellation_walk&) = default;
@@ -46,11 +47,12 @@ public:
   bool start(event_context& ctx, const cancel_event& c, const refund_sources& from);
   void record_start(event_context& ctx) const;
   void advance(event_context& ctx, const refund_sources& from);
-  /// If the event is cancelled, refunds a user whom the walk may have passed.
-  void refund_late_owner(event_context& ctx, const std::string& user) const;
+  /// If the event is cancelled, refunds a user whom the walk may have passed. While bookings are frozen, the walk
+  /// starts over instead.
+  void refund_late_owner(event_context& ctx, const refund_sources& from, const std::string& user);
 
-  /// Empty: there is no step left, or it waits for the provider.
-  std::optional<log_time> next_deadline(const payment_totals& payments) const;
+  /// Empty: there is no step left, or it waits for the provider or for frozen bookings.
+  std::optional<log_time> next_deadline(const refund_sources& from) const;
 
   void describe(board_update& board) const {
     if (walk_)

@@ -29,11 +29,12 @@ struct refund_sources {
   const sales_totals& sales;
   const payment_totals& payments;
   bool has_used_waiting_lists;
+  bool has_frozen = false; // see sale_guard
 };
 
 /// How many more refunds may begin; can be negative.
-inline std::int64_t refund_capacity(const payment_totals& payments) {
-  return refunds_in_flight_max - payments.charges_open();
+inline std::int64_t refund_capacity(const refund_sources& from) {
+  return from.has_frozen ? 0 : refunds_in_flight_max - from.payments.charges_open();
 }
 
 } // namespace sluice::domain

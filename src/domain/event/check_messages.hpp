@@ -4,6 +4,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/session/session_messages.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,9 +20,27 @@ struct mismatches {
   // After a restore, from feature level 5; see restores.hpp.
   bool awaits_list = false;   // the provider's list has not yet caught up with the payments made after the backup
   bool awaits_orders = false; // no operator has confirmed that the shop has sent its orders again
+  // From feature level 6.
+  bool awaits_operator = false;            // who repeats the lost changes that no provider knows
+  bool books_lost_sales = false;           // only the last moments of the log are lost, so that needs no operator
+  std::vector<reservation_id> frozen = {}; // ascending: their payments differ, so a refund might be a second one
+  bool has_many_frozen = false;            // more than `frozen_max`: all are frozen, and none is listed
+
+  /// Every update of the serving board carries the list.
+  static constexpr std::size_t frozen_max = 256;
+
+  /// Whether the whole event waits after a restore.
+  bool is_waiting() const { return awaits_list || awaits_orders || awaits_operator; }
+
+  bool freezes_any() const { return is_waiting() || has_many_frozen || !frozen.empty(); }
+
+  bool freezes(const reservation_id& id) const {
+    return is_waiting() || has_many_frozen || std::binary_search(frozen.begin(), frozen.end(), id);
+  }
 
   static void fields(auto& m, auto& f) {
     f(1, m.count)(2, m.first)(3, m.stopped)(4, m.with_provider)(5, m.awaits_list)(6, m.awaits_orders);
+    f(7, m.awaits_operator)(8, m.books_lost_sales)(9, m.frozen)(10, m.has_many_frozen);
   }
 
   friend bool operator==(const mismatches&, const mismatches&) = default;
@@ -48,7 +67,11 @@ struct note_mismatches {
 
   static void fields(auto& m, auto& f) { f(1, m.found)(2, m.request_id); }
 
-  std::uint32_t level() const { return found.awaits_list || found.awaits_orders ? accounts_level : sale_checks_level; }
+  std::uint32_t level() const {
+    if (found.awaits_operator || found.books_lost_sales || !found.frozen.empty() || found.has_many_frozen)
+      return freeze_level;
+    return found.is_waiting() ? accounts_level : sale_checks_level;
+  }
 };
 
 /// Command of an operator: a mismatch is dealt with. With `parts`, a sale that only the payment provider knows is booked; their

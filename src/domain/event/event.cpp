@@ -95,7 +95,8 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
     return std::nullopt;
   auto sale = conditions(now);
   auto next = queue_.next_deadline(now, sale);
-  for (auto due : {cancellation_.next_deadline(payments_), cancelled_areas_.next_deadline(payments_),
+  auto refunds = for_refunds(now);
+  for (auto due : {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
                    waitlists_.next_deadline(now.log, sale.phase), announcement_.next_deadline(),
                    schedule_.next_deadline(definition(), now)})
     if (due)
@@ -193,8 +194,8 @@ block_sync::sale_flags event::sale_flags() const {
   return {.is_cancelled = cancellation_.is_cancelled(), .tracks_seats = seats_.is_tracking()};
 }
 
-refund_sources event::for_refunds() const {
-  return {room(), owners_, stock_, sales_, payments_, waitlists_.lists().was_used()};
+refund_sources event::for_refunds(const entry_time& now) const {
+  return {room(), owners_, stock_, sales_, payments_, waitlists_.lists().was_used(), guard_.has_frozen(now)};
 }
 
 event_waitlists::stock_sources event::for_waitlists() {

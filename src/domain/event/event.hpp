@@ -150,7 +150,7 @@ private:
   event_phase phase(wall_time now) const;
   queue_conditions conditions(const entry_time& now) const;
   block_sync::sale_flags sale_flags() const;
-  refund_sources for_refunds() const;
+  refund_sources for_refunds(const entry_time& now) const;
   event_waitlists::stock_sources for_waitlists();
   hold_routing::sources for_routing(wall_time now);
   event_erasure::targets for_erasure();

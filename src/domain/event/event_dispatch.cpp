@@ -95,14 +95,12 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const define_event& c) {
         on(ctx, put_off_definition{std::make_shared<const define_event>(c), definition_review::wait_steps});
       },
-      [&](const ask_cancel_deadline& t) {
-        ctx.send_to_session(t.user, cancel_deadline_is{t.reservation, definition().cancel_deadline()});
-      },
-      [&](const ask_return_deadline& t) {
-        ctx.send_to_session(t.user, return_deadline_is{t.wish, definition().cancel_deadline()});
-      },
       [&](const note_warm_up& c) { guard_.record_warm_up(ctx, c); },
       // Bookings
+      [&](const check_refund& t) {
+        auto id = std::visit([](const auto& c) { return c.reservation; }, t.wish);
+        ctx.send_to_session(t.user, refund_checked{t.wish, definition().cancel_deadline(), guard_.is_frozen(now, id)});
+      },
       [&](const types_changed& t) { routing_.count_types(ctx, t, waitlists_); },
       [&](const charges_changed& t) { payments_.add(ctx, t); },
       [&](const check_ins_changed& t) { sales_.add(ctx, t); },
@@ -129,10 +127,10 @@ void event::dispatch(event_context& ctx, const event_message& m) {
 /// `begin` and `finish` do the rest of what is due.
 void event::on(event_context& ctx, const pulse&) {
   auto current = phase(ctx.now().wall);
-  cancellation_.advance(ctx, for_refunds());
+  cancellation_.advance(ctx, for_refunds(ctx.now()));
   announcement_.advance(
       ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(), owners_});
-  cancelled_areas_.advance(ctx, for_refunds());
+  cancelled_areas_.advance(ctx, for_refunds(ctx.now()));
   waitlists_.advance(ctx, current, offer_screen(ctx));
 }
 
@@ -163,15 +161,18 @@ void event::on(event_context& ctx, const sale_settled& t) {
     return;
   owners_.add_buyer(t.user, queue_.book());
   if (!is_planted(planted::keeps_late_payment))
-    cancellation_.refund_late_owner(ctx, t.user);
+    cancellation_.refund_late_owner(ctx, for_refunds(ctx.now()), t.user);
 }
 
 // ---- reconciliation and restores ------------------------------------------------------------------------------------
 
 void event::on(event_context& ctx, const note_mismatches& c) {
   ctx.respond(done{});
+  bool had_frozen = guard_.has_frozen(ctx.now());
   guard_.set_mismatches(ctx, c.found);
   waitlists_.count_stock(ctx, for_waitlists());
+  if (had_frozen)
+    waitlists_.reconsider_skipped(errc::reservation_frozen);
 }
 
 void event::on(event_context& ctx, const settle_mismatch& c) {
@@ -187,8 +188,8 @@ void event::on(event_context& ctx, const check_restore& t) {
 void event::on(event_context& ctx, const owner_changed& t) {
   if (!owners_.set_owner(t))
     return;
-  cancellation_.refund_late_owner(ctx, t.user);
-  cancelled_areas_.refund_late_owner(ctx, t.user);
+  cancellation_.refund_late_owner(ctx, for_refunds(ctx.now()), t.user);
+  cancelled_areas_.refund_late_owner(ctx, for_refunds(ctx.now()), t.user);
 }
 
 // ---- operators ------------------------------------------------------------------------------------------------------
@@ -206,7 +207,7 @@ void event::on(event_context& ctx, const control_event& c) {
 }
 
 void event::on(event_context& ctx, const cancel_event& c) {
-  if (!cancellation_.start(ctx, c, for_refunds()))
+  if (!cancellation_.start(ctx, c, for_refunds(ctx.now())))
     return;
   blocks_.send_terms(ctx, sale_flags());
   waitlists_.define(ctx, for_waitlists(), cancellation_.is_cancelled());

@@ -361,10 +361,10 @@ struct charges_changed {
   std::int64_t owed = 0;      // their amount
 };
 
-/// Tell of a session: a buyer wants to cancel. Only the event has the current deadline; it replies with `cancel_deadline_is`.
-struct ask_cancel_deadline {
+/// Tell of a session. Only the event knows the current deadline and what is frozen; it replies with `refund_checked`.
+struct check_refund {
   std::string user;
-  reservation_id reservation;
+  refund_request wish;
 };
 
 /// Tell of a session. The event refuses the command, passes it to the reservation's owner, or replies with `restore_checked`.
@@ -389,10 +389,10 @@ using event_message = large_variant<std::variant<
     pulse, define_event, put_off_definition, control_event, put_off_removal, set_admission, join, leave, claim_turn,
     complete_visit, mark_away, come_back, steer, draw_places, state_order, renew_visits, count_received, stock_changed,
     stock_taken, holding_changed, visit_done, sale_settled, charges_changed, note_mismatches, settle_mismatch,
-    note_warm_up, ask_cancel_deadline, cancel_event, cap_admission, route_hold, types_changed, check_restore,
-    owner_changed, check_assignment, served_changed, person_served, check_ins_changed, set_off_sale,
-    ask_return_deadline, cancel_area, list_user, leave_waiting_list, offer_settled, offer_ended, reconsider_user,
-    buyer_standing, erase_users, deferred_erasure, session_released, note_retention, end_visits>>;
+    note_warm_up, check_refund, cancel_event, cap_admission, route_hold, types_changed, check_restore, owner_changed,
+    check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
+    leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users, deferred_erasure,
+    session_released, note_retention, end_visits>>;
 
 /// The user's own ticket.
 struct ask_ticket {

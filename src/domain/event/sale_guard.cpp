@@ -15,6 +15,14 @@ bool awaits_all(const mismatches& m, const placed_event& placed) {
 
 } // namespace
 
+bool sale_guard::is_frozen(const entry_time& now, const reservation_id& id) const {
+  return has_frozen(now) && state_.found.freezes(id);
+}
+
+bool sale_guard::has_frozen(const entry_time& now) const {
+  return now.level >= freeze_level && state_.found.freezes_any() && !is_planted(planted::refunds_frozen);
+}
+
 void sale_guard::record_warm_up(event_context& ctx, const note_warm_up& c) {
   if (c.revision != ctx.placed().revision)
     return ctx.refuse(errc::action_not_allowed, "the event changed during its warm-up; run it again");
@@ -37,6 +45,7 @@ void sale_guard::follow_definition(event_context& ctx, const define_event& c, co
                              found.awaits_orders || d.pays_externally());
   else if (before != nullptr && awaits_all(found, *before))
     found.stopped = stop_for_restore(ctx.placed(), false, false).stopped;
+  found.awaits_operator = state_.found.awaits_operator;
   set_mismatches(ctx, std::move(found));
 }
 
@@ -44,7 +53,8 @@ void sale_guard::set_mismatches(event_context& ctx, mismatches found) {
   const auto& blocks = ctx.placed().blocks;
   std::sort(found.stopped.begin(), found.stopped.end());
   std::erase_if(found.stopped, [&](block_number b) { return !b || b.value > blocks.size(); });
-  if (found.awaits_list || found.awaits_orders) // the sender may not know the latest definition
+  std::sort(found.frozen.begin(), found.frozen.end());
+  if (found.is_waiting()) // the sender may not know the latest definition
     found.stopped = stop_for_restore(ctx.placed(), false, false).stopped;
   if (found == state_.found)
     return;

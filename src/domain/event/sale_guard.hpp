@@ -11,7 +11,8 @@
 
 namespace sluice::domain {
 
-/// Keeps the last results, and stops the blocks that might otherwise sell a seat twice.
+/// Keeps the last results, stops the blocks that might otherwise sell a seat twice, and freezes the bookings that might
+/// otherwise be refunded twice.
 class sale_guard {
 public:
   struct stored {
@@ -32,6 +33,10 @@ public:
 
   /// Whether the shop has yet to send its orders again after a restore.
   bool awaits_orders() const { return state_.found.awaits_orders; }
+
+  /// The buyer cannot change a frozen booking, and Sluice pays out nothing for it.
+  bool is_frozen(const entry_time& now, const reservation_id& id) const;
+  bool has_frozen(const entry_time& now) const;
 
   bool lacks_required_warm_up(const event_definition& d) const {
     return d.warm_up == warm_up_policy::require && !state_.warm.has_passed();

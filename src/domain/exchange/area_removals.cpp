@@ -33,6 +33,7 @@ void remove_from_booking(reservation_handle r, const cancelled_area& cancelled) 
   refund.source = refund_source::event;
   refund.reason = cancelled.reason;
   refund.by = cancelled.by;
+  refund.stamp = cancelled.stamp;
   refund.amount = parts.kept.empty() ? r->left() : std::min(price_of(parts.returned), r->left());
   withhold_if_disputed(*r, refund);
   make_refund(r, std::move(refund), std::move(parts));

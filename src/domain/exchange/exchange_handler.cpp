@@ -66,6 +66,7 @@ void exchange_handler::on(const dependencies& d, const exchange_items& c) {
     spec.terms = terms_for_operator(*sale);
     spec.terms.is_booking = true;
   }
+  spec.terms.reservation = c.reservation.value_or(reservation_id{});
   running_.emplace(c.hold, c);
   d.placer.place(std::move(spec));
 }

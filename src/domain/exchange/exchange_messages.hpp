@@ -43,17 +43,6 @@ struct exchange_items {
   static std::uint32_t level() { return exchange_level; }
 };
 
-/// Tell of a session: a buyer wants to return part of a booking. The event replies with `return_deadline_is`.
-struct ask_return_deadline {
-  std::string user;
-  refund_reservation wish;
-};
-
-struct return_deadline_is {
-  refund_reservation wish;
-  std::optional<wall_time> deadline; // empty: buyers can never cancel
-};
-
 /// The seats of one block, or the places of one area, without their prices.
 struct part_stock {
   std::vector<seat_index> seats = {}; // ascending
@@ -94,8 +83,9 @@ struct cancelled_area {
   block_number block;
   std::string reason = {};
   std::string by = {};
+  wall_time stamp{}; // of its refunds
 
-  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.reason)(3, m.by); }
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.reason)(3, m.by)(4, m.stamp); }
 
   friend bool operator==(const cancelled_area&, const cancelled_area&) = default;
 };

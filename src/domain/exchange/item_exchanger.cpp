@@ -90,7 +90,7 @@ std::optional<refusal> item_exchanger::complete(const exchange_items& c, const h
   if (c.of_hold)
     change_hold(std::move(change), spec.hold);
   else
-    change_booking(std::move(change), spec.hold);
+    change_booking(std::move(change), spec);
   return std::nullopt;
 }
 
@@ -102,9 +102,9 @@ void item_exchanger::change_hold(items_exchanged change, const std::optional<hol
   ctx_.record(std::move(change));
 }
 
-void item_exchanger::change_booking(items_exchanged change, const hold_id& from) const {
+void item_exchanger::change_booking(items_exchanged change, const hold_spec& spec) const {
   auto r = reservations_.open(ctx_, *change.reservation);
-  replace_parts({r->hold, r->fence, {}, ctx_.user, {}, {}, from}, r->parts, change.parts);
+  replace_parts({r->hold, r->fence, {}, ctx_.user, {}, {}, spec.hold}, r->parts, change.parts);
   if (auto more = std::int64_t{count_of(change.parts)} - r->count(); more != 0)
     ctx_.tell_event(sale_settled{more, 0, {}, 0});
   r->tickets.replace(r->parts, change.parts, ticket_status::exchanged);
@@ -114,7 +114,9 @@ void item_exchanger::change_booking(items_exchanged change, const hold_id& from)
   r->changed = ctx_.now.wall;
   refund_record refund;
   auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(change.took);
-  refund.amount = std::min(price_of(change.gave) - new_price, r->left());
+  // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
+  bool is_refunded = spec.terms.is_frozen && r->pays_out(change.source);
+  refund.amount = is_refunded ? 0 : std::min(price_of(change.gave) - new_price, r->left());
   refund.source = change.source;
   refund.reason = change.reason;
   refund.by = change.by;

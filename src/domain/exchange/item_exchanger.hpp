@@ -25,7 +25,7 @@ public:
   void change_hold(items_exchanged change, const std::optional<hold_id>& from) const;
 
 private:
-  void change_booking(items_exchanged change, const hold_id& from) const;
+  void change_booking(items_exchanged change, const hold_spec& spec) const;
   /// Tells `change` to each block in which `before` and `after` differ.
   void replace_parts(replace_part change, const std::vector<priced_part>& before,
                      const std::vector<priced_part>& after) const;

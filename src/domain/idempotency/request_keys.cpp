@@ -71,8 +71,9 @@ std::optional<idempotency> key_of(const deferred_payment& t) {
   return payment != nullptr ? key_of(*payment) : std::nullopt;
 }
 
-std::optional<idempotency> key_of(const return_deadline_is& t) {
-  return key_of(t.wish);
+std::optional<idempotency> key_of(const refund_checked& t) {
+  const auto* refund = std::get_if<refund_reservation>(&t.wish);
+  return refund != nullptr ? key_of(*refund) : std::nullopt;
 }
 
 refusal missing_items_refusal() {

@@ -25,7 +25,7 @@ std::optional<idempotency> key_of(const book_at_box_office& c);
 std::optional<idempotency> key_of(const send_tickets& c);
 // Tells that continue a command.
 std::optional<idempotency> key_of(const deferred_payment& t);
-std::optional<idempotency> key_of(const return_deadline_is& t);
+std::optional<idempotency> key_of(const refund_checked& t);
 
 /// For a refund of items that the reservation lacks. Unlike any other BAD_VALUE it is remembered, since an exchange can add them.
 refusal missing_items_refusal();

@@ -2,6 +2,8 @@
 
 #include "base/core/text/text_id.hpp"
 
+#include <array>
+#include <charconv>
 #include <initializer_list>
 
 namespace sluice::domain {
@@ -12,6 +14,17 @@ template <class Enum>
 std::string_view word_at(Enum value, std::initializer_list<std::string_view> words) {
   auto index = static_cast<std::size_t>(value);
   return index < words.size() ? words.begin()[index] : std::string_view{};
+}
+
+std::string stamped_id(const reservation_id& reservation, std::uint32_t number, wall_time stamp) {
+  constexpr int base = 36;
+  auto id = to_text(reservation) + "-" + std::to_string(number);
+  if (stamp == wall_time{})
+    return id;
+  std::array<char, 16> digits{};
+  auto written =
+      std::to_chars(digits.data(), digits.data() + digits.size(), static_cast<std::uint64_t>(to_ms(stamp)), base);
+  return id.append("_").append(digits.data(), written.ptr);
 }
 
 } // namespace
@@ -40,8 +53,16 @@ std::string_view word_of(dispute_state s) {
   return word_at(s, {"NONE", "OPEN", "WON", "LOST", "INQUIRY"});
 }
 
-std::string refund_id(const reservation_id& reservation, std::uint32_t number) {
-  return to_text(reservation) + "-" + std::to_string(number);
+wall_time refund_stamp(const entry_time& now) {
+  return now.level >= refund_stamp_level ? now.wall : wall_time{};
+}
+
+std::string refund_id(const reservation_id& reservation, const refund_record& refund) {
+  return stamped_id(reservation, refund.number, refund.stamp);
+}
+
+std::string replacement_id(const reservation_id& reservation, const refund_record& refund) {
+  return stamped_id(reservation, refund.replaced_by, refund.replacement_stamp);
 }
 
 std::int64_t refunded_amount(const std::vector<refund_record>& refunds) {

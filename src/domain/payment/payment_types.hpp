@@ -176,7 +176,7 @@ constexpr bool forbids_refunds(dispute_state s) {
 }
 
 struct refund_record {
-  std::uint32_t number = 0; // within its reservation, from 1; the refund's id is "RESERVATION-NUMBER"
+  std::uint32_t number = 0; // within its reservation, from 1; part of the provider's idempotency key
   std::int64_t amount = 0;
   std::vector<priced_part> parts; // that went back on sale with it
   refund_state state = refund_state::pending;
@@ -188,12 +188,16 @@ struct refund_record {
   wall_time created{};
   std::uint32_t replaced_by = 0; // of a resolved one: the refund that pays its amount instead, and counts in its place
   std::string key = {};          // of the `refund_reservation` that made it; not in the feed
+  /// Part of its id, because a restored cluster uses numbers again: when it was made, or when the event or area was cancelled.
+  /// Zero below feature level 6.
+  wall_time stamp{};
+  wall_time replacement_stamp{}; // of `replaced_by`
 
   bool is_owed() const { return state == refund_state::failed || state == refund_state::uncertain; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
-    f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key);
+    f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;
@@ -263,8 +267,13 @@ std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED",
 std::string_view word_of(refund_source s);  // "buyer", "operator", "event", "provider", "shop"
 std::string_view word_of(dispute_state s);  // "NONE", "OPEN", "WON", "LOST", "INQUIRY"
 
-/// "RESERVATION-NUMBER"
-std::string refund_id(const reservation_id& reservation, std::uint32_t number);
+/// The stamp of a refund or cancellation that is made now.
+wall_time refund_stamp(const entry_time& now);
+
+/// "RESERVATION-NUMBER_STAMP", or "RESERVATION-NUMBER" without a stamp.
+std::string refund_id(const reservation_id& reservation, const refund_record& refund);
+/// The id of `refund.replaced_by`.
+std::string replacement_id(const reservation_id& reservation, const refund_record& refund);
 
 /// What the refunds take from their payment, whether it was paid out or is still owed. The rest can be refunded.
 std::int64_t refunded_amount(const std::vector<refund_record>& refunds);

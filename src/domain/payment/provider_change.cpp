@@ -125,7 +125,7 @@ void add_provider_refunds(reservation_handle r, const std::vector<refund_report>
                              [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
     bool replaces = owed != r->refunds.end();
     if (replaces) {
-      owed->replaced_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+      replace_by_next(r, *owed);
       move_refund(r, owed->number, refund_state::resolved);
     }
     amount = std::min(amount, r->left());

@@ -7,6 +7,7 @@
 #include "domain/money.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/refund_ledger.hpp"
+#include "domain/payment/restores.hpp"
 #include "domain/session/session_context.hpp"
 
 #include <algorithm>
@@ -112,7 +113,7 @@ void refund_handler::on(const cancel_reservation& c) {
     if (r->is_disputed() && !c.by_operator)
       return ctx_.refuse(errc::not_cancellable, "the payment is disputed; contact the organiser");
     if (ctx_.now.level >= cancel_deadline_level && !c.by_operator) // answered when the event has replied, in this entry
-      return ctx_.tell_event(ask_cancel_deadline{ctx_.user, c.reservation});
+      return ctx_.tell_event(check_refund{ctx_.user, c});
     cancel_booking(r, refund_by(refund_source::admin));
   } else if (r->cancelled_by == 0 && !r->is_cancelled_without_record()) { // otherwise the same answer again
     return ctx_.refuse(errc::not_cancellable,
@@ -121,13 +122,28 @@ void refund_handler::on(const cancel_reservation& c) {
   r.respond();
 }
 
-void refund_handler::on(const cancel_deadline_is& t) {
+void refund_handler::on(const refund_checked& t) {
+  std::visit([&](const auto& c) { this->execute(c, &t); }, t.wish);
+}
+
+bool refund_handler::clear_with_event(refund_request wish, const refund_checked* checked) {
+  if (checked == nullptr)
+    ctx_.tell_event(check_refund{ctx_.user, std::move(wish)});
+  else if (checked->is_frozen)
+    ctx_.respond(frozen_refusal());
+  return checked != nullptr && !checked->is_frozen;
+}
+
+void refund_handler::execute(const cancel_reservation& c, const refund_checked* checked) {
   // Another command of this entry may have assigned the reservation to somebody else, or cancelled it.
-  auto r = reservations_.open_or_refuse(ctx_, t.reservation);
+  auto r = reservations_.open_or_refuse(ctx_, c.reservation);
   if (!r)
     return;
   if (r->state == reservation_state::confirmed) {
-    if (auto why = why_too_late(t.deadline, ctx_.now.wall); why && !(t.deadline && is_planted(planted::cancels_late)))
+    if (!clear_with_event(c, checked))
+      return;
+    if (auto why = why_too_late(checked->deadline, ctx_.now.wall);
+        why && !(checked->deadline && is_planted(planted::cancels_late)))
       return ctx_.respond(std::move(*why));
     if (r->tickets.would_void_used(r->parts, {}))
       return ctx_.refuse(errc::already_checked_in, "a ticket of this booking was used; contact the organiser");
@@ -136,7 +152,7 @@ void refund_handler::on(const cancel_deadline_is& t) {
   r.respond();
 }
 
-void refund_handler::refund(const refund_reservation& c, const return_deadline_is* deadline) {
+void refund_handler::execute(const refund_reservation& c, const refund_checked* checked) {
   auto r = reservations_.open_or_refuse(ctx_, c.reservation);
   if (!r)
     return;
@@ -151,15 +167,17 @@ void refund_handler::refund(const refund_reservation& c, const return_deadline_i
   if (c.source == refund_source::buyer) {
     if (auto why = why_buyer_cannot_return(*r, c))
       return ctx_.respond(std::move(*why));
-    if (deadline == nullptr) // answered when the event has replied, in this entry
-      return ctx_.tell_event(ask_return_deadline{ctx_.user, c});
-    if (auto why = why_too_late(deadline->deadline, ctx_.now.wall))
+    if (!clear_with_event(c, checked))
+      return;
+    if (auto why = why_too_late(checked->deadline, ctx_.now.wall))
       return ctx_.respond(std::move(*why));
   }
   auto planned = plan_refund(*r, c);
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));
   auto& plan = std::get<refund_plan>(planned);
+  if (ctx_.now.level >= freeze_level && plan.amount > 0 && r->pays_out(c.source) && !clear_with_event(c, checked))
+    return;
   auto record = refund_by(c.source, c.reason, c.by);
   record.amount = plan.amount;
   record.key = c.key;
@@ -169,7 +187,7 @@ void refund_handler::refund(const refund_reservation& c, const return_deadline_i
   r.respond();
 }
 
-void refund_handler::on(const resolve_refund& c) {
+void refund_handler::execute(const resolve_refund& c, const refund_checked* checked) {
   auto r = reservations_.open_or_refuse(ctx_, c.reservation);
   if (!r)
     return;
@@ -196,11 +214,13 @@ void refund_handler::on(const resolve_refund& c) {
     return ctx_.refuse(errc::not_refundable, "the payment is disputed, so a retry could pay the buyer twice");
   } else if (c.retry && r->refunds.size() >= 2 * refunds_max) {
     return ctx_.refuse(errc::not_refundable, "the reservation has too many refunds; pay the buyer in another way");
+  } else if (c.retry && ctx_.now.level >= freeze_level && !clear_with_event(c, checked)) {
+    return;
   } else {
     auto retry = refund_by(owed.source == refund_source::provider ? refund_source::admin : owed.source, c.reason, c.by);
     retry.amount = owed.amount;
     if (c.retry)
-      owed.replaced_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+      replace_by_next(r, owed);
     move_refund(r, c.number, refund_state::resolved, &c);
     if (c.retry)
       add_refund(r, std::move(retry), false);

@@ -12,17 +12,20 @@ public:
       : ctx_{ctx}, reservations_{reservations} {}
 
   void on(const cancel_reservation& c);
-  void on(const cancel_deadline_is& t);
 
-  void on(const refund_reservation& c) { refund(c, nullptr); }
+  void on(const refund_reservation& c) { execute(c, nullptr); }
 
-  void on(const return_deadline_is& t) { refund(t.wish, &t); }
+  void on(const resolve_refund& c) { execute(c, nullptr); }
 
-  void on(const resolve_refund& c);
+  void on(const refund_checked& t);
 
 private:
-  /// `deadline`: the event's reply about a buyer's return; null: it was not asked.
-  void refund(const refund_reservation& c, const return_deadline_is* deadline);
+  // `checked`: the event's reply; null: it was not asked yet.
+  void execute(const cancel_reservation& c, const refund_checked* checked);
+  void execute(const refund_reservation& c, const refund_checked* checked);
+  void execute(const resolve_refund& c, const refund_checked* checked);
+  /// False: the booking is frozen and the command was refused, or it comes back in this entry with the event's reply.
+  bool clear_with_event(refund_request wish, const refund_checked* checked);
 
   const session_context& ctx_;
   reservation_table& reservations_;

@@ -100,6 +100,10 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   const auto& ctx = r.context();
   refund.number = static_cast<std::uint32_t>(r->refunds.size()) + 1;
   refund.created = ctx.now.wall;
+  // A cancellation that was under way in a backup makes the same refunds again. They keep their ids, so that a shop pays once.
+  bool has_stamp_of_cancellation = refund.source == refund_source::event && !refund.parts.empty() && !r->restored;
+  if (!has_stamp_of_cancellation)
+    refund.stamp = refund_stamp(ctx.now);
   if (refund.amount == 0 || is_paid_outside(r->pay.method))
     refund.state = refund_state::succeeded; // there is nothing to send
   if (refund.is_owed())
@@ -111,6 +115,11 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   auto added = refund_fact(r, r->refunds.back().number);
   added.is_new = is_new;
   ctx.record(std::move(added));
+}
+
+void replace_by_next(reservation_handle r, refund_record& owed) {
+  owed.replaced_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
+  owed.replacement_stamp = refund_stamp(r.context().now);
 }
 
 void move_refund(reservation_handle r, std::uint32_t number, refund_state state, const resolve_refund* resolution) {

@@ -18,6 +18,8 @@ void cancel_booking(reservation_handle r, refund_record refund);
 void make_refund(reservation_handle r, refund_record refund, divided_parts parts);
 /// Appends a record. `is_new`: its seats and amount leave the sale's totals.
 void add_refund(reservation_handle r, refund_record refund, bool is_new);
+/// The next refund that is added pays the amount of `owed` instead.
+void replace_by_next(reservation_handle r, refund_record& owed);
 void move_refund(reservation_handle r, std::uint32_t number, refund_state state,
                  const resolve_refund* resolution = nullptr);
 /// Sends the next refund if none is being sent, and publishes the reservation in the state that its refunds give it.

@@ -38,4 +38,11 @@ mismatches stop_for_restore(const placed_event& placed, bool awaits_list, bool a
   return found;
 }
 
+refusal frozen_refusal() {
+  return {errc::reservation_frozen,
+          "the reservation may have been refunded or changed after the backup that was restored; it is frozen until "
+          "the organiser has reconciled the event",
+          {}};
+}
+
 } // namespace sluice::domain

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/publications.hpp"
+#include "domain/replies.hpp"
 
 #include <string_view>
 
@@ -28,5 +29,7 @@ bool takes_money(const event_definition& d);
 
 /// Stops every block until the provider's list or the shop's orders have shown what was sold after the backup.
 mismatches stop_for_restore(const placed_event& placed, bool awaits_list, bool awaits_orders);
+
+refusal frozen_refusal();
 
 } // namespace sluice::domain

@@ -3,6 +3,7 @@
 #include "domain/box_office/box_office_rules.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
+#include "domain/payment/restores.hpp"
 #include "domain/schedule/sale_schedule.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 
@@ -74,6 +75,10 @@ bool is_box_office(const hold_routing::sources& from, const hold_spec& wish) {
   return (wish.terms.is_by_operator || is_shop_after_restore) && !from.is_cancelled;
 }
 
+bool changes_frozen_booking(const event_context& ctx, const hold_routing::sources& from, const hold_spec& wish) {
+  return wish.terms.is_booking && from.guard.is_frozen(ctx.now(), wish.terms.reservation);
+}
+
 std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase phase, const hold_spec& wish,
                                         const std::vector<priced_part>& taken) {
   if (wish.terms.has_no_visit)
@@ -85,6 +90,8 @@ std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase ph
 /// The last checks of a hold, since one that passes claims public stock. `taken` is all that it wants, with prices.
 std::optional<refusal> clear_for_grant(const event_context& ctx, const hold_routing::sources& from, const route_hold& t,
                                        const std::vector<priced_part>& taken) {
+  if (t.wish.terms.is_by_buyer && changes_frozen_booking(ctx, from, t.wish))
+    return frozen_refusal();
   if (auto why = why_not_exchange(ctx, from.phase, t.wish, taken))
     return why;
   // The leader's session has counted the member's items when the visit began, and would not hear of more.
@@ -139,6 +146,7 @@ void hold_routing::route(event_context& ctx, const sources& from, const route_ho
     routed.refused = std::make_shared<const refusal>(std::move(*why));
   } else {
     routed.currency = ctx.definition().currency;
+    routed.is_frozen = changes_frozen_booking(ctx, from, t.wish);
     routed.asked = net.size();
     grant(ctx, from, t, routed.parts, wanted_of(net));
   }

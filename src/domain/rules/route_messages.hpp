@@ -55,8 +55,10 @@ struct exchange_terms {
   bool is_by_buyer = false;  // after `cancelUntil` they must not cost less either
   bool has_no_visit = false; // which is enough only while nobody queues
   bool is_by_operator = false;
-  bool ignores_limits = false;   // no rule per buyer applies; quotas do
-  bool is_complimentary = false; // every item is free
+  bool ignores_limits = false;     // no rule per buyer applies; quotas do
+  bool is_complimentary = false;   // every item is free
+  reservation_id reservation = {}; // with `is_booking`
+  bool is_frozen = false;          // set from `hold_routed`
 };
 
 /// For a box office booking, and for its exchanges.
@@ -119,6 +121,7 @@ struct hold_routed {
   std::string currency = {};
   std::size_t asked = 0; // blocks; see `net_parts`
   std::shared_ptr<const refusal> refused = nullptr;
+  bool is_frozen = false; // the booking that is exchanged
 };
 
 /// Tell of the event: the user joined with these buyer groups.

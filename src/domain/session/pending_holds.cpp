@@ -50,6 +50,7 @@ std::optional<pending_hold> pending_holds::on(const hold_routed& t) {
   auto& p = found->second;
   p.stage = hold_stage::routed;
   p.routed = t;
+  p.spec.terms.is_frozen = t.is_frozen;
   p.outstanding = t.asked + 1;
   return count_reply(found);
 }

@@ -156,6 +156,9 @@ struct reservation {
 
   bool is_disputed() const { return forbids_refunds(dispute); }
 
+  /// Whether such a refund makes the provider or the shop pay. A shop's own and the box office's only record a payout.
+  bool pays_out(refund_source source) const { return source != refund_source::shop && !box_office; }
+
   /// Its payment has neither succeeded nor failed.
   bool is_being_paid() const {
     return state == reservation_state::paying || (state == reservation_state::stuck && pay.step != charge_step::refund);

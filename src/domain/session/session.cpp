@@ -126,7 +126,7 @@ private:
   void on(const one_of<payment_hint, abandon_payment> auto& c) { checkout().on(c); }
   void on(const one_of<begin_external_checkout, book_external, release_external> auto& c) { shop().on(c); }
   void on(const one_of<cancel_reservation, refund_reservation, resolve_refund> auto& c) { refunds().on(c); }
-  void on(const one_of<cancel_deadline_is, return_deadline_is> auto& t) { refunds().on(t); }
+  void on(const refund_checked& t) { refunds().on(t); }
   void on(const restore_payment& c) { restore_handler::on(for_restores(), c); }
   void on(const restore_checked& t) { requests_.restores.on(for_restores(), t); }
   void on(const one_of<assign_reservation, adopt_reservation, report_reservation> auto& m) { assignments().on(m); }
@@ -215,9 +215,11 @@ private:
 
   void on(const event_cancelled& t) {
     holds().drop_after_cancellation();
+    auto refund = refund_by(refund_source::event, t.reason, t.by);
+    refund.stamp = t.stamp;
     state_.reservations.open_each(ctx_, [&](reservation_handle r) {
       if (r->state == reservation_state::confirmed && t.refunds)
-        cancel_booking(r, refund_by(refund_source::event, t.reason, t.by));
+        cancel_booking(r, refund);
       charges().on_event_cancelled(r);
     });
   }

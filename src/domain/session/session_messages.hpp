@@ -227,10 +227,13 @@ struct cancel_reservation {
   static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.by_operator); }
 };
 
-/// Tell of the event, in reply to `ask_cancel_deadline`.
-struct cancel_deadline_is {
-  reservation_id reservation;
+using refund_request = std::variant<cancel_reservation, refund_reservation, resolve_refund>;
+
+/// Tell of the event, in reply to `check_refund`.
+struct refund_checked {
+  refund_request wish;
   std::optional<wall_time> deadline; // empty: buyers can never cancel
+  bool is_frozen = false;
 };
 
 /// Command of the payment desk: the outcome of a charge.
@@ -283,6 +286,7 @@ struct event_cancelled {
   bool refunds = false;
   std::string reason = {};
   std::string by = {};
+  wall_time stamp{}; // of the refunds
 };
 
 /// Tell of the event: the session writes `user_rescheduled` if the user has a booking or a live queue entry.
@@ -315,13 +319,13 @@ struct adopt_reservation {
 
 using session_message = large_variant<std::variant<
     pulse, hold_routed, groups_granted, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
-    part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge,
-    cancel_deadline_is, payment_hint, abandon_payment, begin_external_checkout, book_external, release_external,
-    refund_reservation, resolve_refund, note_provider_change, restore_payment, assign_reservation, deferred_payment,
-    event_cancelled, restore_checked, report_reservation, adopt_reservation, count_member, member_counted,
-    share_changed, share_excess, check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets,
-    set_offer_contact, exchange_items, book_at_box_office, return_deadline_is, areas_cancelled, join_waiting_list,
-    try_offer, withdraw_offer, watch_buyer, prepare_erasure, release_session, adopt_session, rename_partners>>;
+    part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge, refund_checked,
+    payment_hint, abandon_payment, begin_external_checkout, book_external, release_external, refund_reservation,
+    resolve_refund, note_provider_change, restore_payment, assign_reservation, deferred_payment, event_cancelled,
+    restore_checked, report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
+    check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact, exchange_items,
+    book_at_box_office, areas_cancelled, join_waiting_list, try_offer, withdraw_offer, watch_buyer, prepare_erasure,
+    release_session, adopt_session, rename_partners>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

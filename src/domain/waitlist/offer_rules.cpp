@@ -21,6 +21,7 @@ std::variant<hold_spec, errc> hold_for_turn(const waiting_wish& wish, block_numb
   else
     hold.best = best_wish{wish.quantity, wish.category, std::nullopt, 0, true, std::move(types)};
   hold.terms.is_booking = hold.terms.is_by_buyer = !gives.empty();
+  hold.terms.reservation = wish.reservation.value_or(reservation_id{});
   hold.gives = std::move(gives);
   return hold;
 }

@@ -63,6 +63,8 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
                                        .has_stopped_blocks = !f.found.stopped.empty(),
                                        .awaits_list = f.found.awaits_list,
                                        .awaits_orders = f.found.awaits_orders,
+                                       .awaits_operator = f.found.awaits_operator,
+                                       .has_frozen_bookings = f.found.freezes_any(),
                                        .is_before_opening = f.phase == domain::event_phase::scheduled ||
                                                             f.phase == domain::event_phase::prequeue,
                                        .warm_up_failure = f.warm.failure,

@@ -82,8 +82,9 @@ bool startup_job::awaits_comparison() {
   if (!folder.awaits_comparison())
     return false;
   auto seen = parts_.health.observe_readiness();
+  bool is_brief = folder.store().get_fact("restored-to-end") == std::to_string(parts_.who.founding_epoch);
   if (!seen.is_stopping && diagnosis::is_loaded(seen) &&
-      parts_.audits.is_restore_secured(folder.has_unlisted_payments()))
+      parts_.audits.is_restore_secured({folder.has_unlisted_payments(), is_brief}))
     folder.mark_compared();
   return folder.awaits_comparison();
 }

@@ -192,12 +192,17 @@ void check_sale(const sale_observation& sale, findings& out) {
   if (sale.awaits_orders)
     report(code::sale_restored, restored + "the shop has sent its orders again",
            "then run: sluicectl reconcile " + sale.id + " --accept orders --reason TEXT");
+  else if (sale.awaits_operator)
+    report(code::sale_restored, restored + "an operator has repeated the changes made since the backup",
+           "then run: sluicectl reconcile " + sale.id + " --repair");
   else if (sale.awaits_list)
     report(code::sale_restored, restored + "the payment provider's list has caught up",
            "see: sluicectl reconcile " + sale.id);
   else if (sale.has_mismatches)
     report(code::sale_inconsistent,
-           sale.has_stopped_blocks ? " failed reconciliation, and blocks are off sale" : " failed reconciliation",
+           sale.has_stopped_blocks    ? " failed reconciliation, and blocks are off sale"
+           : sale.has_frozen_bookings ? " failed reconciliation, and bookings are frozen"
+                                      : " failed reconciliation",
            "see the mismatches with: sluicectl reconcile " + sale.id);
   if (auto seconds = static_cast<std::uint64_t>(sale.queue.stalled_for / std::chrono::seconds{1}); seconds > 0)
     report(code::queue_stalled,

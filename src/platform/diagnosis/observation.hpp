@@ -104,6 +104,8 @@ struct sale_observation {
   bool has_stopped_blocks = false;
   bool awaits_list = false;   // of the provider, after a restore
   bool awaits_orders = false; // of the shop, likewise
+  bool awaits_operator = false;
+  bool has_frozen_bookings = false;
   bool is_before_opening = false;
   std::string warm_up_failure{}; // empty: none
   bool requires_warm_up = false;

@@ -43,7 +43,7 @@ public:
   history_watch& history() { return history_; }
 
   /// See reconciler::is_restore_secured.
-  bool is_restore_secured(bool has_unlisted) { return reconciler_.is_restore_secured(has_unlisted); }
+  bool is_restore_secured(reconciliation::restore_loss loss) { return reconciler_.is_restore_secured(loss); }
 
 private:
   result<std::string> search_or_replay(const indexing::event_feed& feed, const rpc::sale_request& request);

@@ -6,6 +6,7 @@
 #include "base/core/time/wall_correction.hpp"
 #include "services/reconciliation/metadata.hpp"
 #include "services/reconciliation/payment_rules.hpp"
+#include "services/reconciliation/repair_stock.hpp"
 
 #include <algorithm>
 #include <array>
@@ -69,15 +70,26 @@ public:
     return is_comparable(b) && !is_newer_than_list;
   }
 
-  bool undoes_strays() const { return in_.is_restored && in_.feature_level >= domain::accounts_level; }
+  bool undoes_strays() const { return in_.is_restored() && in_.feature_level >= domain::accounts_level; }
+
+  bool can_freeze() const { return in_.is_restored() && in_.feature_level >= domain::freeze_level; }
 
   bool needs_read(const booking& b, const provider_payment* p) const {
     if (p == nullptr)
       return b.last.state == domain::reservation_state::confirmed;
     if (p->is_stale || p->read_for == b.changed || !p->state)
       return p->is_stale;
-    auto is_new = [&](const mismatch& m) { return !is_accepted(in_.sale->records, m); };
-    return std::ranges::any_of(differences(b, *p, in_.feature_level), is_new) || unsent_change(b, *p);
+    return !open_differences(b, *p).empty() || unsent_change(b, *p);
+  }
+
+  /// Without those that an operator has settled: by accepting them or, after a restore, by naming the refunded items.
+  std::vector<mismatch> open_differences(const booking& b, const provider_payment& p) const {
+    auto all = differences(b, p, in_.feature_level);
+    std::erase_if(all, [&](const mismatch& m) {
+      return is_accepted(in_.sale->records, m) ||
+             (can_freeze() && m.kind == "PROVIDER_REFUND" && !has_unexplained_refund(b, p));
+    });
+    return all;
   }
 
   std::optional<domain::note_provider_change> unsent_change(const booking& b, const provider_payment& p) const {
@@ -93,7 +105,7 @@ private:
   bool may_be_ours(const account_payments& list, const reservation_id& id, const provider_payment& p) const {
     if (!p.metadata.empty())
       return is_of_sale(p.metadata, in_.sale_name);
-    return p.is_stale || (list.redirects && in_.is_restored && id.event() == in_.sale->placed->number);
+    return p.is_stale || (list.redirects && in_.is_restored() && id.event() == in_.sale->placed->number);
   }
 
   const comparison_input& in_;
@@ -109,6 +121,9 @@ public:
     compare_stock();
     compare_sums();
     selected_.each_booking([this](auto account, const auto& b, const auto* p) { compare_booking(account, b, p); });
+    for (const auto& b : sale_.records.book.all())
+      if (!has_listed_payment(b))
+        note_owner(b);
     // A payment that was refunded in part may have given up some of its seats, so the others claim theirs first.
     for (bool has_refunds : {false, true})
       selected_.each_unknown([&](auto account, const auto& id, const provider_payment& p) {
@@ -154,18 +169,49 @@ private:
     if (r.state == domain::reservation_state::paying && r.method == domain::payment_method::redirect && p != nullptr &&
         (p->is_stale || p->state == domain::payment_state::authorised))
       to_.hints.push_back({r.user, {r.reservation, r.account.name}});
-    if (!selected_.is_due(account, b) || has_given_up_)
+    if (has_given_up_)
       return;
-    if (p == nullptr || p->is_stale) {
-      to_.is_complete = to_.is_complete && !selected_.needs_read(b, p);
+    if (bool is_due = selected_.is_due(account, b); !is_due || p == nullptr || p->is_stale) {
+      to_.is_complete = to_.is_complete && !(is_due && selected_.needs_read(b, p));
+      if (is_frozen(b) && may_differ(b, p))
+        to_.frozen.insert(r.reservation);
       return;
     }
     has_given_up_ = !p->state && is_planted(planted::stops_at_unknown_state);
-    for (auto& m : differences(b, *p, in_.feature_level))
-      if (bool frees = m.fix == mismatch::repair::cancel; add(std::move(m)) && frees)
-        release(r.parts);
+    auto open = selected_.open_differences(b, *p);
+    if (open.empty())
+      note_owner(b);
+    for (auto& m : open) {
+      if (m.fix == mismatch::repair::cancel)
+        stock_.release(r.parts);
+      if (is_frozen(b) && m.kind != "DISPUTED" && m.kind != "NOT_REFUNDED") {
+        to_.frozen.insert(r.reservation);
+        m.remedy += ". Until then, the booking is frozen";
+      }
+      to_.mismatches.push_back(std::move(m));
+    }
     if (auto change = p->read_for == b.changed ? selected_.unsent_change(b, *p) : std::nullopt)
       to_.changes.push_back({r.user, std::move(*change)});
+  }
+
+  /// A restore freezes all bookings, and comparisons only release them. A later refund in the dashboard freezes nothing.
+  bool is_frozen(const booking& b) const {
+    bool has_seats = b.last.state == domain::reservation_state::confirmed || !is_comparable(b);
+    return selected_.can_freeze() && has_seats && sale_.found.freezes(b.last.reservation);
+  }
+
+  /// For a booking that cannot be compared in this round.
+  bool may_differ(const booking& b, const provider_payment* p) const {
+    if (std::binary_search(sale_.found.frozen.begin(), sale_.found.frozen.end(), b.last.reservation))
+      return true;
+    return p != nullptr &&
+           (has_unexplained_refund(b, *p) || (p->is_stale && sale_.found.awaits_list && is_comparable(b)));
+  }
+
+  /// The seats of a booking that is as the backup had it may have been exchanged since, so they prove nothing.
+  void note_owner(const booking& b) {
+    if (selected_.can_freeze() && b.last.state == domain::reservation_state::confirmed && b.changed > in_.restored_at)
+      stock_.mark_resold(domain::wanted_of(b.last.parts));
   }
 
   void compare_unknown(const account_payments& list, const reservation_id& id, const provider_payment& p) {
@@ -223,16 +269,28 @@ private:
     m.detail.insert(0, "the provider took " + money_text(lost.amount, lost.currency));
     if (is_accepted(sale_.records, m))
       return;
+    auto refunded = p.report.refunded.value_or(0);
+    bool is_in_doubt = refunded > 0 && selected_.can_freeze();
+    if (is_in_doubt) // before it is booked, so that it is never without the freeze
+      to_.frozen.insert(lost.reservation);
+    auto kept = is_in_doubt ? stock_.without_resold(lost.parts, lost.amount, refunded) : lost.parts;
     if (lost.parts.empty() || lost.currency != sale_.placed->definition.currency) {
       m.remedy = std::string{lost.parts.empty() ? "its seats are not in the event" : "the event has another currency"} +
                  ": apply the file as it was when they were sold, or refund the payment at the provider";
-    } else if (std::ranges::all_of(lost.parts, [this](const auto& part) { return claim(part); })) {
+    } else if (kept.empty()) {
+      m.remedy =
+          "it was refunded in part, and all its seats were sold again. If the rest is a fee that you kept, accept the mismatch; otherwise refund it at the provider";
+    } else if (stock_.claim(kept)) {
       m.fix = mismatch::repair::book;
-      m.remedy = "book its seats as sold";
+      m.remedy = kept == lost.parts ? "book its seats as sold" : "book those of its seats that were not sold again";
+      m.is_certain = refunded == 0 && !stock_.needs_release(kept);
+      if (refunded == 0)
+        stock_.mark_resold(kept);
+      lost.parts = std::move(kept);
       m.lost_sale = std::move(lost);
     } else {
       m.remedy =
-          "its seats are taken. If they are only held, repair once that hold has ended. If their buyer returned "
+          "its seats are taken. If they are only held, repair once that hold has ended. If the booking that has them returned "
           "them after the backup, return them again with `sluicectl refund create ID --seat SEAT --amount 0 --reason TEXT`, and repair. If "
           "their buyer exchanged them, repeat that with `sluicectl reservation exchange`, and repair. If "
           "they are sold twice, refund one of the two payments at the provider";
@@ -257,12 +315,9 @@ private:
     to_.awaits_list = sale_.found.awaits_list && (!has_caught_up || to_.provider == list_outcome::away);
   }
 
-  /// False: an operator has accepted it.
-  bool add(mismatch m) {
-    if (is_accepted(sale_.records, m))
-      return false;
-    to_.mismatches.push_back(std::move(m));
-    return true;
+  void add(mismatch m) {
+    if (!is_accepted(sale_.records, m))
+      to_.mismatches.push_back(std::move(m));
   }
 
   std::vector<domain::wanted_part> parts_in(const provider_payment& p) {
@@ -271,42 +326,12 @@ private:
     return places_->parts_in(p.metadata);
   }
 
-  block_stock& stock_after_repair(block_number block) {
-    auto [left, is_new] = stock_after_repair_.try_emplace(block);
-    if (auto known = sale_.stock.find(block); is_new && known != sale_.stock.end())
-      left->second = known->second;
-    return left->second;
-  }
-
-  /// A repair cancels before it books, so a lost sale can have these seats.
-  void release(const std::vector<domain::priced_part>& parts) {
-    for (const auto& part : parts) {
-      auto& left = stock_after_repair(part.block);
-      left.available += part.area ? part.quantity : 0;
-      for (const auto& seat : part.seats)
-        if (seat.seat < left.seats.size())
-          left.seats[seat.seat] = domain::seat_status::available;
-    }
-  }
-
-  /// Whether the part is free, and no other lost sale has it.
-  bool claim(const domain::wanted_part& part) {
-    auto& left = stock_after_repair(part.block);
-    if (left.available < part.quantity)
-      return false;
-    left.available -= part.quantity;
-    return std::ranges::all_of(part.seats, [&](seat_index s) {
-      return s < left.seats.size() &&
-             std::exchange(left.seats[s], domain::seat_status::confirmed) == domain::seat_status::available;
-    });
-  }
-
   const comparison_input& in_;
   const sale_snapshot& sale_;
   selection selected_;
   comparison to_;
   std::optional<place_finder> places_;
-  std::map<block_number, block_stock> stock_after_repair_;
+  repair_stock stock_{sale_};
   bool has_given_up_ = false; // only by a planted bug
 };
 

@@ -7,6 +7,8 @@
 #include "services/reconciliation/provider_payment.hpp"
 #include "services/reconciliation/sale_snapshot.hpp"
 
+#include <set>
+
 namespace sluice::reconciliation {
 
 /// One account's payments of the sale. They were listed before the snapshot was taken, so each of them that the cluster
@@ -38,7 +40,9 @@ struct comparison_input {
   std::string sale_name;
   wall_time now{};
   std::uint32_t feature_level = 0;
-  bool is_restored = false; // the cluster was restored at some time
+  wall_time restored_at{}; // zero: the cluster was never restored
+
+  bool is_restored() const { return restored_at != wall_time{}; }
 };
 
 struct wanted_read {
@@ -59,9 +63,10 @@ struct comparison {
   std::vector<mismatch> mismatches; // without those that an operator accepted; see also `listed_mismatches`
   list_outcome provider = list_outcome::not_asked; // of all accounts together
   std::string provider_failure;
-  bool lacks_a_list = false; // one of the accounts offers none
-  bool is_complete = true;   // false: some payments are still to be read
-  bool awaits_list = false;  // see domain::mismatches
+  bool lacks_a_list = false;       // one of the accounts offers none
+  bool is_complete = true;         // false: some payments are still to be read
+  bool awaits_list = false;        // see domain::mismatches
+  std::set<reservation_id> frozen; // likewise
   std::vector<for_session<domain::note_provider_change>> changes;
   std::vector<for_session<domain::payment_hint>> hints;
   std::vector<domain::restore_payment> strays; // checkouts and authorisations that a restored cluster does not know

@@ -284,7 +284,7 @@ comparison_input comparison_round::input_of(const context& c) const {
           sale_name(c.sale.id(), c.sale.status.sale_key),
           c.now.wall,
           c.node.catalogue->feature_level,
-          c.node.is_restored()};
+          c.node.catalogue->restored_at};
 }
 
 } // namespace sluice::reconciliation

@@ -5,6 +5,7 @@
 #include "domain/event/event_messages.hpp"
 #include "domain/replies.hpp"
 #include "services/reconciliation/comparison.hpp"
+#include "services/reconciliation/restore_loss.hpp"
 
 #include <variant>
 
@@ -31,6 +32,7 @@ struct sale_status {
   bool awaits_list = false;
   std::uint32_t checkouts_open = 0;
   std::uint64_t checkouts_total = 0;
+  bool awaits_operator = false;
   bool is_idle = false; // nobody has used or changed it lately
 
   /// It is closed and has taken place, so nothing more will be sold.
@@ -38,9 +40,14 @@ struct sale_status {
 };
 
 inline sale_status status_of(std::shared_ptr<const domain::placed_event> placed, const domain::board_update& board) {
-  return {std::move(placed),    board.sale_key,          board.phase == domain::event_phase::closed,
-          board.revenue > 0,    board.found.awaits_list, board.checkouts_open,
-          board.checkouts_total};
+  return {std::move(placed),
+          board.sale_key,
+          board.phase == domain::event_phase::closed,
+          board.revenue > 0,
+          board.found.awaits_list,
+          board.checkouts_open,
+          board.checkouts_total,
+          board.found.awaits_operator};
 }
 
 // ---- outputs ---------------------------------------------------------------------------------------------------------
@@ -136,7 +143,7 @@ struct tick {};
 /// This node has restored or recovered the cluster, which does not serve yet.
 struct restore_begun {
   std::vector<sale_status> sales;
-  bool has_unlisted = false; // the old cluster made payments that no provider lists
+  restore_loss loss = {};
 };
 
 struct operator_request {

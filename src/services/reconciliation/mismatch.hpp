@@ -15,6 +15,7 @@ constexpr std::string_view unchecked_id = "unchecked";
 constexpr std::string_view unlisted_id = "unlisted";
 constexpr std::string_view catching_up_id = "catching-up";
 constexpr std::string_view orders_id = "orders";
+constexpr std::string_view restored_id = "restored";
 
 struct mismatch {
   enum class repair : std::uint8_t { none, book, cancel };
@@ -31,6 +32,7 @@ struct mismatch {
   std::string user = {};
   std::optional<domain::restore_payment> lost_sale = {};      // of `repair::book`
   std::optional<domain::note_provider_change> on_accept = {}; // records the difference as a refund
+  bool is_certain = false; // of `repair::book`: nothing was refunded, and its seats are free without another repair
 };
 
 } // namespace sluice::reconciliation

@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "domain/money.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 
@@ -104,7 +105,7 @@ private:
     } else if (missing > own.most && reports_refunds(p_)) {
       add("PROVIDER_REFUND", subject() + " was refunded " + money(missing - own.most) + " outside Sluice",
           "the refund is recorded, and the seats stay sold. To return seats without more money, use `sluicectl refund "
-          "create ID --seat SEAT --amount 0 --reason TEXT`. Then accept the mismatch");
+          "create ID --seat SEAT --amount 0 --reason TEXT`. Then accept the mismatch, if it remains");
     } else if (missing > own.most) {
       // Without Sluice's own refunds, so that one of those does not make an accepted difference look new.
       auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + own.most),
@@ -209,6 +210,16 @@ bool is_comparable(const booking& b) {
 
 std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level) {
   return payment_comparer{b, p, feature_level}.run();
+}
+
+bool has_unexplained_refund(const booking& b, const provider_payment& p) {
+  std::int64_t unexplained = 0;
+  for (const auto& r : b.refunds)
+    if (r.source == domain::refund_source::provider && r.state != refund_state::failed)
+      unexplained += r.amount;
+    else if (r.source == domain::refund_source::admin && r.amount == 0)
+      unexplained -= std::min(unexplained, domain::price_of(r.parts));
+  return unexplained > 0 || missing_of(b, p) > refunds_of(b, true).most;
 }
 
 std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,

@@ -22,6 +22,9 @@ bool is_comparable(const booking& b);
 /// Including those that an operator accepted.
 std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level);
 
+/// Whether the provider has returned money that Sluice did not send, and for which no operator has returned items since.
+bool has_unexplained_refund(const booking& b, const provider_payment& p);
+
 /// The refunds and the dispute that the provider reports and the session has not recorded; empty: there are none.
 std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
                                                               std::uint32_t feature_level);

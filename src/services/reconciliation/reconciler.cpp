@@ -91,7 +91,7 @@ void reconciler::update_followers(const instant& now) {
 void reconciler::take(const instant& now, const restore_begun& in, outputs& out) {
   for (auto& known : sales_)
     abandon(known.first, known.second, out);
-  restore_.emplace(now, in);
+  restore_.emplace(now, in, node_.catalogue->feature_level);
 }
 
 void reconciler::take(const instant&, const operator_request& in, outputs& out) {

@@ -1,6 +1,6 @@
 // Compares the sales that this node leads, in the background and when an operator asks. It tells each event what it found,
 // which stops the blocks in doubt, and tells sessions what the provider says of their payments. Seats change hands only by an
-// operator's command.
+// operator's command, except for the last sales before a restore to the end of the log.
 #pragma once
 
 #include "services/reconciliation/hint_sender.hpp"

@@ -4,19 +4,43 @@
 
 namespace sluice::reconciliation {
 
-restore_guard::restore_guard(const instant& now, const restore_begun& restore) {
+namespace {
+
+/// What the sale waits for; it may be nothing.
+domain::mismatches waits_of(const sale_status& sale, restore_loss loss, wall_time now, bool can_freeze) {
+  const auto& d = sale.placed->definition;
+  bool is_external = d.pays_externally();
+  bool has_provider = !is_external && (domain::takes_money(d) || sale.has_revenue);
+  if (loss.has_unlisted && (is_external || has_provider)) {
+    auto found = domain::stop_for_restore(*sale.placed, has_provider, is_external);
+    found.first = unlisted_payments(*sale.placed).detail; // every later comparison finds it in the event's records
+    return found;
+  }
+  // An event that is over sells nothing, but can still be refunded. It waits only for what needs no operator.
+  bool is_over = sale.is_over(now);
+  auto found =
+      domain::stop_for_restore(*sale.placed, has_provider && (can_freeze || !is_over), is_external && !is_over);
+  if (can_freeze) {
+    found.awaits_operator = sale.awaits_operator || (!loss.is_brief && d.sells() && !is_over && !is_external);
+    found.books_lost_sales = loss.is_brief && found.awaits_list && !found.awaits_operator;
+  }
+  return found;
+}
+
+} // namespace
+
+restore_guard::restore_guard(const instant& now, const restore_begun& restore, std::uint32_t feature_level) {
   for (const auto& sale : restore.sales) {
-    const auto& d = sale.placed->definition;
-    bool is_external = d.pays_externally();
-    // An event that is over can wait for the periodic comparison, unless that cannot see what is missing.
-    if (!(is_external || domain::takes_money(d) || sale.has_revenue) ||
-        (sale.is_over(now.wall) && !restore.has_unlisted))
+    stop s{
+        sale.placed->definition.id, waits_of(sale, restore.loss, now.wall, feature_level >= domain::freeze_level), {}};
+    if (!s.found.is_waiting())
       continue;
-    stop s{d.id, domain::stop_for_restore(*sale.placed, !is_external, is_external), {}};
-    if (is_external)
+    if (s.found.awaits_operator)
+      s.reason = "nothing is sold until an operator has repeated the changes made since the backup";
+    else if (restore.loss.has_unlisted)
+      s.reason = s.found.first;
+    else if (s.found.awaits_orders)
       s.reason = "nothing is sold until the shop has sent its orders again";
-    if (restore.has_unlisted) // every later comparison finds it in the event's records
-      s.reason = s.found.first = unlisted_payments(*sale.placed).detail;
     stops_.emplace(sale.placed->number, std::move(s));
   }
 }

@@ -1,4 +1,4 @@
-// Keeps a restored node from serving until every sale that may have lost payments is stopped in its log. From then on a
+// Keeps a restored node from serving until every sale that may have lost changes is stopped in its log. From then on a
 // restart or a new leader changes nothing.
 #pragma once
 
@@ -14,7 +14,7 @@ public:
   /// a node whose provider is gone.
   static constexpr std::chrono::seconds comparison_wait{5};
 
-  restore_guard(const instant& now, const restore_begun& restore);
+  restore_guard(const instant& now, const restore_begun& restore, std::uint32_t feature_level);
 
   /// True when the node may serve.
   bool advance(host_time now, outputs& out);

@@ -10,7 +10,7 @@ public:
   /// A repair waits for the provider's list to catch up with a restore, if that takes no longer.
   static constexpr std::chrono::minutes repair_wait_max{3};
 
-  /// Without a request, it only checks.
+  /// Without a request, it only checks, and books the lost sales that need no operator.
   sale_job(const caller& self, std::optional<operator_request> request, bool is_thorough);
 
   /// Makes the calls that are due. Returns the result, once, when the job is over.
@@ -33,8 +33,11 @@ private:
 
   bool accepts(std::string_view id) const;
   bool waits_for_list(const context& c, const sale_report& report) const;
+  bool repairs(const sale_report& report, const mismatch& m) const;
+  /// Ends the wait for an operator if their request has settled all else that stops the sale. False: it has not.
+  bool add_resumption(const sale_report& report);
   /// False: there is nothing to settle.
-  bool begin_settling(const context& c, const sale_report& report);
+  bool add_settlements(const context& c, const sale_report& report);
   void add_acceptance(const context& c, const mismatch& m, domain::mismatches& found);
   void add_repair(const context& c, const mismatch& m);
 
@@ -42,6 +45,7 @@ private:
   std::optional<operator_request> request_;
   stage stage_ = stage::checking;
   bool has_waited_ = false;
+  bool has_resumed_ = false;
   sale_check check_;
   command_queue commands_;
 };

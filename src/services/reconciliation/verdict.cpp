@@ -26,9 +26,23 @@ void add_waits(const comparison& c, milliseconds lag_left, std::vector<mismatch>
     add(orders_id, "have the shop send every order since the backup again, and its refunds. Then resume the sale with "
                    "`sluicectl reconcile " +
                        placed.definition.id + " --accept orders --reason TEXT`");
+  if (c.sale->found.awaits_operator)
+    add(restored_id, "repeat what no payment provider knows: changes of the event, exchanges, and free and box office "
+                     "bookings since the backup. Then resume the sale with `sluicectl reconcile " +
+                         placed.definition.id +
+                         " --repair`, or with `--accept restored --reason TEXT` while other mismatches remain");
   if (c.awaits_list && !c.is_blind())
-    add(catching_up_id, "none; the sale resumes by itself once the payment provider's list has caught up, in about " +
+    add(catching_up_id, "none; this ends by itself once the payment provider's list has caught up, in about " +
                             std::to_string(std::max<std::int64_t>(1, (lag_left.count() + 999) / 1'000)) + " s");
+}
+
+void add_frozen(std::set<reservation_id> frozen, domain::mismatches& to) {
+  frozen.insert(to.frozen.begin(), to.frozen.end());
+  to.has_many_frozen = to.has_many_frozen || frozen.size() > domain::mismatches::frozen_max;
+  to.with_provider = to.with_provider || !frozen.empty();
+  if (to.has_many_frozen)
+    frozen.clear();
+  to.frozen.assign(frozen.begin(), frozen.end());
 }
 
 } // namespace
@@ -51,6 +65,9 @@ domain::mismatches summary_of(const comparison& c) {
   found.with_provider = found.with_provider || c.awaits_list;
   found.awaits_list = c.awaits_list;
   found.awaits_orders = c.sale->found.awaits_orders;
+  found.awaits_operator = c.sale->found.awaits_operator;
+  found.books_lost_sales = c.sale->found.books_lost_sales && !found.stopped.empty();
+  add_frozen(c.frozen, found);
   return found;
 }
 
@@ -63,6 +80,7 @@ comparison seen_twice(comparison first, comparison second) {
     sighted.strays.clear();
     return std::move(sighted);
   }
+  second.frozen.merge(first.frozen);
   auto key_of = [](const mismatch& m) { return std::pair{m.reservation ? m.id : std::string{m.kind}, m.stops}; };
   std::set<decltype(key_of({}))> seen;
   for (const auto& m : first.mismatches)

@@ -116,7 +116,7 @@ struct history_writer {
   }
 
   void refund(const reservation_id& reservation, const domain::refund_record& r) const {
-    w.begin_object().field("id", domain::refund_id(reservation, r.number)).field("state", word_of(r.state));
+    w.begin_object().field("id", domain::refund_id(reservation, r)).field("state", word_of(r.state));
     w.field("amount", r.amount).field("source", word_of(r.source));
     items("items", r.parts);
     write_text(w, "reason", r.reason);

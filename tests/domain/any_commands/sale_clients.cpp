@@ -392,6 +392,8 @@ void sale_clients::restore() {
     is_stopped_ = !is_stopped_;
     bool awaits_orders = now_.level >= accounts_level && dice_.chance(50);
     auto found = is_stopped_ ? stop_for_restore(*placed_, false, awaits_orders) : mismatches{};
+    if (now_.level >= freeze_level && is_stopped_ && !awaits_orders)
+      found.frozen = {id};
     return to_event(note_mismatches{found, new_request_id()});
   }
   if (now_.level < accounts_level)

@@ -35,7 +35,7 @@ TEST_CASE_METHOD(component_fixture, "event_cancellation: refunds only buyers, an
   cancellation.advance(next_entry(1ms), from);
   CHECK(told_users() == std::vector<std::string>{"carol"});
   payments.add(next_entry(), charges_changed{1});
-  CHECK_FALSE(cancellation.next_deadline(payments));
+  CHECK_FALSE(cancellation.next_deadline(from));
 
   payments.add(next_entry(), charges_changed{-2});
   cancellation.advance(next_entry(cancellation_step), from);

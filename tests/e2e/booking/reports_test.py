@@ -151,7 +151,7 @@ class Restore(Office):
         self.node.start()
         self.assertEqual(self.book("show", *order, "--after-restore")["reservationId"], lost)
         self.ctl("checkin", "scan", "show", ticket["qr"])
-        wait_for(lambda: self.node.ctl("reconcile", "show").returncode == 0, 60, "the reconciliation agrees")
+        self.node.resume_restored("show")
         Customer(self.node, "show").enter().buy("A-1-2")
         self.assertEqual([(row["Payment"], row["Tickets"]) for row in self.saved("sales", "show", "--by", "payment")],
                          [("card", "1"), ("cash", "1"), ("terminal", "1")])

@@ -62,6 +62,7 @@ class FutureTime(Case):
         again = restored(type(self), backup, "again", self.provider.port)
         again.wait_ready()
         await_phase(again, "OPEN")
+        again.resume_restored("show")
         Customer(again, "show").enter().buy("A-1-1")
 
 

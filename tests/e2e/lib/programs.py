@@ -270,6 +270,12 @@ class Node(Program):
     def act(self, event, action, body=None):
         return self.admin("POST", f"/events/{event}/actions/{action}", body if body is not None else {})
 
+    def resume_restored(self, event):
+        """Ends the wait for an operator after a restore."""
+        path = f"/admin/v1/events/{event}/actions/reconcile"
+        answer = wait_for(lambda: (a := self.client(self.key).post(path, {"repair": True})).status != 503 and a, 20, "a repair", 0.2)
+        assert answer.status == 200 and answer.json["ok"], answer
+
     def set_admission(self, event, **settings):
         return self.admin("PATCH", f"/events/{event}/admission", settings)
 

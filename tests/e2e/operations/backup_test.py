@@ -68,6 +68,7 @@ class Backup(ClusterCase):
         # The same user has the same place, and the sale goes on; sold seats stay sold.
         again = Customer(node, "show", self.waiting.user)
         self.assertEqual(again.join()["ticketNumber"], len(self.sold) + 1)
+        node.resume_restored("show")
         newcomer = Customer(node, "show").enter()
         self.assertEqual(newcomer.try_hold({"seats": ["A-1-1"]}).status, 409)
         newcomer.buy("A-2-1")
@@ -78,6 +79,7 @@ class Backup(ClusterCase):
         before, first.options = first.options, (*first.options, "--restore", str(self.backup))
         again.found()
         first.options = before
+        first.resume_restored("show")
         for node in again.nodes[1:]:
             again.let_in(node)
         again.replicate(3)

@@ -346,6 +346,9 @@ class HowTo(Case):
     def backups(self):
         self.page.values |= {"BACKUP": re.search(r"(?m)^folder +(\S+)", self.page.run("Backups"))[1], "NEW": "restored"}
 
+    def after_a_restore(self):
+        self.lose_a_sale("B-A-1")
+
     def monitoring(self):
         self.page.run("Set up alerts", {"/etc/sluice/secrets": "."})
         receiver = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Accepting)

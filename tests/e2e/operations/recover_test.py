@@ -42,6 +42,7 @@ class MajorityLost(ClusterCase):
         self.assertTrue(any("without a majority" in what and "epoch 2" in detail for what, detail in told), told)
         self.assertTrue(survivor.verify("show")["ok"])
         self.assertEqual(survivor.verify("show")["confirmed"], 1)
+        survivor.resume_restored("show")
         again = Customer(survivor, "show").enter()
         self.assertEqual(again.try_hold({"seats": ["A-1-1"]}).status, 409)
         again.buy("A-1-2")
@@ -129,6 +130,7 @@ class PartitionsLost(ClusterCase):
         doubted = self.survivor.act(self.came, "reconcile")  # its first facts are lost with the partition it came from
         self.assertEqual(doubted["stopped"], ["A"])
         self.survivor.act(self.came, "reconcile", {"accept": [m["id"] for m in doubted["mismatches"]], "reason": "recovered"})
+        self.survivor.resume_restored(self.stays)
         for event in (self.stays, self.came):
             again = Customer(self.survivor, event).enter()
             self.assertEqual(again.try_hold({"seats": ["A-1-1"]}).status, 409, event)

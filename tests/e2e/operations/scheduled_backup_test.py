@@ -57,6 +57,7 @@ class Encrypted(Case):
         self.assertEqual(self.restore(backup, new, "--restore-identity", self.keys[1][0]).returncode, 0)
         new.start()
         self.assertEqual(new.admin("GET", "/reservations/" + booking)["state"], "CONFIRMED")
+        new.resume_restored("show")
         wait_for(lambda: not new.client().get("/readyz").json["findings"], PATIENCE, "the sale resumes", 0.1)
         Customer(new, "show").enter().buy("A-1-2")
         self.assert_adds_up(new, "show")

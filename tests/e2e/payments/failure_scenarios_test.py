@@ -162,6 +162,8 @@ class Money(Case):
         node = self.start("after", "--reconcile-every", "1s", "--restore", next((old.data / "backups").iterdir()))
         cy = Customer(node, "show").enter()
         self.assert_problem(cy.try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+        self.assertEqual([m["id"] for m in node.act("show", "reconcile")["mismatches"]], ["restored", "unchecked"])
+        node.act("show", "reconcile", {"accept": ["restored"], "reason": "nothing else changed"})
         self.assertEqual(self.kinds(node), ["UNCHECKED"])
         self.assertIn("the sale is stopped", node.ctl("event", "show", "show").stdout)
         self.assertIn("sluicectl reconcile show", node.ctl("event", "show", "show").stdout)
@@ -186,6 +188,7 @@ class Money(Case):
             self.addCleanup(nodes[name].kill)
         for node in nodes.values():
             node.wait_ready()
+            node.act("show", "reconcile", {"accept": ["restored"], "reason": "nothing else changed"})
         for name in ("bad-key", "proxy"):
             self.assert_problem(Customer(nodes[name], "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
             self.assertEqual(self.kinds(nodes[name]), ["UNCHECKED"])

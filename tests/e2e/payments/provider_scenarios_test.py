@@ -17,10 +17,10 @@ SHORTEST = 5  # seconds, of a hold and of a visit
 class Buyer(Customer):
     """Holds a seat, and pays for it on the provider's page."""
 
-    def __init__(self, node, event, seat="A-1-1"):
+    def __init__(self, node, event, seat="A-1-1", *more):
         super().__init__(node, event)
         self.seat = seat
-        self.held = self.enter().hold(seat)
+        self.held = self.enter().hold(seat, *more)
         self.id = self.link = None
 
     def ask_for_page(self):

@@ -26,8 +26,8 @@ class HostedCase(Case):
         cls.provider.attach(node, **settings)
         return node.start()
 
-    def buy(self, node, event, seat):
-        buyer = Buyer(node, event, seat).open_page()
+    def buy(self, node, event, *seats):
+        buyer = Buyer(node, event, *seats).open_page()
         self.provider.pay(buyer.link)
         self.assertEqual(buyer.outcome(), "CONFIRMED")
         return buyer
@@ -125,6 +125,28 @@ class Running(HostedCase):
 
 
 class Restored(HostedCase):
+    def test_a_seat_that_was_refunded_after_the_backup_is_not_refunded_again(self):
+        old = self.start_node("refunding")
+        for account in DIALECTS:
+            old.put_event(event_on(account, account))
+        paid = {event: self.buy(old, event, "A-1-1", "A-1-2").id for event in DIALECTS}
+        old.admin("POST", "/backups", {})
+        for reservation in paid.values():
+            self.refund(old, reservation, seats=["A-1-2"])
+            wait_for(lambda: self.provider.money(reservation)["net"] == 5000, what="the provider refunds")
+        old.kill()
+
+        node = self.start_node("frozen", "--restore", next((old.data / "backups").iterdir()))
+        for event, reservation in paid.items():
+            told = node.act(event, "reconcile", {"repair": True})
+            self.assertEqual(([m["kind"] for m in told["mismatches"]], told["stopped"]), (["PROVIDER_REFUND"], []))
+            again = ("refund", "create", reservation, "--seat", "A-1-2", "--reason", "returned", "--yes")
+            self.assertIn("frozen", node.ctl(*again).stderr)
+            self.assertEqual(node.ctl(*again, "--amount", "0").returncode, 0)
+            self.assertEqual((self.provider.money(reservation)["net"], self.listed(node, event)), (5000, []))
+            self.refund(node, reservation, allSeats=True)
+            wait_for(lambda: self.provider.money(reservation)["net"] == 0, what="the rest is refunded")
+
     def test_scenario_21_a_restore_with_a_list_that_lags(self):
         old = self.start_node("old")
         for account in DIALECTS:

@@ -247,7 +247,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
   auto gave = items_in(f.gave);
   auto took = items_in(f.took);
   auto difference = total_price(gave) - total_price(took);
-  if (difference < 0 || f.refund != std::min(difference, b.left()))
+  bool is_withheld = f.refund == 0 && f.source == domain::refund_source::admin && may_have_frozen_.contains(event);
+  if (difference < 0 || (f.refund != std::min(difference, b.left()) && !is_withheld))
     return fail(at, id,
                 "its exchange refunds " + std::to_string(f.refund) + " of a difference of " +
                     std::to_string(difference));
@@ -341,7 +342,13 @@ void money_checker::check_seats(const entry_stamp& at, const reservation_id& id,
     fail(at, id, std::string{domain::word_of(b.state)} + ", but its seats did not come back");
 }
 
+void money_checker::on(const entry_stamp&, event_number event, const domain::sale_checked&) {
+  may_have_frozen_.insert(event);
+}
+
 void money_checker::compare(const domain::board_update& board) {
+  if (!board.found.freezes_any())
+    may_have_frozen_.erase(board.event);
   const auto& totals = totals_[board.event];
   auto expect = [&](const char* what, auto told, std::int64_t least, std::int64_t most) {
     if (std::cmp_less(told, least) || std::cmp_greater(told, most))

@@ -30,6 +30,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
   void on(const entry_stamp& at, event_number event, const domain::items_held& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
+  void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void end_entry(const entry_stamp& at, event_number event);
 
   /// The board as of the end of the entry.
@@ -112,6 +113,7 @@ private:
   std::map<hold_id, std::int64_t> prices_;
   std::map<event_number, sale_totals> totals_;
   std::map<event_number, std::uint64_t> begun_paying_;
+  std::set<event_number> may_have_frozen_; // from a check's record until a board without frozen bookings
 
   struct entry_changes {
     std::set<reservation_id> touched;

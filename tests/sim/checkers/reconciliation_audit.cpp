@@ -77,6 +77,8 @@ void reconciliation_audit::lose_payment(const domain::placed_event& event) {
     p.unknown_state = fate == 3 ? "PROCESSING" : "";
   }
   auto id = draw_id<reservation_id>(dice_, event.number, {});
+  if (fate == 2 && run_.level() >= domain::freeze_level)
+    p.refunds.push_back({{"re_" + to_text(id), 0, 1'500, domain::refund_state::succeeded}});
   lost_.push_back({id, p.account});
   provider_.add_payment(id, std::move(p));
 }
@@ -151,7 +153,8 @@ void reconciliation_audit::ask(event_number event, bool repairs, const report* t
   reconciliation::operator_request asked{.event = event, .repairs = repairs, .reason = "seen"};
   if (to_accept != nullptr)
     for (const auto& m : to_accept->mismatches)
-      if (!m.stops.empty() || m.kind == "WRONG_AMOUNT") // the others may still change
+      if (!m.stops.empty() || m.kind == "WRONG_AMOUNT" ||
+          (m.reservation && to_accept->compared.frozen.contains(*m.reservation))) // the others may still change
         asked.accepted.push_back(m.id);
   host_.request(std::move(asked), [this, event, then](const report* r) {
     if (r == nullptr || r->compared.is_blind())
@@ -170,7 +173,7 @@ void reconciliation_audit::check_findings(const report& r) {
     const auto* p = m.reservation ? provider_.find(*m.reservation) : nullptr;
     const auto* b = m.reservation ? book.find(*m.reservation) : nullptr;
     // A payment that was given up is undone at ever longer intervals.
-    bool has_cause = p == nullptr   ? m.id == reconciliation::orders_id
+    bool has_cause = p == nullptr   ? m.id == reconciliation::orders_id || m.id == reconciliation::restored_id
                      : b == nullptr ? p->is_added
                                     : has_dashboard_refund(*p) || p->dispute != domain::dispute_state::none ||
                                           b->last.state == domain::reservation_state::failed ||

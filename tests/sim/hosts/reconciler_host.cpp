@@ -52,6 +52,7 @@ void reconciler_host::listen() {
 void reconciler_host::learn(event_number event, wall_time at, const domain::fact& f) {
   auto& model = events_[event];
   model.records.take(at, f);
+  check_freeze(model, f);
   if (const auto* defined = std::get_if<domain::stock_defined>(&f))
     model.blocks[defined->block].on_sale = std::int64_t{defined->capacity} - defined->blocked;
   if (const auto* checked = std::get_if<domain::sale_checked>(&f);
@@ -72,13 +73,26 @@ void reconciler_host::learn(event_number event, wall_time at, const domain::fact
   }
 }
 
+void reconciler_host::check_freeze(event_model& model, const domain::fact& f) {
+  if (const auto* checked = std::get_if<domain::sale_checked>(&f);
+      checked != nullptr && checked->mismatch == reconciliation::restored_id)
+    model.awaits_operator = false;
+  const auto* moved = std::get_if<domain::refund_moved>(&f);
+  if (moved == nullptr || !moved->is_new || !model.awaits_operator)
+    return;
+  const auto& refund = moved->refund;
+  bool is_payout = refund.amount > 0 && !moved->is_by_hand && !refund.is_owed();
+  if (is_payout && (refund.source == domain::refund_source::buyer || refund.source == domain::refund_source::admin))
+    run_.fail("reconciliation", to_text(moved->reservation) + " is refunded while its event waits after a restore");
+}
+
 void reconciler_host::start(bool is_restored) {
   machine_.emplace(reconcile_interval);
   restored_at_ = is_restored ? run_.wall() : wall_time{};
   is_securing_ = is_restored;
   observe();
   if (is_restored)
-    feed(reconciliation::restore_begun{sales(), false});
+    feed(reconciliation::restore_begun{sales(), {.is_brief = run_.options.seed % 3 == 0}});
   tick();
 }
 
@@ -246,7 +260,12 @@ void reconciler_host::perform(const reconciliation::request_answered& a) {
 
 void reconciler_host::send(const entity_ref& to, const test::any_message& m, bool is_query,
                            const reconciliation::caller& from) {
-  auto done = [this, from, reply = receiver()](const outcome& o) {
+  const auto* note = m.get_if<domain::note_mismatches>();
+  bool begins_wait =
+      from.what == reconciliation::caller::kind::restore && note != nullptr && note->found.awaits_operator;
+  auto done = [this, from, begins_wait, reply = receiver()](const outcome& o) {
+    if (begins_wait && o.reply && std::holds_alternative<domain::done>(*o.reply))
+      events_[from.event].awaits_operator = true;
     auto why = checkers_.lines.removed(from.event) ? errc::event_unknown : errc::timed_out;
     reply(reconciliation::replied{from, o.reply ? *o.reply : domain::refusal{why, {}, {}}});
   };

@@ -51,6 +51,7 @@ private:
     reconciliation::sale_records records;
     std::optional<domain::board_update> board;
     std::map<block_number, block_model> blocks;
+    bool awaits_operator = false; // from the stop after a restore until its acceptance
   };
 
   /// A list that was rate-limited.
@@ -62,6 +63,7 @@ private:
   using list_key = std::tuple<std::uint64_t, std::string, domain::list_query::kind>;
 
   void learn(event_number event, wall_time at, const domain::fact& f);
+  void check_freeze(event_model& model, const domain::fact& f);
   void tick();
   void observe();
   void feed(const reconciliation::input& in);

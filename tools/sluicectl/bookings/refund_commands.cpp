@@ -75,9 +75,13 @@ std::string refund_effects(const json::document& reservation) {
          "\nThe buyer gets a notice if the event sends any. It cannot be undone.";
 }
 
+/// `id` may lack its stamp.
 const json::document& refund_called(const json::document& reservation, const std::string& id) {
   const auto& all = list_in(reservation, "refunds");
-  auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) { return text_in(refund, "id") == id; });
+  auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) {
+    auto whole = text_in(refund, "id");
+    return whole == id || whole.starts_with(id + "_");
+  });
   if (found == all.end())
     throw failure{exit_code::refused, "there is no refund " + id + "; see: sluicectl reservation show " +
                                           text_in(reservation, "reservationId")};
@@ -269,7 +273,8 @@ void exchange_items(const settings& s, const refund_arguments& a) {
     auto before = api.get(reservation_path(a.subject), "searching", true).body;
     confirm("reservation exchange",
             reservation_summary(before) + "This exchanges " + give + " for " + take +
-                ", and refunds the difference. The old tickets stop being valid, and their seats go back on sale." +
+                ", and refunds the difference. The old tickets stop being valid, and their seats go back on sale."
+                "\nA booking that is frozen after a restore gets no refund." +
                 refund_effects(before),
             "yes");
   }

@@ -45,8 +45,9 @@ void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, 
   views::write_reservation_fields(w.begin_object(), plan, r, views::detail_level::operators);
   w.field("userId", views::buyer_of(found.owner)).field("timeZone", plan.definition().time_zone);
   auto telling = meant ? std::ranges::find_if(r.refunds, meant) : r.refunds.end();
-  if (telling != r.refunds.end())
-    w.field("refundId", domain::refund_id(r.reservation, meant(*telling)));
+  if (auto number = telling != r.refunds.end() ? meant(*telling) : 0; number != 0)
+    w.field("refundId", number == telling->number ? domain::refund_id(r.reservation, *telling)
+                                                  : domain::replacement_id(r.reservation, *telling));
   w.end_object();
   b.answer_json(c, 200, std::move(text));
 }
@@ -159,11 +160,17 @@ void resolve_for_operator(bridge& b, const call_ptr& c) {
   domain::resolve_refund command{.reservation = *id, .by = c->key_name};
   const auto& number = c->parameters[1];
   auto read = std::from_chars(number.data(), number.data() + number.size(), command.number);
-  if (read.ec != std::errc{} || read.ptr != number.data() + number.size())
+  bool has_stamp = read.ptr != number.data() + number.size();
+  if (read.ec != std::errc{} || (has_stamp && *read.ptr != '_'))
     return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
   if (!read_with_reason(b, c, command.reason, [&](auto& r) { r.read("retry", command.retry); }))
     return;
-  find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
+  find_reservation(b, c, *id, [&b, c, command, has_stamp](const found_reservation& found) {
+    auto is_named = [&](const domain::refund_record& r) {
+      return domain::refund_id(command.reservation, r).ends_with("-" + c->parameters[1]);
+    };
+    if (has_stamp && std::ranges::none_of(found.reservation.refunds, is_named))
+      return b.fail(c, errc::not_found, "the reservation has no refund with this id");
     auto meant = [settled = command.number](const domain::refund_record& r) {
       return r.number != settled ? 0 : std::max(r.number, r.replaced_by);
     };

@@ -248,7 +248,7 @@ struct data_writer {
 
   void operator()(const domain::refund_moved& f) const {
     const auto& r = f.refund;
-    w.field("refundId", domain::refund_id(f.reservation, r.number)).field("reservationId", to_text(f.reservation));
+    w.field("refundId", domain::refund_id(f.reservation, r)).field("reservationId", to_text(f.reservation));
     w.field("userId", buyer_of(f.user)).field("state", word_of(r.state));
     w.field("source", word_of(r.source)).field("amount", r.amount).field("currency", f.currency);
     std::uint32_t count = 0;
@@ -256,7 +256,7 @@ struct data_writer {
       count += part.count();
     w.field("count", count).field("new", f.is_new).field("reservationCancelled", f.cancels);
     if (r.replaced_by != 0)
-      w.field("replacedBy", domain::refund_id(f.reservation, r.replaced_by));
+      w.field("replacedBy", domain::replacement_id(f.reservation, r));
     optional("reason", r.reason);
     optional("by", r.by);
     optional("failure", r.failure);

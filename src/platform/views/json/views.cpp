@@ -520,7 +520,7 @@ void write_hold(json::json_writer& w, const plan_view& plan, const domain::hold_
 
 void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                   const domain::refund_record& refund, detail_level level) {
-  w.begin_object().field("id", domain::refund_id(reservation, refund.number));
+  w.begin_object().field("id", domain::refund_id(reservation, refund));
   w.field("number", refund.number).field("amount", refund.amount);
   w.field("state", word_of(refund.state)).field("source", word_of(refund.source));
   if (refund.replaced_by != 0)

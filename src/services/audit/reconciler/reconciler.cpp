@@ -40,7 +40,7 @@ reconciliation::observation reconciler::observe() const {
   return seen;
 }
 
-bool reconciler::is_restore_secured(bool has_unlisted) {
+bool reconciler::is_restore_secured(reconciliation::restore_loss loss) {
   constexpr milliseconds observation_interval{200};
   auto now = std::chrono::steady_clock::now();
   if (restore_observed_ && now - *restore_observed_ < observation_interval)
@@ -48,7 +48,7 @@ bool reconciler::is_restore_secured(bool has_unlisted) {
   if (std::exchange(restore_observed_, now))
     tick();
   else
-    actor_.send(reconciliation::restore_begun{sales(false), has_unlisted});
+    actor_.send(reconciliation::restore_begun{sales(false), loss});
   return is_restore_secured_;
 }
 

@@ -35,8 +35,8 @@ public:
   void tick() const { actor_.send(reconciliation::tick{}); }
 
   /// After a restore: stops the sales that may have lost payments. True when the node may serve; the first call begins it.
-  /// `has_unlisted`: the old cluster made payments that the provider's list cannot show. For one thread.
-  bool is_restore_secured(bool has_unlisted);
+  /// For one thread.
+  bool is_restore_secured(reconciliation::restore_loss loss);
   /// For the tasks `reconcile`, `certificate` and `deletion_check`. An event that passes the last gets its certificate.
   void answer(const rpc::sale_request& asked, const rpc::on_text& done);
 

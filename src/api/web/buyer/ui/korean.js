@@ -180,6 +180,8 @@ export const korean = {
   'There is no line at the moment.': '지금은 기다리지 않고 입장할 수 있습니다.',
   'These are too many seats for one order.': '한 번에 주문하기에는 좌석이 너무 많습니다.',
   'These seats are no longer set aside for you.': '이 좌석은 더 이상 확보되어 있지 않습니다.',
+  'The organiser is checking this booking, so it cannot be changed or cancelled now.': '주최 측에서 확인 중인 예매라 지금은 변경하거나 취소할 수 없습니다.',
+  'Try again later, or ask the organiser.': '나중에 다시 시도하거나 주최 측에 문의해 주세요.',
   'These seats are off sale while the organiser checks them. Nothing was charged.': '주최 측에서 확인 중인 좌석이라 판매가 잠시 중단되었습니다. 결제된 금액은 없습니다.',
   'They can book for all of you.': '그분이 모두의 좌석을 예매할 수 있습니다.',
   'This access code is not known.': '알 수 없는 입장 코드입니다.',

@@ -7,6 +7,7 @@ const known = {
   HOLD_UNKNOWN: [t`These seats are no longer set aside for you.`, t`Choose your seats again.`],
   CARDS_DECLINED: [t`Too many cards were declined, and the seats went back on sale.`, t`Choose your seats again.`],
   SALE_STOPPED: [t`These seats are off sale while the organiser checks them. Nothing was charged.`, t`Choose another block, or try again later.`],
+  RESERVATION_FROZEN: [t`The organiser is checking this booking, so it cannot be changed or cancelled now.`, t`Try again later, or ask the organiser.`],
   HOLD_LAPSED: [t`The time to pay ran out, and the seats went back on sale.`, t`Choose your seats again.`],
   LIMIT_PER_USER: [t`That is more than one person may book for this event.`, t`Choose fewer, or look at your bookings.`],
   PAYMENT_RUNNING: [t`This payment is already under way.`, t`Wait a moment; you will not be charged twice.`],

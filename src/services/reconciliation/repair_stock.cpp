@@ -1,0 +1,100 @@
+#include "services/reconciliation/repair_stock.hpp"
+
+#include "domain/definition/lookups.hpp"
+#include "domain/session/reservation.hpp"
+
+#include <algorithm>
+
+namespace sluice::reconciliation {
+
+void repair_stock::release(const std::vector<domain::priced_part>& parts) {
+  for (const auto& part : parts) {
+    auto& left = stock_of(part.block);
+    if (part.area) {
+      left.available += part.quantity;
+      released_areas_.insert(part.block);
+    }
+    for (const auto& seat : part.seats)
+      if (seat.seat < left.seats.size()) {
+        left.seats[seat.seat] = domain::seat_status::available;
+        released_seats_.emplace(part.block, seat.seat);
+      }
+  }
+}
+
+bool repair_stock::needs_release(const wanted_parts& parts) const {
+  return std::ranges::any_of(parts, [this](const domain::wanted_part& part) {
+    return released_areas_.contains(part.block) || std::ranges::any_of(part.seats, [&](seat_index s) {
+             return released_seats_.contains({part.block, s});
+           });
+  });
+}
+
+bool repair_stock::claim(const wanted_parts& parts) {
+  auto is_free = [this](const domain::wanted_part& part) {
+    const auto& left = stock_of(part.block);
+    return left.available >= part.quantity && std::ranges::all_of(part.seats, [&](seat_index s) {
+             return s < left.seats.size() && left.seats[s] == domain::seat_status::available;
+           });
+  };
+  if (!domain::are_well_formed(parts) || !std::ranges::all_of(parts, is_free))
+    return false;
+  for (const auto& part : parts) {
+    auto& left = stock_of(part.block);
+    left.available -= part.quantity;
+    for (auto seat : part.seats)
+      left.seats[seat] = domain::seat_status::confirmed;
+  }
+  return true;
+}
+
+void repair_stock::mark_resold(const wanted_parts& parts) {
+  for (const auto& part : parts)
+    for (auto seat : part.seats)
+      resold_.emplace(part.block, seat);
+}
+
+repair_stock::wanted_parts repair_stock::without_resold(const wanted_parts& parts, std::int64_t paid,
+                                                        std::int64_t refunded) {
+  std::int64_t count = 0;
+  for (const auto& part : parts)
+    count += part.count();
+  wanted_parts kept;
+  for (const auto& part : parts) {
+    domain::wanted_part rest{part.block, part.area, {}, part.quantity};
+    for (std::size_t i = 0; i < part.seats.size(); ++i)
+      if (!resold_.contains({part.block, part.seats[i]})) {
+        rest.seats.push_back(part.seats[i]);
+        if (!part.types.empty())
+          rest.types.push_back(part.types[i]);
+      }
+    if (part.area) {
+      auto lacking = part.quantity - std::min(part.quantity, stock_of(part.block).available);
+      if (auto price = lacking * place_price(part.block, paid / std::max<std::int64_t>(count, 1)); price <= refunded) {
+        refunded -= price;
+        rest.quantity -= lacking;
+      }
+      rest.types = part.types;
+      rest.types.resize(std::min<std::size_t>(rest.types.size(), rest.quantity));
+    }
+    if (rest.count() > 0)
+      kept.push_back(std::move(rest));
+  }
+  return kept;
+}
+
+block_stock& repair_stock::stock_of(block_number block) {
+  auto [left, is_new] = left_.try_emplace(block);
+  if (auto known = sale_.stock.find(block); is_new && known != sale_.stock.end())
+    left->second = known->second;
+  return left->second;
+}
+
+std::int64_t repair_stock::place_price(block_number area, std::int64_t average) const {
+  const auto& placed = *sale_.placed;
+  const auto* category =
+      domain::find_by_id(placed.definition.categories, placed.categories.at(placed.blocks.at(area.value - 1).category));
+  return category != nullptr && category->price > 0 ? std::min(category->price, average) : average;
+}
+
+} // namespace sluice::reconciliation

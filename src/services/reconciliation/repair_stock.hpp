@@ -1,0 +1,46 @@
+// A sale's stock as a repair would leave it. It decides which seats each lost sale gets.
+#pragma once
+
+#include "services/reconciliation/sale_snapshot.hpp"
+
+#include <set>
+#include <utility>
+
+namespace sluice::reconciliation {
+
+/// Lives for one comparison.
+class repair_stock {
+public:
+  using wanted_parts = std::vector<domain::wanted_part>;
+
+  explicit repair_stock(const sale_snapshot& sale) : sale_{sale} {}
+
+  /// A repair cancels before it books, so a lost sale can have these seats.
+  void release(const std::vector<domain::priced_part>& parts);
+  /// Whether some of the parts may be free only because of `release`.
+  bool needs_release(const wanted_parts& parts) const;
+
+  /// Takes all of the parts, or nothing if some are not free.
+  bool claim(const wanted_parts& parts);
+
+  /// Their owner is beyond doubt, so any other payment for these seats has returned them.
+  void mark_resold(const wanted_parts& parts);
+  /// The parts of a partly refunded payment, without the seats that were resold. Places have no identity: those that an area
+  /// lacks are left out as far as `refunded` covers their price.
+  wanted_parts without_resold(const wanted_parts& parts, std::int64_t paid, std::int64_t refunded);
+
+private:
+  using seat_set = std::set<std::pair<block_number, seat_index>>;
+
+  block_stock& stock_of(block_number block);
+  /// The category's price, or the payment's average if ticket types make that lower or the area is free.
+  std::int64_t place_price(block_number area, std::int64_t average) const;
+
+  const sale_snapshot& sale_;
+  std::map<block_number, block_stock> left_;
+  seat_set released_seats_;
+  std::set<block_number> released_areas_;
+  seat_set resold_;
+};
+
+} // namespace sluice::reconciliation

@@ -1,0 +1,165 @@
+// What a restored sale waits for from feature level 6, and which bookings stay frozen.
+#include "reconciliation/sale_world.hpp"
+#include "services/reconciliation/repair_stock.hpp"
+#include "services/reconciliation/verdict.hpp"
+
+namespace freeze_test {
+
+using namespace sluice;
+using namespace sluice::test;
+
+namespace {
+
+struct restored_world : sale_world {
+  restored_world() : sale_world{"stripe", freeze_level} {}
+
+  /// A payment for seats 0 and 1, of which one was refunded.
+  reservation_id lose_half_returned() {
+    auto id = lose(0);
+    auto& payment = change(id);
+    payment.metadata = payment_metadata(sale(), placed(), {{{1}, false, {{0}, {1}}}});
+    payment.report.amount = 10'000;
+    payment.report.refunded = 5'000;
+    return id;
+  }
+
+  void return_without_money(const reservation_id& id, seat_index seat) {
+    cluster.get<reservation_reply>(entity_ref::of_session(group::number, booking_of(id).last.user),
+                                   refund_reservation{id, "named", {group::seats(1, {seat})}, 0});
+  }
+
+  bool has_only(const reservation_id& id, seat_index seat) {
+    return wanted_of(booking_of(id).last.parts) == std::vector{group::seats(1, {seat})};
+  }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(restored_world, "freeze: after a plain backup, the sale waits for an operator", "[reconciliation]") {
+  restore();
+  if (GENERATE(false, true))
+    restore({.is_brief = true}); // the second restore does not end the first one's wait
+  restart();
+  pass(1min);
+  CHECK(listed() == ids{"restored"});
+  CHECK(found().stopped.size() == 3);
+  CHECK((GENERATE(false, true) ? listed(true) : listed(false, {"restored"})).empty());
+  CHECK(found() == mismatches{});
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a free event waits unless the log was restored to its end",
+                 "[reconciliation]") {
+  auto d = placed().definition;
+  for (auto& category : d.categories)
+    category.price = 0;
+  cluster.define(d);
+  bool is_brief = GENERATE(false, true);
+  restore({.is_brief = is_brief});
+  CHECK(is_secured);
+  CHECK(found().stopped.empty() == is_brief);
+  CHECK(listed(true).empty());
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a repair that leaves a seat in doubt does not resume the sale",
+                 "[reconciliation]") {
+  buy("ann", 0);
+  auto second = lose(0); // Ann may have moved to any other seat
+  restore();
+  CHECK(listed(true) == ids{id_of("LOST_SALE", second), "restored"});
+  CHECK(found().stopped.size() == 3);
+  listed(false, {"restored"});
+  CHECK(found().stopped == std::vector<block_number>{{1}});
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: after a restore to the end, only a booking that differs needs an operator",
+                 "[reconciliation]") {
+  provider.lag = 30s;
+  auto refunded = buy("ann", 0);
+  buy("bob", 1);
+  change(refunded).report.refunded = 1'000;
+  auto lost = lose(2);
+  restore({.is_brief = true});
+  restart();
+  pass(35s);
+  CHECK(has_only(lost, 2));
+  CHECK(found().stopped.empty());
+  CHECK(found().frozen == std::vector{refunded});
+
+  provider.list_habit = [](const list_query&) { return list_page{.failure = "answered 500"}; };
+  restart();
+  pass(1min);
+  CHECK(found().frozen == std::vector{refunded});
+  provider.list_habit = nullptr;
+  restart();
+  CHECK(listed(false, {id_of("PROVIDER_REFUND", refunded)}).empty());
+  CHECK(found() == mismatches{});
+
+  // The restore is over: later differences freeze nothing, and are not repaired unasked.
+  change(refunded).report.refunded = 2'000;
+  lose(3);
+  pass(2min);
+  CHECK(listed().size() == 2);
+  CHECK_FALSE(found().freezes_any());
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: naming the returned seat releases a booking", "[reconciliation]") {
+  auto dan = lose_half_returned();
+  restore({.is_brief = true});
+  pass(1min);
+  CHECK(listed() == ids{id_of("LOST_SALE", dan)});
+  CHECK(listed(true) == ids{id_of("PROVIDER_REFUND", dan)});
+  CHECK(found().frozen == std::vector{dan});
+  return_without_money(dan, 1);
+  CHECK(listed().empty());
+  CHECK(found() == mismatches{});
+  CHECK(cluster.charges.empty());
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a partly refunded sale gets the seats that were not sold again",
+                 "[reconciliation]") {
+  auto dan = lose_half_returned();
+  auto eve = lose(1);
+  restore({.is_brief = GENERATE(false, true)});
+  pass(5s);
+  CHECK(listed(true) == ids{id_of("PROVIDER_REFUND", dan)});
+  CHECK(has_only(dan, 0));
+  CHECK(has_only(eve, 1));
+  CHECK(found().stopped.empty());
+  CHECK(found().frozen == std::vector{dan});
+  CHECK(cluster.charges.empty());
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a seat that the backup gives to another buyer does not count as returned",
+                 "[reconciliation]") {
+  buy("ann", 1);
+  auto dan = lose_half_returned();
+  restore();
+  CHECK(listed(true) == ids{id_of("LOST_SALE", dan), "restored"});
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a full area takes places from a sale only as far as they were refunded",
+                 "[reconciliation]") {
+  sale_snapshot full;
+  full.placed = cluster.the_event().head().placement.placed;
+  full.stock[{3}].available = 1;
+  repair_stock stock{full};
+  std::vector three{group::places(3, 3)};
+  CHECK(stock.without_resold(three, 300, 200) == std::vector{group::places(3, 1)});
+  CHECK(stock.without_resold(three, 300, 199) == three);
+}
+
+TEST_CASE("freeze: too many frozen bookings freeze all", "[reconciliation]") {
+  auto sale = std::make_shared<sale_snapshot>();
+  sale->placed = std::make_shared<placed_event>();
+  comparison c;
+  c.sale = sale;
+  for (std::size_t i = 0; i <= mismatches::frozen_max; ++i)
+    c.frozen.insert(reservation_id{{1, static_cast<std::uint8_t>(i >> 8), static_cast<std::uint8_t>(i)}});
+  sale->found = summary_of(c);
+  CHECK(sale->found.frozen.empty());
+  CHECK(sale->found.freezes({}));
+  c.frozen.erase(c.frozen.begin());
+  CHECK_FALSE(summary_of(c).freezes({}));
+}
+
+} // namespace freeze_test
