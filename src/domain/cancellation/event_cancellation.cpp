@@ -72,7 +72,8 @@ void event_cancellation::refund_late_owner(event_context& ctx, const refund_sour
     return;
   if (!from.has_frozen)
     return notify(ctx, user, true);
-  walk_->progress.visited_all = false;
+  if (std::exchange(walk_->progress.visited_all, false))
+    ctx.record_change("cancellation_resumed", walk_->by);
   walk_->after.reset();
   begin_pass(from.room);
   ctx.mark_board_changed();

@@ -61,6 +61,11 @@ std::optional<refusal> why_buyer_cannot_return(const reservation& r, const refun
   return std::nullopt;
 }
 
+/// A freeze stops an operator's refund only if that pays money out.
+bool may_be_frozen(const session_context& ctx, const reservation& r, refund_source source, std::int64_t amount) {
+  return ctx.now.level >= freeze_level && amount > 0 && r.pays_out(source);
+}
+
 struct refund_plan {
   divided_parts parts;
   std::int64_t amount = 0;
@@ -112,7 +117,9 @@ void refund_handler::on(const cancel_reservation& c) {
   if (r->state == reservation_state::confirmed) {
     if (r->is_disputed() && !c.by_operator)
       return ctx_.refuse(errc::not_cancellable, "the payment is disputed; contact the organiser");
-    if (ctx_.now.level >= cancel_deadline_level && !c.by_operator) // answered when the event has replied, in this entry
+    bool asks_event = c.by_operator ? may_be_frozen(ctx_, *r, refund_source::admin, r->left())
+                                    : ctx_.now.level >= cancel_deadline_level;
+    if (asks_event) // answered when the event has replied, in this entry
       return ctx_.tell_event(check_refund{ctx_.user, c});
     cancel_booking(r, refund_by(refund_source::admin));
   } else if (r->cancelled_by == 0 && !r->is_cancelled_without_record()) { // otherwise the same answer again
@@ -142,6 +149,10 @@ void refund_handler::execute(const cancel_reservation& c, const refund_checked* 
   if (r->state == reservation_state::confirmed) {
     if (!clear_with_event(c, checked))
       return;
+    if (c.by_operator) {
+      cancel_booking(r, refund_by(refund_source::admin));
+      return r.respond();
+    }
     if (auto why = why_too_late(checked->deadline, ctx_.now.wall);
         why && !(checked->deadline && is_planted(planted::cancels_late)))
       return ctx_.respond(std::move(*why));
@@ -176,7 +187,7 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));
   auto& plan = std::get<refund_plan>(planned);
-  if (ctx_.now.level >= freeze_level && plan.amount > 0 && r->pays_out(c.source) && !clear_with_event(c, checked))
+  if (may_be_frozen(ctx_, *r, c.source, plan.amount) && !clear_with_event(c, checked))
     return;
   auto record = refund_by(c.source, c.reason, c.by);
   record.amount = plan.amount;

@@ -39,6 +39,7 @@ TEST_CASE_METHOD(frozen_sale, "frozen: nothing is paid out, but an operator can 
                  "[domain][restore]") {
   freeze(GENERATE(false, true));
   CHECK(refused(ann, cancel_reservation{id}) == errc::reservation_frozen);
+  CHECK(refused(ann, cancel_reservation{id, true}) == errc::reservation_frozen);
   CHECK(refused(ann, giving_back(id, {seats(1, {0})})) == errc::reservation_frozen);
   CHECK(refused(ann, swap(id, {seats(1, {0})}, {seats(2, {0})})) == errc::reservation_frozen);
   CHECK(refused(ann, refund_reservation{id, "money", {}, 100}) == errc::reservation_frozen);

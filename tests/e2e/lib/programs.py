@@ -274,7 +274,7 @@ class Node(Program):
         """Ends the wait for an operator after a restore."""
         path = f"/admin/v1/events/{event}/actions/reconcile"
         answer = wait_for(lambda: (a := self.client(self.key).post(path, {"repair": True})).status != 503 and a, 20, "a repair", 0.2)
-        assert answer.status == 200 and answer.json["ok"], answer
+        assert answer.status == 200 and not answer.json["stopped"], answer
 
     def set_admission(self, event, **settings):
         return self.admin("PATCH", f"/events/{event}/admission", settings)

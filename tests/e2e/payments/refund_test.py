@@ -78,9 +78,9 @@ class Refunds(RefundCase):
             with self.subTest(account):
                 self.node.put_event(definition(account, payment=account, currency=currency, notices="en"))
                 booking = self.buy_by_redirect(account, "A-1-1", "A-1-2", "A-1-3", "A-1-4")
-                self.assertIn(f"refund {booking}-1 of", self.refund(booking, "--seat", "A-1-2", "--idempotency-key", "first"))
+                self.assertIn(f"refund {booking}-1_", self.refund(booking, "--seat", "A-1-2", "--idempotency-key", "first"))
                 self.assertIn("is SUCCEEDED", self.refund(booking, "--seat", "A-1-3"))
-                self.assertIn(f"refund {booking}-1 of", self.refund(booking, "--seat", "A-1-2", "--idempotency-key", "first"))
+                self.assertIn(f"refund {booking}-1_", self.refund(booking, "--seat", "A-1-2", "--idempotency-key", "first"))
 
                 shown = self.shown(booking)
                 self.assertEqual((shown["state"], [s["id"] for s in shown["seats"]]), ("CONFIRMED", ["A-1-1", "A-1-4"]))

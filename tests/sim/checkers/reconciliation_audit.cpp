@@ -77,7 +77,7 @@ void reconciliation_audit::lose_payment(const domain::placed_event& event) {
     p.unknown_state = fate == 3 ? "PROCESSING" : "";
   }
   auto id = draw_id<reservation_id>(dice_, event.number, {});
-  if (fate == 2 && run_.level() >= domain::freeze_level)
+  if (fate == 2 && !p.account.empty() && run_.level() >= domain::freeze_level) // a card provider may hide refunds
     p.refunds.push_back({{"re_" + to_text(id), 0, 1'500, domain::refund_state::succeeded}});
   lost_.push_back({id, p.account});
   provider_.add_payment(id, std::move(p));

@@ -131,8 +131,8 @@ void erasure_operator::check_reasons(const entity_ref& of, const domain::session
   for (const auto& [id, r] : state.reservations)
     for (const auto& refund : r.refunds)
       if (!refund.reason.empty() && refund.reason != domain::erased_text &&
-          checkers_.erased.predates_erasure(id, refund))
-        run_.fail("erasure", to_string(of) + " still has the reason of " + domain::refund_id(id, refund.number));
+          checkers_.erased.predates_erasure(id, refund.number))
+        run_.fail("erasure", to_string(of) + " still has the reason of " + domain::refund_id(id, refund));
 }
 
 /// The rewritten records are kept apart, since the other checkers compare the replicas' feeds.

@@ -84,6 +84,11 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
       fail(at, event, "a cancellation finished twice, or never began");
     return;
   }
+  if (f.what == "cancellation_resumed") {
+    if (!std::exchange(l.cancellation_finished, false))
+      fail(at, event, "a cancellation resumed before it finished");
+    return;
+  }
   if (!asked_.controlled(event, f.what))
     return fail(at, event, "'" + f.what + "', which nobody asked for");
   ++run_.counts[deed::controlled];
