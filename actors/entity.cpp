@@ -1,6 +1,7 @@
 #include "actors/entity.hpp"
 
 #include "actors/exceptions.hpp"
+#include "actors/fault_journal.hpp"
 #include "base/core/at_work.hpp"
 
 namespace sluice::actors {
@@ -18,15 +19,18 @@ std::string where(partition_id partition, const entity_ref& ref, std::optional<l
 // NOLINTBEGIN(performance-unnecessary-value-param)
 entity_actor::behavior_type entity(entity_actor::stateful_pointer<entity_state> self, partition_actor owner,
                                    router* answers, partition_id home, entity_ref ref, loaded_pieces pieces,
-                                   bool owes_all) {
+                                   bool owes_all, log_index loaded_for) {
   // NOLINTEND(performance-unnecessary-value-param)
   stop_on_exceptions(*self);
+  fault_scope loading{home, loaded_for, ref};
   self->state.shell = must_do([&] { return where(home, ref) + ", read from its checkpoint"; },
                               [&] { return make_entity(ref, pieces, owes_all); });
   return {
       [self, owner, home](const deliver& d) {
         auto& batch = *d.batch;
         const auto& delivery = batch.deliveries[d.number];
+        use_signal_stack();
+        fault_scope executing{home, delivery.index, delivery.to};
         batch.results[d.number] = must_do([&] { return where(home, delivery.to, delivery.index); },
                                           [&] { return self->state.shell->deliver(delivery); });
         if (batch.missing.fetch_sub(1, std::memory_order_acq_rel) == 1)

@@ -1,5 +1,6 @@
 #include "actors/entity_shell.hpp"
 
+#include "actors/fault_site.hpp"
 #include "base/core/assert.hpp"
 #include "base/core/overloaded.hpp"
 #include "domain/effects.hpp"
@@ -96,9 +97,12 @@ public:
         else
           machine_.apply(at, *command, effects);
       } else {
-        SLUICE_ASSERT(!codec::is_from_newer_version(m.command),
-                      "a command at index " + std::to_string(d.index) + " for " + to_string(d.to) +
-                          " was written by another version: " + codec::describe_message(m.command).substr(0, 300));
+        if (codec::is_from_newer_version(m.command)) {
+          current_fault_site = {};
+          fail_stop("a command at index " + std::to_string(d.index) + " for " + to_string(d.to) +
+                        " was written by another version: " + codec::describe_message(m.command).substr(0, 300),
+                    __FILE__, __LINE__);
+        }
         // Bridges and log_guard keep unusable commands out of the log. If one gets in, every replica refuses it:
         // stopping would not help, since each restart executes the log again.
         effects.push_back(domain::answer{domain::refusal{errc::bad_request, {}, {}}});

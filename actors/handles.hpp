@@ -194,7 +194,8 @@ using partition_actor =
                      caf::reacts_to<loaded_back>, caf::reacts_to<fetched_back>, caf::reacts_to<replicate_on>,
                      caf::reacts_to<hand_over>, caf::reacts_to<publish_again>, caf::reacts_to<compare_hash>,
                      caf::reacts_to<move_slot_to>, caf::reacts_to<slot_pulled_back>, caf::reacts_to<shrink_now>,
-                     caf::reacts_to<vacate_replica>, caf::reacts_to<status_due>>;
+                     caf::reacts_to<vacate_replica>, caf::reacts_to<status_due>,
+                     caf::reacts_to<partition::fault_reported>>;
 
 } // namespace sluice::actors
 
@@ -230,3 +231,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::slot_pulled_back)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::shrink_now)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::vacate_replica)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::status_due)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::partition::fault_reported)

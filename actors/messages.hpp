@@ -51,6 +51,8 @@ public:
   virtual void follows(partition_id partition, log_term term, node_id leader) = 0;
   /// Sends this replica's state hash to all nodes, whose replicas compare it with their own.
   virtual void compare(partition_id partition, const partition::hash_out& hash) = 0;
+  /// Sends the report to the other replicas. It may be lost.
+  virtual void report(partition_id partition, const partition::fault_report& what) = 0;
   /// Gets a part of a slot that moves to `partition`. Answered with `slot_pulled_back`, or not at all.
   virtual void pull(partition_id partition, const partition::slot_pull& what) = 0;
 };

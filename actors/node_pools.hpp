@@ -20,8 +20,9 @@ namespace sluice::actors {
 struct node_pools {
   /// Short reads of the store that somebody waits for: log entries, pages of the feed, customer lookups. Long: indexing.
   thread_pool reads{"reads", 3};
-  /// Bulk data in short steps: sending checkpoints, moving slots, merging the feed. Long: receiving checkpoints, histories.
-  thread_pool transfers{"transfers", 3, 5};
+  /// Bulk data in short steps: sending checkpoints, moving slots, merging the feed. Long: receiving checkpoints, histories,
+  /// the continuous backup.
+  thread_pool transfers{"transfers", 4, 5};
   /// Releasing idle events, which may be late. Long: searches for an erasure.
   thread_pool scans{"scans", 1, 10};
   /// Start-up, disk space, certificates, secrets and the alerts' file. Long: the shop's probe, and the other four if the disk hangs.

@@ -97,6 +97,7 @@ partition_host::behavior_type partition_host::make_behavior() {
       [this](const compare_hash& m) {
         feed(partition::compare_state{m.from, m.index, m.hash});
       },
+      [this](const partition::fault_reported& m) { feed(m); },
       [this](const move_slot_to& m) {
         auto prospect = core_.prospect(m.what.slot, m.what.to);
         feed(m.what);
@@ -140,11 +141,19 @@ void partition_host::step(const std::function<void()>& handle) {
 }
 
 void partition_host::carry_out() {
+  if (out_.faults)
+    services_.store->put_fact(faults_fact(partition_), partition::encode_faults(*out_.faults));
   if (out_.fatal) {
     if (out_.untrue)
       services_.store->put_fact(untrue_fact(partition_), "1");
+    auto fault = out_.fault.value_or(partition::entry_fault{});
+    fault_scope cause{partition_, fault.index, fault.unit};
     fail_stop(*out_.fatal, __FILE__, __LINE__);
   }
+  if (services_.faults != nullptr)
+    services_.faults->note_completed(partition_, core_.applied());
+  if (!out_.executed.empty()) // before their notes leave, so that a backup has each cause before its effects
+    services_.executed(partition_, std::move(out_.executed));
   if (out_.halted)
     logging::critical("partition.halted {}", *out_.halted);
   if (out_.reset)
@@ -224,6 +233,8 @@ void partition_host::replicate() {
     services_.peers->fetch(partition_, f);
   for (const auto& h : out_.hashes)
     services_.peers->compare(partition_, h);
+  for (const auto& r : out_.reports)
+    services_.peers->report(partition_, r);
   for (const auto& p : out_.pulls)
     services_.peers->pull(partition_, p);
 }
@@ -284,17 +295,17 @@ void partition_host::deliver_all() {
   auto batch = std::make_shared<delivery_batch>(std::exchange(out_.deliveries, {}));
   for (std::size_t number = 0; number < batch->deliveries.size(); ++number) {
     const auto& d = batch->deliveries[number];
-    send(active(d.to, d.activate, d.record), deliver{batch, number});
+    send(active(d.to, d.activate, d.record, d.index), deliver{batch, number});
   }
 }
 
 entity_actor& partition_host::active(const entity_ref& of, partition::activation how,
-                                     const partition::kept_pieces& record) {
+                                     const partition::kept_pieces& record, log_index for_entry) {
   if (how == partition::activation::none)
     return entities_.at(of);
   auto pieces = partition::pieces_of(how, record, [&] { return services_.store->load(partition_, of); });
   return entities_[of] = spawn(entity, partition_actor{this}, services_.routes, partition_, of, std::move(pieces),
-                               how == partition::activation::adopted);
+                               how == partition::activation::adopted, for_entry);
 }
 
 void partition_host::end_group(event_number event) {
@@ -337,6 +348,10 @@ void partition_host::publish_status_soon() {
 
 std::string untrue_fact(partition_id partition) {
   return "untrue-" + std::to_string(partition.value);
+}
+
+std::string faults_fact(partition_id partition) {
+  return "faults-" + std::to_string(partition.value);
 }
 
 raft::membership members_of(const raft::start& found) {

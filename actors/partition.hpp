@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/entity.hpp"
+#include "actors/fault_journal.hpp"
 #include "actors/handles.hpp"
 #include "actors/messages.hpp"
 #include "actors/partition_status_table.hpp"
@@ -19,6 +20,9 @@
 
 namespace sluice::actors {
 
+/// Takes the entries that a replica has executed. Thread-safe, must not block.
+using entry_sink = std::function<void(partition_id, std::vector<partition::executed_entry>)>;
+
 /// What a partition works with. All of it must outlive the partition actors.
 struct partition_services {
   storage::log_store* store = nullptr;
@@ -34,6 +38,8 @@ struct partition_services {
   std::function<void()> feed_appended = {}; // called after new feed records were submitted; may be empty
   /// Whether this node has compared its clock with that node's. Until then it asks for no vote there. May be empty.
   std::function<bool(node_id)> has_compared_clock = {};
+  fault_journal* faults = nullptr; // may be null
+  entry_sink executed = {};        // needed with config::reports_executed
 };
 
 class partition_host final : public partition_actor::base {
@@ -61,7 +67,8 @@ private:
   void tell_entities();
   void deliver_all();
   /// The entity's actor, spawned first unless `how` is `none`.
-  entity_actor& active(const entity_ref& of, partition::activation how, const partition::kept_pieces& record);
+  entity_actor& active(const entity_ref& of, partition::activation how, const partition::kept_pieces& record,
+                       log_index for_entry = 0);
   void end_group(event_number event);
   void set_timer();
   void publish_status();
@@ -88,6 +95,9 @@ partition::start start_from(const storage::recovered& found, raft::membership bo
 /// Name of the stored fact that this replica's state differs from most voters'. It is set before the process stops; the
 /// next start then discards the state.
 std::string untrue_fact(partition_id partition);
+
+/// Name of the stored fact with this replica's fault records.
+std::string faults_fact(partition_id partition);
 
 /// The membership at the end of the recovered log.
 raft::membership members_of(const raft::start& found);

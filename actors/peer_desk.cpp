@@ -8,6 +8,7 @@
 #include "base/core/wire/packed_bytes.hpp"
 #include "base/logging/logging.hpp"
 #include "cluster/link/frame.hpp"
+#include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
 #include "formats/codec/publication.hpp"
 #include "sluice/peer.pb.h"
@@ -118,6 +119,16 @@ void peer_desk::compare(partition_id partition, const partition::hash_out& hash)
   h.set_partition(partition.value);
   h.set_index(hash.index);
   h.set_hash(hash.hash);
+  links_->send_to_all(item.SerializeAsString());
+}
+
+void peer_desk::report(partition_id partition, const partition::fault_report& what) {
+  proto::PeerItem item;
+  auto& out = *item.mutable_fault_report();
+  out.set_partition(partition.value);
+  partition::encode(what.fault, *out.mutable_fault());
+  out.set_stage(static_cast<std::uint32_t>(what.stage));
+  out.set_commit(what.commit);
   links_->send_to_all(item.SerializeAsString());
 }
 
@@ -241,6 +252,15 @@ bool peer_desk::dispatch(node_id from, std::uint64_t incarnation, proto::PeerIte
   case kind::kVoterHash:
     tell({item.voter_hash().partition()}, compare_hash{from, item.voter_hash().index(), item.voter_hash().hash()});
     return true;
+  case kind::kFaultReport: {
+    const auto& r = item.fault_report();
+    if (r.stage() > static_cast<std::uint32_t>(partition::fault_stage::checkpointed))
+      return false;
+    tell({r.partition()},
+         partition::fault_reported{
+             from, {partition::decode(r.fault()), static_cast<partition::fault_stage>(r.stage()), r.commit()}});
+    return true;
+  }
   case kind::kPull:
     if (transfer_)
       transfer_->asked(from, item.pull());

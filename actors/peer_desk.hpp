@@ -58,6 +58,7 @@ public:
   void fetch(partition_id partition, const partition::fetch_out& what) override;
   void leads(partition_id partition, log_term term) override;
   void follows(partition_id partition, log_term term, node_id leader) override;
+  void report(partition_id partition, const partition::fault_report& what) override;
   void compare(partition_id partition, const partition::hash_out& hash) override;
   void pull(partition_id partition, const partition::slot_pull& what) override;
   /// See snapshot_transfer::begun. Called from the log writer's thread.

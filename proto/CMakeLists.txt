@@ -30,6 +30,8 @@ proto_library(sluice_proto_records SCHEMAS area catalogue consumers event event_
 target_link_libraries(sluice_proto_records PUBLIC sluice_proto)
 target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_background})
 
+proto_library(sluice_proto_backup SCHEMAS backup)
+
 # Only compared with the records by tests.
 if(SLUICE_TESTS)
   proto_library(sluice_proto_tests SCHEMAS local_store node_calls publication raft)

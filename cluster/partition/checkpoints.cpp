@@ -110,6 +110,9 @@ log_index checkpoints::keep_from() const {
       break;
     from = at->first;
   }
+  for (const auto& [unit, suspended] : state_.suspensions) // a later request may have replaced its trim
+    if (suspended.fault.index <= taken_.index)
+      from = std::max(from, suspended.fault.index + 1);
   return trim_through_ <= taken_.index ? std::max(from, trim_through_ + 1) : from;
 }
 

@@ -39,6 +39,9 @@ struct config {
   std::chrono::seconds resend{1};                      // interval at which unacknowledged notes are sent again
   std::size_t notes_under_way_max = 256;               // unacknowledged notes per destination
   entity_table::limits entities;
+  bool reports_executed = false;   // see outputs::executed
+  std::string build;               // of this program; another build retries a faulty entry
+  log_index forced_suspension = 0; // an operator's override for this entry; see fault_stage::forced
 };
 
 } // namespace sluice::partition

@@ -9,6 +9,13 @@
 
 namespace sluice::partition {
 
+std::set<event_number> status::suspended_events() const {
+  std::set<event_number> events;
+  for (const auto& fault : suspensions)
+    events.insert(fault.unit.event);
+  return events;
+}
+
 core::core(config settings)
     : config_{std::move(settings)}, raft_{config_.consensus}, state_{config_.partition, config_.assigned},
       entities_{config_.entities}, checkpoints_{config_, state_, entities_}, leader_{config_, state_},
@@ -33,6 +40,7 @@ void core::handle(const reading& now, input in, outputs& out) {
     leader_.line_up_pulses(now);
   propose_waiting(now, out);
   run(now, out);
+  act_on_stall(now, out);
   checkpoints_.collect(out);
   moves_.pull(now, out);
   send_notes(out);
@@ -68,7 +76,22 @@ partition::status core::status() const {
   s.last_event = state_.last_event();
   for (const auto& [slot, moved] : state_.slots.all())
     s.moving_slots += is_under_way(moved.where) ? 1 : 0;
+  if (stall_) {
+    s.stalled = stall_->own();
+    // A Raft leader that is stalled too serves nothing.
+    const auto& last = committed_.back();
+    bool is_served = stall_->has_given_up() || (committed_.size() > 1 && last.payload && last.term == raft_.term());
+    if (raft_.is_leader() || !is_served)
+      s.consensus.leader = {};
+  }
+  for (const auto& [unit, suspended] : state_.suspensions)
+    s.suspensions.push_back(suspended.fault);
   return s;
+}
+
+bool core::has_sent(partition_id to, std::uint64_t sequence) const {
+  auto lane = state_.sent.lanes().find(to);
+  return sequence <= (lane != state_.sent.lanes().end() ? lane->second.last : numbers_of(state_.founding));
 }
 
 // ---- inputs ----------------------------------------------------------------------------------------------------------
@@ -79,6 +102,7 @@ void core::on(const reading& now, start in, outputs& out) {
         "the partition record of the checkpoint cannot be read. Move this node's data folder aside and replace the "
         "node: sluicectl cluster replace NAME. If it is the only node, restore a backup",
         out);
+  faults_ = std::move(in.faults);
   checkpointed_ = now.host;
   checkpoints_.start(in.checkpoint, in.attempts, in.consensus.log);
   leader_.start_at(state_.applied);
@@ -99,6 +123,8 @@ void core::on(const reading& now, received in, outputs& out) {
   if (in.what.incarnation > process) {
     process = in.what.incarnation;
     hashes_.forget(in.what.from);
+    if (stall_)
+      stall_->forget(in.what.from);
     compare_hashes(out); // forgetting the old process's hashes may end a dispute
     if (failed_)
       return;
@@ -113,6 +139,8 @@ void core::on(const reading&, propose in, outputs& out) {
       leader_.refuse(p, errc::not_leader, out);
     else if (is_for_entity && !state_.slots.is_here(p.to.event)) // clients repeat it until the slot has arrived
       leader_.refuse(p, errc::not_leader, out, state_.slots.home_of(p.to.event));
+    else if (is_for_entity && state_.is_suspended(p.to, state_.applied + 1))
+      leader_.refuse(p, errc::event_suspended, out);
     else if (p.bytes() > config_.command_bytes_max)
       leader_.refuse(p, errc::body_too_large, out);
     else if (leader_.is_full())
@@ -239,7 +267,7 @@ void core::consult(const reading& now, raft::input in, outputs& out) {
   for (const auto& f : r.fetches)
     checkpoints_.fetch(f, out);
   auto committed_to = r.committed.empty() ? 0 : r.committed.back().index;
-  std::move(r.committed.begin(), r.committed.end(), std::back_inserter(committed_));
+  accept_committed(r.committed);
   leader_.committed(now.host, committed_to);
   for (const auto& role : r.roles)
     follow(role, out);
@@ -276,6 +304,8 @@ void core::begin_leading(const reading& now, outputs& out) {
   courier_.start_over(now.host);
   if (config_.founding > state_.founding) {
     moves_.propose_founding();
+    for (const auto& [unit, suspended] : state_.suspensions) // every event must be told of the restore
+      leader_.line_up(release_of(suspended.fault));
     propose_waiting(now, out); // do not wait for another input, which may never come
   }
 }
@@ -311,6 +341,8 @@ void core::set_timer(const reading& now, outputs& out) {
   };
   consider(leader_.next_due(now.host));
   consider(moves_.next_pull());
+  if (stall_)
+    consider(stall_->next_turn());
   if (leader_.leads() && state_.sent.size() > 0)
     consider(courier_.began() + config_.resend);
   if ((entities_.active() > 0 || checkpoints_.has_forgotten()) && !step_.running())

@@ -10,6 +10,7 @@
 #include "cluster/partition/moves.hpp"
 #include "cluster/partition/outbox.hpp"
 #include "cluster/partition/publisher.hpp"
+#include "cluster/partition/stall.hpp"
 #include "cluster/partition/state.hpp"
 #include "cluster/partition/state_hashes.hpp"
 #include "cluster/partition/superstep.hpp"
@@ -45,13 +46,17 @@ struct status {
   std::uint64_t commands_total = 0;
   std::uint64_t refused_total = 0;
   bool checkpointing = false;
-  bool fetching = false;           // another replica's checkpoint
-  bool owes_trim = false;          // the log still has entries that an erasure step has asked to drop
-  std::uint64_t erasure_token = 0; // of the last erasure step that this process executed
-  bool halted = false;             // the core has stopped after `fatal` or `halted`
-  std::size_t moving_slots = 0;    // leaving this partition or arriving
-  std::uint32_t founding = 1;      // the latest founding this replica has executed
-  event_number last_event;         // the highest event number executed here, removed events included
+  bool fetching = false;               // another replica's checkpoint
+  bool owes_trim = false;              // the log still has entries that an erasure step has asked to drop
+  std::uint64_t erasure_token = 0;     // of the last erasure step that this process executed
+  bool halted = false;                 // the core has stopped after `fatal` or `halted`
+  std::size_t moving_slots = 0;        // leaving this partition or arriving
+  std::uint32_t founding = 1;          // the latest founding this replica has executed
+  event_number last_event;             // the highest event number executed here, removed events included
+  std::optional<fault_report> stalled; // before this faulty entry
+  std::vector<entry_fault> suspensions;
+
+  std::set<event_number> suspended_events() const;
 };
 
 /// Owned by one partition actor, hence unsynchronised. Deterministic: equal inputs give equal outputs. `handle` accepts
@@ -74,6 +79,9 @@ public:
   std::uint64_t state_hash() const { return state_.state_hash; }
 
   const slot_table& slots() const { return state_.slots; }
+
+  /// Whether this partition has put a note with this sequence number into its outbox for `to`.
+  bool has_sent(partition_id to, std::uint64_t sequence) const;
 
   /// Whether the event was executed here and has not been forgotten.
   bool knows(event_number event) const { return state_.knows(event); }
@@ -105,6 +113,7 @@ private:
   void on(const reading& now, slot_pulled in, outputs& out);
   void on(const reading& now, shrink in, outputs& out);
   void on(const reading& now, vacate in, outputs& out);
+  void on(const reading& now, const fault_reported& in, outputs& out);
 
   // consensus
   void consult(const reading& now, raft::input in, outputs& out);
@@ -119,6 +128,7 @@ private:
   bool is_for_nobody(const logged_command& c, outputs& out);
   void deliver(const reading& now, std::vector<delivery> deliveries, outputs& out);
   void finish_entry(const reading& now, outputs& out);
+  void mark_applied(log_index index, outputs& out);
   void carry_out(const entity_ref& from, delivered& d, outputs& out);
   void write_feed(log_index index, const entry_time& now, const std::vector<std::pair<entity_ref, delivered>>& results,
                   outputs& out);
@@ -128,6 +138,19 @@ private:
   void passivate(const reading& now, outputs& out);
   void answer_queries(const reading& now, outputs& out);
   void send_notes(outputs& out);
+
+  // faulty entries
+  void accept_committed(std::vector<raft::entry>& entries);
+  bool is_decided(const entry_fault& fault) const;
+  std::optional<fault_report> obstacle_at(const raft::entry& e) const;
+  /// False: the replica stalls. Otherwise adds the decisions about the next entry to it.
+  bool may_begin_entry(const reading& now);
+  void act_on_stall(const reading& now, outputs& out);
+  void decide_on_stall(const reading& now, outputs& out);
+  void suspend(const entry_fault& fault);
+  void confirm_decision(const std::vector<entry_fault>& decided, outputs& out);
+  void omit(const logged_command& c, outputs& out);
+  void execute_releases(outputs& out);
 
   // replicas
   void install(const reading& now, outputs& out);
@@ -160,16 +183,28 @@ private:
   // execution
   std::deque<raft::entry> committed_;
   superstep step_;
-  std::vector<delivery> parked_;        // wait until their entity is passivated
-  std::set<partition_id> notes_seen_;   // partitions that sent notes in this entry, to be acknowledged after it
-  std::vector<std::string_view> steps_; // slot steps in this entry
-  std::uint64_t entry_hash_ = 0;        // of this entry's notes that no entity received
-  host_time passivated_{};              // when idle entities were last looked for
-  host_time checkpointed_{};            // when the last checkpoint began, or the replica started
+  std::shared_ptr<const std::string> payload_; // of the entry that is being executed
+  std::vector<delivery> parked_;               // wait until their entity is passivated
+  std::set<partition_id> notes_seen_;          // partitions that sent notes in this entry, to be acknowledged after it
+  std::vector<std::string_view> steps_;        // slot steps in this entry
+  std::uint64_t entry_hash_ = 0;               // of this entry's notes that no entity received
+  host_time passivated_{};                     // when idle entities were last looked for
+  host_time checkpointed_{};                   // when the last checkpoint began, or the replica started
   bool shrink_due_ = false;
   std::uint64_t erasure_token_ = 0;
   std::uint64_t entries_total_ = 0;
   std::uint64_t commands_total_ = 0;
+
+  // faulty entries
+  struct log_place {
+    log_index index = 0;
+    log_term term = 0;
+  };
+
+  log_place last_committed_;
+  std::vector<fault_record> faults_;
+  std::vector<entry_fault> decisions_; // of the committed entries that are not executed yet
+  std::optional<stall> stall_;
 
   // reads
   std::uint64_t next_read_id_ = 1;

@@ -43,6 +43,28 @@ std::string encode_entry(const entry_time& now, const std::vector<proposal>& pro
   return out.SerializeAsString();
 }
 
+std::string encode_decision(const std::vector<entry_fault>& suspends) {
+  proto::LogEntry out;
+  for (const auto& fault : suspends)
+    encode(fault, *out.add_suspends());
+  return out.SerializeAsString();
+}
+
+/// Fields are written in the order of their numbers, and every other entry has a feature level.
+bool is_decision(std::string_view bytes) {
+  constexpr int length_delimited = 2;
+  return bytes.starts_with(static_cast<char>(proto::LogEntry::kSuspendsFieldNumber << 3 | length_delimited));
+}
+
+proposal release_of(const entry_fault& suspended) {
+  proto::PartitionStep step;
+  encode(entry_fault{suspended.index, suspended.unit}, *step.mutable_release());
+  proposal p;
+  p.is_step = true;
+  p.body = step.SerializeAsString();
+  return p;
+}
+
 std::optional<log_entry> decode_entry(const std::string& bytes) {
   auto in = std::make_shared<proto::LogEntry>();
   if (!in->ParseFromString(bytes))
@@ -67,6 +89,8 @@ std::optional<log_entry> decode_entry(const std::string& bytes) {
     }
     entry.commands.push_back(std::move(command));
   }
+  for (const auto& fault : in->suspends())
+    entry.suspends.push_back(decode(fault));
   entry.owner = std::move(in);
   return entry;
 }

@@ -24,9 +24,17 @@ struct log_entry {
   entry_time now;
   std::vector<logged_command> commands;
   std::shared_ptr<const void> owner;
+  std::vector<entry_fault> suspends = {};
 };
 
 std::string encode_entry(const entry_time& now, const std::vector<proposal>& proposals);
+
+/// The decision to suspend events from an earlier entry on. Appended to the bytes of that entry, it becomes a part of it.
+std::string encode_decision(const std::vector<entry_fault>& suspends);
+bool is_decision(std::string_view bytes);
+
+/// The step that ends a suspension, for the partition's leader.
+proposal release_of(const entry_fault& suspended);
 
 /// Empty if this version cannot read the bytes. That is fatal, since no entry may be skipped.
 std::optional<log_entry> decode_entry(const std::string& bytes);

@@ -15,8 +15,10 @@ void core::run(const reading& now, outputs& out) {
       if (!step_.step_complete())
         return;
       auto more = step_.next();
-      if (step_.ran_away())
+      if (step_.ran_away() && !more.empty()) {
+        out.fault = entry_fault{step_.index(), unit_of(more.front().to)};
         return fail("a log entry was stopped because its entities keep sending each other messages without end", out);
+      }
       if (!more.empty()) {
         deliver(now, std::move(more), out);
         return;
@@ -28,7 +30,7 @@ void core::run(const reading& now, outputs& out) {
     if (failed_)
       return;
     at_boundary(now, out);
-    if (committed_.empty() || checkpoints_.awaits_cleaning())
+    if (committed_.empty() || checkpoints_.awaits_cleaning() || !may_begin_entry(now))
       return;
     begin_entry(now, out);
   }
@@ -38,10 +40,12 @@ void core::begin_entry(const reading& now, outputs& out) {
   auto e = std::move(committed_.front());
   committed_.pop_front();
   state_.applied_term = e.term;
-  if (e.kind != raft::entry_kind::commands) {
-    state_.applied = e.index;
+  payload_ = e.payload;
+  if (e.kind != raft::entry_kind::commands || is_decision(*e.payload)) {
+    if (auto decision = e.payload ? decode_entry(*e.payload) : std::nullopt)
+      confirm_decision(decision->suspends, out);
     state_.state_hash = mix(state_.state_hash ^ mix(e.index));
-    note_hash(out);
+    mark_applied(e.index, out);
     if (failed_)
       return;
     // The first entry of this leader's term: a no-op, or the membership if it is the partition's very first leader.
@@ -60,6 +64,8 @@ void core::begin_entry(const reading& now, outputs& out) {
   // The level never falls, even if a new leader has not heard of the latest one yet.
   entry->now.level = std::max(entry->now.level, state_.last.level);
   state_.advance(e.index, entry->now);
+  for (const auto& fault : entry->suspends)
+    suspend(fault);
   notes_seen_.clear();
   steps_.clear();
   entry_hash_ = 0;
@@ -87,6 +93,10 @@ bool core::is_for_nobody(const logged_command& c, outputs& out) {
     if (c.note)
       entry_hash_ = hash_of(c.body, entry_hash_);
     moves_.turn_away(c, out);
+    return true;
+  }
+  if (state_.is_suspended(c.to, step_.index())) {
+    omit(c, out);
     return true;
   }
   // The event was lost when the cluster was founded again: a note from before must not create it.
@@ -145,14 +155,14 @@ void core::finish_entry(const reading& now, outputs& out) {
     moves_.forget(event, out);
     state_.ended_groups.insert(event);
   }
+  execute_releases(out);
   moves_.announce();
   for (auto step : steps_)
     if (auto why = moves_.execute(step, index, out); !why.empty())
       return fail(std::move(why), out);
   if (entry_hash_ != 0)
     state_.state_hash = mix(state_.state_hash ^ entry_hash_);
-  state_.applied = index;
-  note_hash(out);
+  mark_applied(index, out);
   if (failed_)
     return;
   for (auto sender : notes_seen_) {
@@ -164,6 +174,13 @@ void core::finish_entry(const reading& now, outputs& out) {
     out.notes.push_back({sender, std::move(ack)});
   }
   propose_waiting(now, out);
+}
+
+void core::mark_applied(log_index index, outputs& out) {
+  state_.applied = index;
+  if (auto payload = std::exchange(payload_, nullptr); config_.reports_executed)
+    out.executed.push_back({index, state_.applied_term, std::move(payload), state_.state_hash});
+  note_hash(out);
 }
 
 void core::execute_erasure_steps(log_index index, std::vector<std::pair<entity_ref, delivered>>& results) {

@@ -50,6 +50,8 @@ slot_prospect moves::prospect(slot_number slot, partition_id to) const {
     return {kind::impossible, {}, "it is already moving to another partition"};
   if (state_.events_of(slot).empty())
     return {kind::impossible, {}, "partition " + std::to_string(config_.partition.value) + " does not have it"};
+  if (to != config_.partition && state_.has_suspended_event(slot))
+    return {kind::impossible, {}, "it is suspended after a fault; release it first"};
   return {to == config_.partition ? kind::done : kind::possible, {}, {}};
 }
 
@@ -139,7 +141,8 @@ std::string moves::execute(std::string_view body, log_index index, outputs& out)
   case proto::PartitionStep::kFoundedAnew:
     found_anew(step.founded_anew(), index, out);
     return {};
-  case proto::PartitionStep::kErasure: // the core has executed it
+  case proto::PartitionStep::kErasure: // the core has executed these
+  case proto::PartitionStep::kRelease:
     return {};
   case proto::PartitionStep::BODY_NOT_SET:
     break;
@@ -151,6 +154,8 @@ void moves::leave(slot_number slot, partition_id to, log_index index, outputs& o
   auto events = state_.events_of(slot);
   if (events.empty() || !state_.slots.is_here(*events.begin()) || to == config_.partition)
     return; // proposed twice
+  if (state_.has_suspended_event(slot))
+    return;
   auto event = *events.begin();
   auto fenced_at = state_.slots.time_of(event, state_.last);
   auto& s = state_.slots.at(slot);

@@ -72,6 +72,9 @@ void core::start_over() {
   publisher_.start_over();
   moves_.start_over();
   committed_.clear();
+  last_committed_ = {};
+  decisions_.clear();
+  stall_.reset();
   step_ = superstep{};
   parked_.clear();
   notes_seen_.clear();

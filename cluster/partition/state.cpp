@@ -40,6 +40,20 @@ void state::advance(log_index index, const entry_time& now) {
       wake(of);
 }
 
+bool state::is_suspended(const entity_ref& entity, log_index index) const {
+  if (suspensions.empty())
+    return false;
+  if (is_planted(planted::suspends_whole_entry) && suspensions.begin()->second.fault.index == index)
+    return true;
+  auto found = suspensions.find(unit_of(entity));
+  return found != suspensions.end() && (entity.kind != entity_kind::catalogue || found->second.fault.index == index);
+}
+
+bool state::has_suspended_event(slot_number slot) const {
+  return std::ranges::any_of(suspensions,
+                             [slot](const auto& s) { return s.first.event && slot_of(s.first.event) == slot; });
+}
+
 std::set<event_number> state::events_of(slot_number slot) const {
   std::set<event_number> events;
   for (const auto& of : roster)
@@ -59,7 +73,8 @@ void state::resume_effects(std::vector<effect_out>& out, std::optional<slot_numb
   if (is_planted(planted::drops_open_charges))
     return;
   for (const auto& [key, body] : open_effects)
-    if (slots.is_here(key.first.event) && (!only || slot_of(key.first.event) == *only))
+    if (slots.is_here(key.first.event) && !is_suspended(key.first, applied) &&
+        (!only || slot_of(key.first.event) == *only))
       out.push_back({key.first, key.second, body, true});
 }
 
@@ -113,6 +128,17 @@ std::string state::encode() const {
     partition::encode(entity, *p.add_roster());
   for (auto event : ended_groups)
     p.add_ended_groups(event.value);
+  for (const auto& [unit, s] : suspensions) {
+    if (is_planted(planted::forgets_suspension))
+      break;
+    auto& saved = *p.add_suspensions();
+    partition::encode(s.fault, *saved.mutable_fault());
+    for (const auto& note : s.notes) {
+      auto& item = *saved.add_waiting();
+      partition::encode(note.to, *item.mutable_to());
+      item.set_body(note.body);
+    }
+  }
   slots.save(p);
   if (founding > 1)
     p.set_founding(founding);
@@ -144,6 +170,12 @@ bool state::decode(const std::string& bytes) {
     roster.insert(partition::decode(entity));
   for (auto event : p.ended_groups())
     ended_groups.insert({event});
+  for (const auto& saved : p.suspensions()) {
+    auto& s = suspensions[partition::decode(saved.fault().unit())];
+    s.fault = partition::decode(saved.fault());
+    for (const auto& item : saved.waiting())
+      s.notes.push_back({partition::decode(item.to()), item.body()});
+  }
   slots.restore(p);
   return true;
 }

@@ -17,6 +17,11 @@
 
 namespace sluice::partition {
 
+struct suspension {
+  entry_fault fault;
+  std::vector<waiting_note> notes = {}; // delivered after the release
+};
+
 /// Owned by one partition core.
 struct state {
   /// `assigned` returns the partition a group was assigned to at the founding.
@@ -35,6 +40,12 @@ struct state {
   slot_table slots;                                                       // those that have moved or are moving
   std::uint32_t founding = 1;                                             // see config::founding
   std::set<event_number> ended_groups; // removed events: numbers are never reused, commands for them are dropped
+  std::map<entity_ref, suspension> suspensions; // by unit_of
+
+  /// Whether the entry at `index` omits the entity's commands. The cluster cannot work without the catalogue, which therefore
+  /// misses only the entry in which it failed.
+  bool is_suspended(const entity_ref& entity, log_index index) const;
+  bool has_suspended_event(slot_number slot) const;
 
   /// Whether the event was executed here and has not been forgotten.
   bool knows(event_number event) const {

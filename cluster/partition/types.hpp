@@ -7,6 +7,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "base/core/wire/record.hpp"
+#include "cluster/partition/entry_fault.hpp"
 #include "cluster/raft/types.hpp"
 
 #include <cstdint>
@@ -183,6 +184,7 @@ struct start {
   std::uint64_t checkpoint = 0; // number of the checkpoint in force; 0: none
   std::uint64_t attempts = 0;   // highest checkpoint number ever begun
   std::string record;           // the partition's own piece of the checkpoint
+  std::vector<fault_record> faults = {};
 };
 
 struct tick {};
@@ -282,9 +284,16 @@ struct vacate {
 /// Memory is short: passivate up to 10 000 sessions that have been idle for a second.
 struct shrink {};
 
-using input = std::variant<start, tick, received, propose, ask_all, written, delivered, saved, checkpoint_flushed,
-                           checkpoint_committed, checkpoint_now, peer_down, loaded, fetched, reconfigure, transfer,
-                           publish_everything, published, compare_state, move_slot, slot_pulled, shrink, vacate>;
+/// Another replica's report about a faulty entry.
+struct fault_reported {
+  node_id from;
+  fault_report report;
+};
+
+using input =
+    std::variant<start, tick, received, propose, ask_all, written, delivered, saved, checkpoint_flushed,
+                 checkpoint_committed, checkpoint_now, peer_down, loaded, fetched, reconfigure, transfer,
+                 publish_everything, published, compare_state, move_slot, slot_pulled, shrink, vacate, fault_reported>;
 
 // ---- outputs ---------------------------------------------------------------------------------------------------------
 
@@ -394,6 +403,14 @@ struct checkpoint_end {
   std::uint64_t checkpoint = 0;
 };
 
+/// An entry as it was executed, for a backup of the log.
+struct executed_entry {
+  log_index index = 0;
+  log_term term = 0;
+  std::shared_ptr<const std::string> payload; // null: it has no commands
+  std::uint64_t state_hash = 0;               // after it
+};
+
 struct outputs {
   std::vector<log_write> writes;
   std::vector<raft::send> sends;
@@ -422,10 +439,14 @@ struct outputs {
   bool leading_began = false; // this replica accepts proposals from here on
   bool leading_ended = false; // stop work on all effects: the next leader continues it
   std::vector<hash_out> hashes;
-  std::optional<host_time> timer;    // send the next `tick` by then; empty: the timer set before stays
-  std::optional<std::string> fatal;  // the process must end, for this reason
-  bool untrue = false;               // with `fatal`: this replica's data is wrong, and the next start must delete it
-  std::optional<std::string> halted; // this partition has stopped, for this reason; the process continues
+  std::optional<host_time> timer;       // send the next `tick` by then; empty: the timer set before stays
+  std::optional<std::string> fatal;     // the process must end, for this reason
+  bool untrue = false;                  // with `fatal`: this replica's data is wrong, and the next start must delete it
+  std::optional<std::string> halted;    // this partition has stopped, for this reason; the process continues
+  std::vector<executed_entry> executed; // with config::reports_executed
+  std::vector<fault_report> reports;    // for all other replicas
+  std::optional<std::vector<fault_record>> faults; // replace the stored ones
+  std::optional<entry_fault> fault;                // with `fatal`: the entry and the event that caused it
 
   void clear() { *this = outputs{}; }
 };

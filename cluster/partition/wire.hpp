@@ -29,6 +29,16 @@ inline entity_ref decode(const proto::EntityRef& from) {
 struct proposal;
 void encode(const proposal& from, proto::Command& to);
 
+inline void encode(const entry_fault& from, proto::EntryFault& to) {
+  to.set_index(from.index);
+  encode(from.unit, *to.mutable_unit());
+  to.set_cause(from.cause);
+}
+
+inline entry_fault decode(const proto::EntryFault& from) {
+  return {from.index(), decode(from.unit()), from.cause()};
+}
+
 inline void encode(const slot_stay& from, proto::SlotStay& to) {
   to.set_partition(from.partition.value);
   to.set_first(from.first);

@@ -7,12 +7,14 @@
 #include "node/monitoring/certificate_watch.hpp"
 #include "node/monitoring/log_lines.hpp"
 #include "node/node.hpp"
+#include "services/backup/verification.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/private_files.hpp"
 
 #include <csignal>
 #include <cstdlib>
+#include <iostream>
 #include <memory>
 #include <thread>
 
@@ -68,6 +70,18 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
   }
 }
 
+int verify_backup(const sluice::node::config& settings) {
+  try {
+    return sluice::backup::verify_backup({settings.restore_source, settings.restore_identity, settings.restore_until},
+                                         std::cout)
+               ? 0
+               : 1;
+  } catch (const std::runtime_error& e) {
+    std::cerr << "cannot verify: " << sluice::backup::explain(e) << '\n';
+    return 1;
+  }
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
@@ -77,15 +91,19 @@ int main(int argc, char** argv) {
 
   sluice::name_for_fail_stop(settings.name);
 
+  std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGXFSZ, SIG_IGN); // at the file size limit the write fails instead, and the storage reports it
+  if (settings.verifies_backup)
+    return verify_backup(settings);
+
   // Block these signals in all threads, which inherit the mask: `sigwait` below receives them.
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGINT);
   sigaddset(&signals, SIGTERM);
   sigaddset(&signals, SIGHUP);
-  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
-  std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGXFSZ, SIG_IGN); // at the file size limit the write fails instead, and the storage reports it
+  if (!settings.exit_after_restore) // a restore can be interrupted, and repeated
+    pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 
   if (settings.gate)
     return stand_at_gate(*settings.gate, signals);

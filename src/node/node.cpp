@@ -15,6 +15,7 @@
 #include "node/services/backup_scheduler.hpp"
 #include "node/services/clock_service.hpp"
 #include "node/services/cluster_admin_service.hpp"
+#include "node/services/continuous_backup.hpp"
 #include "node/services/http_server.hpp"
 #include "node/services/inspection_service.hpp"
 #include "node/services/payment_service.hpp"
@@ -76,6 +77,7 @@ struct node::components {
   control::cluster& peers = attach_cluster();
   clock_service clocks{{who, settings.bridge, models, peers.lines(), calls, jobs, metrics}};
   replica_host replicas{{settings, who, folder, peers, clocks, routes, jobs, metrics}};
+  continuous_backup log_backup{{settings, who, folder, peers, models, routes, replicas.statuses(), pools, metrics}};
   std::function<std::vector<node_id>()> reachable_others = [this] { return peers.reachable_others(); };
   admission::payment_budget budget{{calls, jobs, metrics, reachable_others}};
   payment_service payments{{settings, who.seal_key, server.edge().limits.connections_max, sale_actors.system(), models,
@@ -126,14 +128,15 @@ struct node::components {
                           server.advertised_address()}};
   log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
   health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
-                         resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); }, jobs,
-                         metrics}};
+                         resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); },
+                         log_backup, jobs, metrics}};
   startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, pools, routes}};
-  backup_service backups{
-      {backup_folder_of(settings), settings.backup_recipients, who, peers, routes, replicas.statuses(), calls, pools}};
+  backup_service backups{{backup_folder_of(settings), settings.backup_recipients, who, peers, routes,
+                          replicas.statuses(), calls, pools, log_backup}};
   backup_scheduler scheduled_backups{
       {settings, peers, backups, [this] { return health.has_served(); }, jobs, pools, metrics}};
-  cluster_admin_service admin{{who, peers, backups, health, metrics}};
+  suspension_service suspensions{{peers, models, routes, replicas.statuses(), calls}};
+  cluster_admin_service admin{{who, peers, backups, health, suspensions, metrics}};
   sale_report_service reports{{models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
@@ -205,7 +208,8 @@ void node::components::start() {
     erasures.tick();
     consumers.look();
   });
-  replicas.start(sale_actors.system(), payments, [this] { feed_pages.records_appended(); });
+  replicas.start(
+      sale_actors.system(), payments, [this] { feed_pages.records_appended(); }, log_backup.start());
   if (!settings.bridge)
     indexes.start(pools.reads);
   peers.start();
@@ -244,6 +248,7 @@ void node::components::stop() {
   payments.stop();
   peers.stop();
   replicas.stop();
+  log_backup.stop();
   payments.release_actor();
   sale_actors.stop();
   cluster_storage.reset();

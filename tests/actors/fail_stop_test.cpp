@@ -16,7 +16,8 @@ const auto block = entity_ref::of_seat_block({7}, {2});
 
 actors::entity_actor spawn_block(caf::actor_system& system, const loaded_pieces& pieces) {
   actors::router* nobody = nullptr;
-  return system.spawn(actors::entity, actors::partition_actor{}, nobody, partition_id{3}, block, pieces, false);
+  return system.spawn(actors::entity, actors::partition_actor{}, nobody, partition_id{3}, block, pieces, false,
+                      log_index{0});
 }
 
 /// What a child process prints that does `act` with an actor system of its own.

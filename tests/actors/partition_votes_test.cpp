@@ -22,6 +22,8 @@ struct recording_peers final : actors::peer_port {
 
   void follows(partition_id, log_term, node_id) override {}
 
+  void report(partition_id, const partition::fault_report&) override {}
+
   void compare(partition_id, const partition::hash_out&) override {}
 
   void pull(partition_id, const partition::slot_pull&) override {}

@@ -283,6 +283,7 @@ class Walk(Running):
         self.ask("POST", actions + "activate-feature", 409, {"level": 4_000_000_000}, key)
         self.ask("POST", actions + "transfer", 422, {"partition": 99_999}, key)
         self.ask("POST", actions + "rebalance", 204, {}, key)
+        self.ask("POST", actions + "release", 409, {"event": "concert"}, key)
         self.ask("POST", actions + "move", 200, {"event": "concert", "partition": 1}, key)
         self.ask("POST", actions + "move", 404, {"event": "nothing", "partition": 1}, key)
 

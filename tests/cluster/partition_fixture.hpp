@@ -34,7 +34,7 @@ inline void know_all(const outputs& all) {
   [[maybe_unused]] const auto& [writes, sends, loads, fetches, deliveries, saves, publishes, asks, forgotten, left,
                                 opened, pulls, homes, reset, answers, refusals, publications, effects, feed, notes,
                                 begins, pieces, ends, roles, leading_began, leading_ended, hashes, timer, fatal, untrue,
-                                halted] = all;
+                                halted, executed, reports, faults, fault] = all;
 }
 
 using stored_pieces = std::map<std::pair<entity_ref, std::uint32_t>, std::string>;
@@ -46,6 +46,7 @@ struct disk {
   std::optional<checkpoint_commit> commit; // in force
   std::uint64_t attempts = 0;
   stored_pieces pieces;
+  std::vector<fault_record> faults;
   // What was said of each entry when it was executed. Whoever executes it again says the same.
   std::map<log_index, std::uint64_t> hashes;
   std::map<log_index, std::string> feed;
@@ -72,6 +73,7 @@ public:
     s.consensus.bootstrap = {voters, {}};
     s.consensus.durable = disk_.vote;
     s.attempts = disk_.attempts;
+    s.faults = disk_.faults;
     log_index after = 0;
     if (disk_.commit && from_checkpoint) {
       const auto& c = *disk_.commit;
@@ -153,7 +155,7 @@ public:
       write_all();
     }
     // Whoever leads works on every open effect, and on no other.
-    if (core_->leading() && core_->status().moving_slots == 0)
+    if (core_->leading() && core_->status().moving_slots == 0 && core_->status().suspensions.empty())
       CHECK(working_on.size() == core_->status().open_effects);
   }
 
@@ -271,6 +273,8 @@ private:
 
   void take(outputs& out) {
     know_all(out);
+    if (out.faults)
+      disk_.faults = *out.faults;
     if (out.halted)
       halted = out.halted;
     if (out.reset) {
@@ -397,7 +401,7 @@ private:
   void check_told() {
     auto s = core_->status();
     CHECK(leads_ == s.leading);
-    if (s.halted)
+    if (s.halted || s.stalled)
       return;
     CHECK(role_.role == s.consensus.role);
     CHECK(role_.leader == s.consensus.leader);

@@ -23,6 +23,13 @@ endfunction()
 sluice_program(sluiced-level-1 SOURCES programs/level_1.cpp LINKS sluiced_main)
 set_target_properties(sluiced-level-1 PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/level-1")
 
+# A node whose state machines fail on request, for fault_test.
+sluice_program(sluiced-faulty SOURCES programs/faulty_entities.cpp LINKS sluiced_main)
+set_target_properties(sluiced-faulty PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/faulty")
+set(make_entity _ZN6sluice6actors11make_entityERKNS_10entity_refERKSt6vectorISt4pairIjNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEEESaISC_EEb)
+set(version_text _ZN6sluice7version12version_textB5cxx11Ev)
+target_link_options(sluiced-faulty PRIVATE LINKER:--wrap=${make_entity},--wrap=${version_text})
+
 # For untrue_test.
 sluice_program(spoil-state SOURCES programs/spoil_state.cpp LINKS sluice_storage sluice_proto)
 
@@ -38,7 +45,7 @@ set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTOR
 
 # What suites may use beyond the programs of tools/run. Those of the basic check do without, so that it builds less.
 add_custom_target(e2e_programs)
-add_dependencies(e2e_programs sluice-bench sluiced-level-1 spoil-state store-text folder-search shifted-clock manual)
+add_dependencies(e2e_programs sluice-bench sluiced-level-1 sluiced-faulty spoil-state store-text folder-search shifted-clock manual)
 
 e2e_test(contract_test TIMEOUT 120)
 e2e_test(contract_booking_test TIMEOUT 120)
@@ -116,6 +123,9 @@ e2e_test(alerts_test TIMEOUT 900 KIND cluster CHECKS long NAME alerts_drill OPTI
 e2e_test(monitoring_test TIMEOUT 180 OPTIONS Logs Dashboard)
 e2e_test(monitoring_test TIMEOUT 300 CHECKS long NAME prometheus OPTIONS WithPrometheus)
 e2e_test(scheduled_backup_test TIMEOUT 180)
+e2e_test(continuous_backup_test TIMEOUT 600)
+e2e_test(restored_sales_test TIMEOUT 600 KIND cluster)
+e2e_test(fault_test TIMEOUT 400 KIND cluster)
 e2e_test(outage_commands_test TIMEOUT 240 KIND cluster)
 e2e_test(admin_mishaps_test TIMEOUT 180)
 e2e_test(external_checkout_test TIMEOUT 180)

@@ -12,7 +12,7 @@ target_include_directories(sluice_control_sim PUBLIC "${PROJECT_SOURCE_DIR}/test
 
 sluice_test_program(sim_tests SOURCES *_test.cpp hosts/*_test.cpp LINKS sluice_sim)
 sluice_library(sluice_sim EXCEPT raft_sim_main UNITS 4 SPEED background
-  LINKS sluice_history sluice_reconciliation sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy sluice_test_messages
+  LINKS sluice_backup_engine sluice_history sluice_reconciliation sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy sluice_test_messages
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 
@@ -23,9 +23,10 @@ function(simulation name program)
     SECONDS ${ARG_SECONDS} CHECKS ${ARG_CHECKS} LABELS unit sim)
 endfunction()
 
-simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]" SECONDS 60 CHECKS basic full)
+simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60 CHECKS basic full)
 simulation(sim_short sluice-sim OPTIONS --seeds 1..100 SECONDS 40 CHECKS basic)
 simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400)
 simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240)
+simulation(sim_disasters sim_tests OPTIONS "[disasters]" SECONDS 100)
 simulation(raft_sim_tests raft_sim_tests SECONDS 150)
 simulation(control_sim_tests control_sim_tests SECONDS 100)

@@ -161,6 +161,19 @@ void draw_packing(plan& p, const run_options& options) {
   p.pack_every = p.faults[packed_entry] ? dice.between(2'000, 6'000) * ms : 0;
 }
 
+void allow_for_disasters(plan& p, const run_options& options) {
+  if (!options.loses_cluster && !options.fails_entries)
+    return;
+  p.cores.reports_executed = options.loses_cluster;
+  p.flip_every = 0; // a backup can have the wrong state before the replicas find out
+  p.move_slot_every = options.seed % 3 == 0 ? 1 * second : p.move_slot_every;
+  p.one_stays_dead = p.one_stays_dead && !options.fails_entries; // a suspension needs every voter
+  // A replica with a local fault gives up its data, and no other may lose any meanwhile.
+  p.has_local_faults = options.fails_entries && p.replicas > 1 && chance{mix(options.seed) ^ 0x10CA1}.coin();
+  if (p.has_local_faults)
+    p.lost_tail_every = p.corrupt_tail_every = p.wiped_disk_every = p.move_every = 0;
+}
+
 /// A seed that is limited to level 4 chooses none, so that its run stays the same.
 scenario draw_scenario(const run_options& options) {
   if (options.level_max < domain::accounts_level)
@@ -305,6 +318,7 @@ plan plan::of(const run_options& options) {
   draw_clock_errors(p, options);
   draw_payments(p, options);
   draw_packing(p, options);
+  allow_for_disasters(p, options);
   return p;
 }
 

@@ -29,6 +29,8 @@ struct run_options {
   std::function<void(const std::string&)> trace; // every event as a line, if set
 
   std::optional<scenario> kind; // empty: as the seed says
+  bool loses_cluster = false;   // see recovery/backup_drill.hpp
+  bool fails_entries = false;   // see recovery/entry_faults.hpp
 
   // Narrower than what the seed says; for finding out what a failure needs.
   std::bitset<static_cast<std::size_t>(fault::count_)> without;
@@ -125,6 +127,8 @@ struct plan {
   micros shrink_every = 0;         // a node is short of memory
   std::int64_t drift_permille = 0; // how much faster or slower a node's clock may run
   bool one_stays_dead = false;     // after the storm, while there is a majority without it
+
+  bool has_local_faults = false; // entries may fail on one replica only
 
   micros level_4_from = 0; // until then the cluster's feature level is 3
   micros level_5_from = 0; // not before level_4_from

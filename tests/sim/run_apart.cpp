@@ -141,6 +141,8 @@ catch_report hunt(planted bug, std::uint64_t first, std::uint64_t seeds_max) {
   run_options options;
   options.seed = first;
   options.kind = scenario_for(bug);
+  options.loses_cluster = bug >= planted::drops_failed_upload && bug <= planted::restore_forgets_erasure;
+  options.fails_entries = bug >= planted::suspends_alone && bug <= planted::release_drops_charges;
   for (; report.seeds < seeds_max && !report.caught; ++options.seed) {
     report.last = run_apart(options, bug);
     report.caught = !report.last.ok;

@@ -41,6 +41,11 @@ bool set_option(run_options& options, std::string_view name, std::string_view va
     return read_number(value, options.seed);
   if (name == "without")
     return read_faults(value, options);
+  if (name == "disasters") {
+    options.loses_cluster = value == "restores" || value == "all";
+    options.fails_entries = value == "faults" || value == "all";
+    return options.loses_cluster || options.fails_entries;
+  }
   if (name == "scenario")
     return read_scenario(value, options);
   if (name == "users")
@@ -72,6 +77,10 @@ std::string command_line(const run_options& options, planted bug) {
   std::string text = "--seed " + std::to_string(options.seed);
   if (options.kind)
     text += " --scenario " + std::string{scenario_names[static_cast<std::size_t>(*options.kind)]};
+  if (options.loses_cluster || options.fails_entries)
+    text += !options.fails_entries   ? " --disasters restores"
+            : !options.loses_cluster ? " --disasters faults"
+                                     : " --disasters all";
   if (options.without.any()) {
     std::string names;
     for (std::size_t i = 0; i < fault_names.size(); ++i)

@@ -41,11 +41,12 @@ public:
   bool stormy = true;                                                 // faults strike
   std::set<std::pair<node_id, partition_id>> untrue;                  // replicas whose state is not what their log says
   std::optional<std::pair<partition_id, partition_id>> stalled_notes; // from, to: lost until the storm ends
-  std::int64_t wall_offset_ms = 0;                                    // of everybody
-  std::map<node_id, std::int64_t> node_offsets_ms;                    // of one node's clock, beside that
-  std::map<node_id, milliseconds> clock_errors;                       // large, and corrected by the end of the storm
-  milliseconds clock_error_max{};                                     // the largest there was
-  std::function<wall_time(node_id)> time_used;                        // by a node's bridge and replicas
+  std::set<event_number> faulty_events;            // whose entries were made to fail on every replica
+  std::int64_t wall_offset_ms = 0;                 // of everybody
+  std::map<node_id, std::int64_t> node_offsets_ms; // of one node's clock, beside that
+  std::map<node_id, milliseconds> clock_errors;    // large, and corrected by the end of the storm
+  milliseconds clock_error_max{};                  // the largest there was
+  std::function<wall_time(node_id)> time_used;     // by a node's bridge and replicas
 
   micros packs_until = 0; // leaders hold commands back until then; see entry_packer
 

@@ -54,7 +54,7 @@ TEST_CASE("sim: a thousand storms over one, three and five nodes, and everything
         i >= static_cast<std::size_t>(fault::late_authorisation); // of a provider, and only who pays meets it
     CHECK(all.faults[i] * 1'000 > (is_habit ? 30 : 100) * counted);
   }
-  for (std::size_t i = 0; i < deed_names.size(); ++i) {
+  for (std::size_t i = 0; i < static_cast<std::size_t>(deed::backup_restored); ++i) {
     INFO("deed " << deed_names[i] << ": " << all.deeds[i]);
     auto which = deed{static_cast<std::uint8_t>(i)};
     bool is_rare = which == deed::stuck || which == deed::late_answers;
@@ -95,6 +95,24 @@ TEST_CASE("sim: more storms over one node", "[sim][one-node]") {
   }
   CHECK(all[deed::confirmed] > 4 * counted);
   CHECK(all[deed::restarts] > 4 * counted);
+}
+
+TEST_CASE("sim: storms in which the cluster is lost and restored, and entries fail", "[sim][disasters]") {
+  tally all;
+  for (std::uint64_t seed = 1; seed <= seeds / 4; ++seed) {
+    run_options options;
+    options.seed = seed;
+    options.loses_cluster = seed % 5 != 0;
+    options.fails_entries = seed % 5 < 3;
+    auto report = run(options);
+    INFO("sluice-sim " << command_line(options) << " --trace: " << report.checker << ": " << report.what);
+    REQUIRE(report.ok);
+    all += report.counts;
+  }
+  for (auto i = static_cast<std::size_t>(deed::backup_restored); i < deed_names.size(); ++i) {
+    INFO(deed_names[i]);
+    CHECK(all.deeds[i] >= counted / 100);
+  }
 }
 
 TEST_CASE("sim: a seed is a run, and always the same run", "[sim]") {

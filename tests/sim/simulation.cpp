@@ -20,6 +20,8 @@
 #include "sim/hosts/sim_cluster.hpp"
 #include "sim/privacy/erasure_operator.hpp"
 #include "sim/provider/provider_follower.hpp"
+#include "sim/recovery/backup_drill.hpp"
+#include "sim/recovery/entry_faults.hpp"
 #include "sim/sales/box_office.hpp"
 #include "sim/sales/door_staff.hpp"
 #include "sim/sales/guest_desk.hpp"
@@ -50,6 +52,8 @@ public:
   }
 
   run_report play() {
+    backups_.begin();
+    entry_faults_.begin();
     home_.found();
     operators_.begin();
     bans_.begin();
@@ -163,6 +167,7 @@ private:
   void reckon() {
     if (!going())
       return;
+    entry_faults_.check_at_end();
     storms_.everybody_back();
     reckoning last{run_, checkers_, home_, net_};
     last.engine_still_works();
@@ -180,6 +185,7 @@ private:
     last.all_was_answered();
     if (!going())
       return;
+    backups_.check_at_end();
     std::size_t stopped = 0;
     for (auto& n : home_.nodes())
       n.stop_cleanly([&] { ++stopped; });
@@ -241,6 +247,8 @@ private:
   guest_desk guest_desk_{run_, checkers_, net_, operators_};
   erasure_operator erasures_{run_, checkers_, net_, home_};
   door_staff door_{run_, checkers_, net_};
+  entry_faults entry_faults_{run_, checkers_, home_};
+  backup_drill backups_{run_, checkers_, net_, home_};
   std::deque<user_client> users_;
   std::deque<sales_buyer> second_tabs_;
 };

@@ -240,6 +240,15 @@ enum class deed : std::uint8_t {
   area_cancelled,
   checked_in,
   scan_refused,
+  // only with disasters
+  backup_restored,
+  restored_to_time,
+  backup_gap,
+  cluster_replaced,
+  entry_retried,
+  replica_replaced,
+  event_suspended,
+  event_released,
   count_,
 };
 
@@ -333,7 +342,15 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "erasure_blocked",
                                                                                           "area_cancelled",
                                                                                           "checked_in",
-                                                                                          "scan_refused"};
+                                                                                          "scan_refused",
+                                                                                          "backup_restored",
+                                                                                          "restored_to_time",
+                                                                                          "backup_gap",
+                                                                                          "cluster_replaced",
+                                                                                          "entry_retried",
+                                                                                          "replica_replaced",
+                                                                                          "event_suspended",
+                                                                                          "event_released"};
 
 struct tally {
   std::array<std::uint64_t, static_cast<std::size_t>(fault::count_)> faults{};

@@ -44,6 +44,8 @@ struct fake_cluster final : rpc::cluster_admin {
 
   void transfer(partition_id, node_id, rpc::on_done done) override { done(refusal); }
 
+  void release(const std::string&, rpc::on_done done) override { done(refusal); }
+
   void rebalance(rpc::on_done done) override { done(refusal); }
 
   void move(event_number, partition_id, rpc::on_moved done) override {

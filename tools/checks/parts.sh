@@ -60,6 +60,7 @@ check_basic() {
 
 check_full() {
   main_build check
+  need_s3_server
   # The checks of every pointer access double the time of code generation and mostly repeat AddressSanitizer's.
   sanitized_build build-asan null,alignment,pointer-overflow,vptr,object-size
   lint

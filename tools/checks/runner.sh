@@ -44,6 +44,13 @@ need_npm_packages() {
   cp build/outside/package.json build/outside/installed.json
 }
 
+# Debian has no S3 server that is quick to set up. Without micromamba, the test of buckets is skipped.
+need_s3_server() {
+  [[ -x build/minio/bin/minio ]] || command -v minio >/dev/null || ! command -v micromamba >/dev/null ||
+    micromamba create --quiet --yes --prefix "$PWD/build/minio" --channel conda-forge minio-server >/dev/null ||
+    die "micromamba could not install minio-server"
+}
+
 # run_check NAME: calls check_NAME, which may change `selection`, and runs the tests that it added.
 run_check() {
   local check=$1 folder=build/check/$1 began=$SECONDS

@@ -23,6 +23,7 @@ if(NOT SLUICE_PURE_ONLY)
   find_package(ICU REQUIRED COMPONENTS uc)
   find_package(prometheus-cpp CONFIG REQUIRED)
   find_package(CURL 7.85 REQUIRED)
+  find_package(pugixml CONFIG REQUIRED)
   find_package(CLI11 QUIET CONFIG)
 endif()
 # Messages are allocated on one thread and freed on another: glibc's caches overflow, and a hold costs half as much again. The

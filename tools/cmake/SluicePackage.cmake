@@ -19,7 +19,8 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, ca-certificates, tzdata") # and the libraries, found by shlibdeps
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "age, nginx, prometheus")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "age")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "nginx, prometheus")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "${made}/conffiles;${packaging}/postinst;${packaging}/prerm;${packaging}/postrm")
 

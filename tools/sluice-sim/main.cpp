@@ -54,6 +54,7 @@ int usage() {
       "  --speed                 three nodes in peace, 1 000 commands a second: how fast is it? (--crowd N: N, in bursts)\n"
       "  --spike N               the same with N joins within ten seconds, at one event\n"
       "  --scenario NAME         plain, sales or stalled_move in every run; else the seed chooses\n"
+      "  --disasters KIND        also lose and restore the cluster (restores), fail log entries (faults), or both (all)\n"
       "  --without A,B           fault classes left out\n"
       "  --crowd N               so many commands a second of a crowd at one event; else one seed in ten has one\n"
       "  --level N               the highest feature level that the cluster activates (4 or more)\n"

@@ -3,6 +3,7 @@
 #include "base/core/at_work.hpp"
 #include "base/core/text/letters.hpp"
 
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -18,6 +19,7 @@ std::string& process_name() {
 }
 
 thread_local const at_work* innermost = nullptr;
+thread_local std::array<char, 256> cause_of_stop{};
 
 } // namespace
 
@@ -35,6 +37,10 @@ std::string at_work::text() {
   return text;
 }
 
+const char* fail_stop_cause() {
+  return cause_of_stop.data();
+}
+
 void name_for_fail_stop(std::string_view name) {
   process_name() = std::string{name} + ' ';
 }
@@ -42,6 +48,8 @@ void name_for_fail_stop(std::string_view name) {
 void fail_stop(std::string_view what, const char* file, int line, std::string_view next) {
   // First what happened: where is asked of what has just been found broken.
   const auto* name = std::strrchr(file, '/');
+  std::snprintf(cause_of_stop.data(), cause_of_stop.size(), "%s:%d: %.*s", name != nullptr ? name + 1 : file, line,
+                static_cast<int>(what.size()), what.data());
   std::fprintf(stderr, "FATAL %s%s:%d: %.*s", process_name().c_str(), name != nullptr ? name + 1 : file, line,
                static_cast<int>(what.size()), what.data());
   std::fflush(stderr);

@@ -29,6 +29,9 @@ private:
   const at_work* outer_;
 };
 
+/// The place and the text of the fail_stop that this thread is in; empty: none. A signal handler may call it.
+const char* fail_stop_cause();
+
 /// Does what may not fail. An exception out of `work` stops the process, as a broken invariant does: whatever it left half
 /// done is in memory only. Both are told with what `tell()` says.
 template <class Tell, class Work>

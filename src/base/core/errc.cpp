@@ -123,6 +123,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::internal, "INTERNAL"},
     {errc::storage_failed, "STORAGE_FAILED"},
     {errc::backup_failed, "BACKUP_FAILED"},
+    {errc::event_suspended, "EVENT_SUSPENDED"},
 });
 
 } // namespace

@@ -128,7 +128,8 @@ enum class errc : std::uint8_t {
   // 140..: the node
   internal = 140,
   storage_failed = 141,
-  backup_failed = 142, // the backup folder or its disk; a retry does not help
+  backup_failed = 142,   // the backup folder or its disk; a retry does not help
+  event_suspended = 143, // after a fault in its state machines, until an operator releases it
 
   // 175..: best available
   no_adjacent_seats = 175, // there are enough, but not side by side

@@ -182,6 +182,17 @@ enum class planted : std::uint8_t {
   overtakes_notes,    // it is announced before what it told others has arrived (found by simulation)
   shows_old_pieces,   // it comes back over what it left behind
   calls_off_late,     // a move is called off after where it goes was told
+  // continuous backup
+  drops_failed_upload,     // a log file is not sent again after an error
+  ignores_backup_gap,      // no base backup follows entries that were never copied
+  prunes_needed_base,      // the base backup before the retention period is deleted
+  restores_half_move,      // a restore executes a step of a move that the sender's log lacks
+  restore_forgets_erasure, // a restore to an earlier time does not repeat later erasures
+  // fault containment
+  suspends_alone,        // a leader suspends an event without the other voters' reports
+  suspends_whole_entry,  // the other events' commands in the faulty entry are omitted too
+  forgets_suspension,    // a checkpoint leaves out the suspended events
+  release_drops_charges, // the open charges of a released event are not resumed
   count_,
 };
 
@@ -245,6 +256,10 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(answers_too_early), SLUICE_PLANTED(reads_locally), SLUICE_PLANTED(sold_in_both), SLUICE_PLANTED(moves_no_deadlines),
     SLUICE_PLANTED(moves_no_charges), SLUICE_PLANTED(keeps_no_pieces), SLUICE_PLANTED(shifts_twice),
     SLUICE_PLANTED(overtakes_notes), SLUICE_PLANTED(shows_old_pieces), SLUICE_PLANTED(calls_off_late),
+    SLUICE_PLANTED(drops_failed_upload), SLUICE_PLANTED(ignores_backup_gap), SLUICE_PLANTED(prunes_needed_base),
+    SLUICE_PLANTED(restores_half_move), SLUICE_PLANTED(restore_forgets_erasure),
+    SLUICE_PLANTED(suspends_alone), SLUICE_PLANTED(suspends_whole_entry), SLUICE_PLANTED(forgets_suspension),
+    SLUICE_PLANTED(release_drops_charges),
 };
 // clang-format on
 #undef SLUICE_PLANTED

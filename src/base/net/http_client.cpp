@@ -66,7 +66,13 @@ private:
       set(CURLOPT_POSTFIELDS, request_.body.c_str());
       set(CURLOPT_FRESH_CONNECT, request_.is_idempotent ? 0L : 1L);
       set(CURLOPT_FORBID_REUSE, request_.is_idempotent ? 0L : 1L);
-      headers.insert(headers.end(), {"Expect:", "Content-Type:"}); // suppresses libcurl's defaults, not the caller's
+      // Suppresses libcurl's defaults, not the caller's. Version 7 would sign these headers although it does not send them.
+      if (request_.aws_scope.empty())
+        headers.insert(headers.end(), {"Expect:", "Content-Type:"});
+    }
+    if (!request_.aws_scope.empty()) {
+      set(CURLOPT_AWS_SIGV4, ("aws:amz:" + request_.aws_scope).c_str());
+      set(CURLOPT_USERPWD, request_.aws_login.c_str());
     }
     headers_ = curl_list_of(headers);
     set(CURLOPT_HTTPHEADER, headers_.get());

@@ -35,7 +35,9 @@ struct http_request {
   std::string proxy_login = {}; // "USER:PASSWORD"
   /// With a proxy, the client resolves the host itself and asks for a tunnel to an accepted address.
   address_filter may_connect = {};
-  std::uint64_t group = 0; // see async_http_client::cancel
+  std::uint64_t group = 0;    // see async_http_client::cancel
+  std::string aws_scope = {}; // "REGION:SERVICE" for an AWS Signature Version 4; empty: none
+  std::string aws_login = {}; // "KEY:SECRET"
 };
 
 enum class http_error : std::uint8_t {

@@ -202,6 +202,7 @@ unsigned status_of(errc e) {
   case errc::storage_failed:
   case errc::payment_unavailable:
   case errc::identity_provider_unavailable:
+  case errc::event_suspended:
     return 503;
   case errc::backup_failed:
     return 507;
@@ -229,6 +230,7 @@ std::string title_of(errc e) {
 int retry_seconds(errc why) {
   switch (why) {
   case errc::line_full:
+  case errc::event_suspended:
     return 30;
   case errc::payment_unavailable:
     return 10;

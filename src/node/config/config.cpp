@@ -5,6 +5,7 @@
 #include "base/net/health_call.hpp"
 #include "node/config/config_file.hpp"
 #include "node/config/config_monitoring.hpp"
+#include "node/config/config_recovery.hpp"
 #include "platform/version/version.hpp"
 
 #include <CLI/CLI.hpp>
@@ -204,6 +205,7 @@ config read_command_line(int argc, char** argv) {
   gate_options gate;
   written_payments payment;
   monitoring_options monitoring;
+  recovery_options recovery{c};
   std::vector<std::string> account_flags;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
@@ -317,17 +319,7 @@ config read_command_line(int argc, char** argv) {
       "--recover-unsafe", c.recover_unsafe,
       "After the permanent loss of a majority, make this node a single-node cluster and exit. Takes the cluster ID "
       "as confirmation. Data that only the lost nodes held is lost");
-  app.add_option("--backups", c.backup_folder,
-                 "Directory for backups created by this node (default: backups/ in the data directory)");
-  auto* restore = app.add_option("--restore", c.restore,
-                                 "Start a new cluster from this backup, in an empty data directory; command line only");
-  app.add_flag("--exit-after-restore", c.exit_after_restore,
-               "Only fill the data directory from the backup, then exit; the next ordinary start runs the new cluster")
-      ->needs(restore)
-      ->configurable(false);
-  app.add_option("--restore-identity", c.restore_identity, "File with the age private key of an encrypted backup")
-      ->needs(restore)
-      ->configurable(false);
+  recovery.add_to(app);
   monitoring.add_to(app);
   app.add_option("--cluster-ca", c.cluster_tls.ca, "Certificate of the cluster's CA (PEM); enables TLS between nodes");
   app.add_option("--cluster-cert", c.cluster_tls.certificate,
@@ -401,6 +393,7 @@ config read_command_line(int argc, char** argv) {
       payment.accounts.push_back(parse_account_flag(flag));
     c.payment = read_payments(payment);
     monitoring.read(c);
+    recovery.read();
   } catch (const option_error& e) {
     std::exit(app.exit(CLI::ValidationError{e.what()}));
   } catch (const CLI::ParseError& e) {

@@ -6,11 +6,13 @@
 #include "node/config/config_accounts.hpp"
 #include "services/abuse/challenge_provider.hpp"
 #include "services/alerts/alert_settings.hpp"
+#include "services/backup/destination_settings.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/delivery/receiver_address.hpp"
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -31,7 +33,13 @@ struct config : control::cluster_options {
   bool exit_after_restore = false;
   std::chrono::seconds backup_every{0}; // 0: no scheduled backups
   std::size_t backups_kept = 0;
-  std::vector<std::string> backup_recipients; // age's public keys; empty: no encryption
+  std::vector<std::string> backup_recipients;      // age's public keys; empty: no encryption
+  backup::destination_settings backup_destination; // without a location: no continuous backup
+  std::chrono::seconds backup_retention{0};
+  backup::destination_settings restore_source; // of --restore or --verify-backup
+  std::optional<wall_time> restore_until;
+  bool verifies_backup = false; // instead of running a node
+  std::map<partition_id, log_index> forced_suspensions;
   alerts::alert_settings alerting;
   std::chrono::seconds queue_stall{300}; // see diagnosis::queue_watch
 

@@ -1,6 +1,7 @@
 #include "node/config/config_monitoring.hpp"
 
 #include "base/core/text/edited_text.hpp"
+#include "node/config/config_options.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <CLI/CLI.hpp>
@@ -12,17 +13,6 @@ namespace sluice::node {
 
 namespace {
 
-void add_duration(CLI::App& app, const std::string& name, std::uint64_t& seconds, const std::string& usual,
-                  const std::string& help) {
-  constexpr std::uint64_t year = 31'536'000;
-  app.add_option(name, seconds, help)
-      ->transform(
-          CLI::AsNumberWithUnit{std::map<std::string, std::uint64_t>{{"s", 1}, {"m", 60}, {"h", 3'600}, {"d", 86'400}},
-                                CLI::AsNumberWithUnit::UNIT_REQUIRED})
-      ->check(CLI::Range(std::uint64_t{1}, year).description(""))
-      ->option_text(usual.empty() ? "TIME" : "TIME=" + usual);
-}
-
 /// No error repeats the URL, which may contain a secret.
 void check_alert_url(const char* option, const std::string& url, const std::string& scheme, const char* example) {
   bool has_scheme = url.starts_with(scheme + "://") || url.starts_with(scheme + "s://");
@@ -31,22 +21,9 @@ void check_alert_url(const char* option, const std::string& url, const std::stri
     throw option_error{option, std::string{"must be a URL such as "} + example + ", without a user or password"};
 }
 
-std::vector<std::string> secret_lines_for(const char* option, const std::string& file) {
-  auto lines = read_secret_lines(file);
-  if (!lines)
-    throw option_error{option, lines.why().detail};
-  return std::move(*lines);
-}
-
-/// An X25519 recipient is "age1" and 58 characters of Bech32. age itself verifies the checksum.
-bool is_age_recipient(const std::string& text) {
-  return text.size() == 62 && text.starts_with("age1") &&
-         text.find_first_not_of("qpzry9x8gf2tvdw0s3jn54khce6mua7l", 4) == std::string::npos;
-}
-
 } // namespace
 
-void monitoring_options::add_alert_options(CLI::App& app) {
+void monitoring_options::add_to(CLI::App& app) {
   app.add_option("--alert-webhook", webhooks_, "URLs that alerts are posted to (comma-separated)")->delimiter(',');
   app.add_option("--alert-webhook-secret-file", secret_file_,
                  "File that contains the secret (whsec_...) that signs alerts; during a rotation, one on each line");
@@ -70,18 +47,6 @@ void monitoring_options::add_alert_options(CLI::App& app) {
   add_duration(app, "--alert-repeat", repeat_seconds_, "4h", "Interval at which a firing alert is sent again");
   add_duration(app, "--alert-queue-stall", stall_seconds_, "5m",
                "How long a queue may admit nobody before it counts as stalled");
-}
-
-void monitoring_options::add_to(CLI::App& app) {
-  add_alert_options(app);
-  add_duration(app, "--backup-every", backup_seconds_, "",
-               "Interval at which this node backs up the cluster, such as 6h (default: no scheduled backups)");
-  app.add_option("--backup-keep", backups_kept_, "Number of scheduled backups to keep; older ones are deleted")
-      ->capture_default_str()
-      ->check(CLI::Range(1u, 10'000u));
-  app.add_option("--backup-recipient", backup_recipients_,
-                 "Encrypt backups for these age public keys (age1...; comma-separated); needs the program age")
-      ->delimiter(',');
 }
 
 void monitoring_options::read_webhooks(alerts::alert_settings& to) const {
@@ -148,14 +113,6 @@ void monitoring_options::read(config& to) const {
   a.policy = {seconds{after_seconds_}, seconds{repeat_seconds_},
               severity_ == "critical" ? diagnosis::severity::critical : diagnosis::severity::warning};
   to.queue_stall = seconds{stall_seconds_};
-  to.backup_every = seconds{backup_seconds_};
-  to.backups_kept = backups_kept_;
-  for (const auto& written : backup_recipients_) {
-    to.backup_recipients.push_back(trimmed(written));
-    if (!is_age_recipient(to.backup_recipients.back()))
-      throw option_error{"--backup-recipient", "must be a public key of age, as printed by: age-keygen -y FILE. Keep "
-                                               "the private key away from the nodes"};
-  }
 }
 
 } // namespace sluice::node

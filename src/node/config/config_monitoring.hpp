@@ -1,4 +1,4 @@
-// The options for alerts and scheduled backups.
+// The options for alerts.
 #pragma once
 
 #include "node/config/config.hpp"
@@ -19,7 +19,6 @@ public:
   void read(config& to) const;
 
 private:
-  void add_alert_options(CLI::App& app);
   void read_webhooks(alerts::alert_settings& to) const;
   void read_mail(alerts::alert_settings& to) const;
 
@@ -37,9 +36,6 @@ private:
   std::uint64_t repeat_seconds_ = 14'400;
   std::uint64_t heartbeat_seconds_ = 60;
   std::uint64_t stall_seconds_ = 300;
-  std::uint64_t backup_seconds_ = 0;
-  std::uint32_t backups_kept_ = 14;
-  std::vector<std::string> backup_recipients_;
 };
 
 } // namespace sluice::node

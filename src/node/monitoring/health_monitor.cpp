@@ -3,6 +3,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "base/logging/logging.hpp"
+#include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "node/config/shared_settings.hpp"
@@ -36,6 +37,9 @@ void describe_replica(const partition::status& s, std::uint32_t partition, proto
   out.set_open_effects(s.open_effects);
   out.set_members_index(s.consensus.members_index);
   out.set_members_term(s.consensus.members_term);
+  out.set_stalled(s.stalled.has_value());
+  for (const auto& fault : s.suspensions)
+    partition::encode(fault, *out.add_suspensions());
   for (auto v : s.consensus.members.voters)
     out.mutable_members()->add_voters(v.value);
   for (auto l : s.consensus.members.learners)
@@ -146,6 +150,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.certificates = parts_.resources.certificates();
   o.connections = parts_.server.observe_connections();
   o.backups = parts_.backups();
+  o.continuous_backup = parts_.log_backup.observe();
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {
@@ -153,6 +158,9 @@ diagnosis::node_observation health_monitor::observe_node() const {
       o.future_partitions.push_back(p);
     if (replicas[p].consensus.rollback_witness && replicas[p].consensus.rejoining)
       o.rolled_back_partitions.push_back(p);
+    if (const auto& stalled = replicas[p].stalled)
+      o.stalls.push_back({p, stalled->fault.index, name_of_unit(stalled->fault.unit, *parts_.models.catalogue()),
+                          stalled->fault.cause, stalled->stage != partition::fault_stage::stalled});
   }
   return o;
 }

@@ -8,6 +8,7 @@
 #include "node/monitoring/staleness_monitor.hpp"
 #include "node/replicas/data_folder.hpp"
 #include "node/services/clock_service.hpp"
+#include "node/services/continuous_backup.hpp"
 #include "node/services/http_server.hpp"
 #include "node/services/payment_service.hpp"
 #include "platform/diagnosis/debouncer.hpp"
@@ -44,6 +45,7 @@ public:
     const delivery::consumer_watch& consumers;
     const alert_service& alerts;
     std::function<diagnosis::backup_observation()> backups;
+    const continuous_backup& log_backup;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };

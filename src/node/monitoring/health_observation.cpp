@@ -1,6 +1,7 @@
 #include "node/monitoring/health_observation.hpp"
 
 #include "base/json/times.hpp"
+#include "cluster/partition/wire.hpp"
 #include "node/monitoring/disk_pressure.hpp"
 #include "services/control/partition_summary.hpp"
 
@@ -75,7 +76,8 @@ diagnosis::partition_observation observe_partition(const control::partition_summ
                             .is_rejoining = r.status->rejoining(),
                             .is_halted = r.status->halted(),
                             .applied = r.status->applied(),
-                            .lag = r.lag});
+                            .lag = r.lag,
+                            .is_before_fault = r.status->stalled()});
   return out;
 }
 
@@ -102,9 +104,22 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
     if (n.id != view.self)
       o.nodes.back().reported = reported_findings(n.name, *status->second);
   }
-  for (const auto& p : control::summarise_partitions(statuses))
+  for (const auto& p : control::summarise_partitions(statuses)) {
     o.partitions.push_back(observe_partition(p));
+    for (const auto& fault : p.status->suspensions())
+      o.suspensions.push_back(
+          {p.id, fault.index(), name_of_unit(partition::decode(fault.unit()), *view.catalogue), fault.cause()});
+  }
   return o;
+}
+
+std::string name_of_unit(const entity_ref& unit, const domain::catalogue_update& catalogue) {
+  if (auto event = std::ranges::find(catalogue.events, unit.event, &domain::catalogue_entry::number);
+      event != catalogue.events.end())
+    return event->slug;
+  if (unit.event == consumers_group)
+    return "sluice.consumers";
+  return "sluice." + (unit.event ? std::to_string(unit.event.value) : std::string{name_of(unit.kind)});
 }
 
 void report_findings(const diagnosis::findings& own, proto::NodeStatus& status) {

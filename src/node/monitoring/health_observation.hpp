@@ -13,4 +13,7 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
 /// Adds those of a node's findings that other nodes cannot make themselves to its status.
 void report_findings(const diagnosis::findings& own, proto::NodeStatus& status);
 
+/// What findings and `sluicectl event release` call it: an event's id, or a name such as "sluice.ranking".
+std::string name_of_unit(const entity_ref& unit, const domain::catalogue_update& catalogue);
+
 } // namespace sluice::node

@@ -1,7 +1,9 @@
 #include "node/replicas/data_folder.hpp"
 
+#include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 #include "node/replicas/replica_recovery.hpp"
+#include "services/backup/restore.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
 #include "services/control/restore_decision.hpp"
@@ -32,14 +34,15 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
   store_ = std::make_unique<storage::rocks_store>(s);
   if (store_->has_lost_records())
     check_identity_survived();
-  restore();
+  auto restored = restore();
   if (store_->get_fact("restoring") && !store_->get_fact("node"))
-    throw control::start_failure{"a restore into " + settings_.data.string() +
-                                 " was interrupted: run it again with --restore, or start with an empty folder"};
+    throw control::start_failure{
+        "a restore into " + settings_.data.string() +
+        " was interrupted or has failed: run it again with --restore, or start with an empty folder"};
   std::error_code ignored;
   std::filesystem::remove(settings_.data / control::restore_begun, ignored);
   if (settings_.exit_after_restore)
-    throw control::finished{"restored: start the node as usual, then run `sluicectl reconcile` for each event"};
+    throw control::finished{restored};
   if (!settings_.recover_unsafe.empty())
     control::recover_unsafe(*store_, settings_.recover_unsafe); // always throws, so the node does not go on to serve
 }
@@ -74,8 +77,8 @@ void data_folder::check_identity_survived() {
   store_->put_fact("starts", std::to_string(std::stoull(*store_->get_fact("starts")) + starts_lost_at_most));
 }
 
-/// Restores a backup if this start is meant to.
-void data_folder::restore() {
+/// Restores a backup if this start is meant to, and returns what the operator does next.
+std::string data_folder::restore() {
   using action = control::restore_decision::action;
   auto decision = control::decide_restore({.on_command_line = !settings_.restore.empty(),
                                            .in_file = !settings_.restore_in_file.empty(),
@@ -88,18 +91,45 @@ void data_folder::restore() {
     logging::warn("node.restore-ignored from={}: {}",
                   settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
   if (decision.what != action::restore)
-    return;
+    return {};
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
   std::ofstream{settings_.data / control::restore_begun} << settings_.restore << '\n';
   try {
-    control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
+    return backup::is_continuous(settings_.restore_source) ? restore_continuous() : restore_snapshot();
   } catch (const std::runtime_error& e) {
-    throw control::start_failure{"cannot restore: " + std::string{e.what()}};
+    throw control::start_failure{"cannot restore: " + backup::explain(e)};
   }
+}
+
+std::string data_folder::restore_continuous() {
+  constexpr std::size_t shown_max = 10;
+  logging::info("restore.began from={}", settings_.restore);
+  auto outcome =
+      backup::restore_cluster({settings_.restore_source, settings_.restore_identity, settings_.restore_until}, *store_,
+                              settings_.data, settings_.name);
+  for (const auto& damage : std::span{outcome.damage}.first(std::min(outcome.damage.size(), shown_max)))
+    logging::warn("restore.file-skipped: {}", damage);
+  for (const auto& warning : outcome.warnings)
+    logging::warn("restore.incomplete: {}", warning);
+  auto reached = json::to_text(outcome.reached);
+  logging::warn(
+      "node.restored from={} data={} reached={} entries={} repeated-erasures={}: this is a new cluster, with a new admin key",
+      settings_.restore, settings_.data.string(), reached, outcome.entries, outcome.repeated_erasures);
+  return "restored up to " + reached +
+         (outcome.is_complete ? ", the end of the log: start the node as usual"
+                              : ": start the node as usual, then run `sluicectl reconcile` for each event");
+}
+
+std::string data_folder::restore_snapshot() {
+  if (settings_.restore_until)
+    throw std::runtime_error{"--until needs the destination of a continuous backup, which " + settings_.restore +
+                             " is not"};
+  control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
   logging::warn(
       "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
       "What was paid for after the backup is asked of the payment provider (sluicectl reconcile); free bookings made since are lost",
       settings_.restore, settings_.data.string());
+  return "restored: start the node as usual, then run `sluicectl reconcile` for each event";
 }
 
 control::identity data_folder::claim(control::cluster& peers, const std::string& http_address) {

@@ -43,7 +43,9 @@ public:
 private:
   void check_access() const;
   void check_identity_survived();
-  void restore();
+  std::string restore();
+  std::string restore_continuous();
+  std::string restore_snapshot();
 
   const config& settings_;
   std::optional<control::folder_lock> lock_; // declared before the store, so that it is released after it

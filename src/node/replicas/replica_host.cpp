@@ -4,6 +4,7 @@
 #include "base/logging/logging.hpp"
 #include "formats/codec/message.hpp"
 #include "node/replicas/replica_recovery.hpp"
+#include "platform/version/version.hpp"
 #include "services/control/incarnation.hpp"
 
 #include <algorithm>
@@ -87,6 +88,11 @@ replica_host::replica_host(const parts& p)
                      caf::anon_send(partitions_[partition.value], actors::flushed{checkpoint});
                    },
                    p.settings.checkpoint_mib_per_second * 1024 * 1024} {
+  try { // at once, since a start that the journal has not seen voids it
+    faults_.emplace(parts_.settings.data / "faults", control::start_of(p.who.incarnation), version::version_text());
+  } catch (const std::system_error& e) {
+    throw control::start_failure{e.what()};
+  }
   p.jobs.every(std::chrono::seconds{1}, "status waits", [this](auto now) { statuses_.expire(now); });
   p.jobs.every(std::chrono::seconds{1}, "rollback", [this](auto) { note_rollback(); });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
@@ -111,7 +117,8 @@ void replica_host::on_durable(const std::vector<storage::durable>& writes) {
   }
 }
 
-void replica_host::start(caf::actor_system& system, actors::effect_port& effects, std::function<void()> feed_appended) {
+void replica_host::start(caf::actor_system& system, actors::effect_port& effects, std::function<void()> feed_appended,
+                         actors::entry_sink executed) {
   if (parts_.settings.bridge)
     return;
   const auto& who = parts_.who;
@@ -126,6 +133,8 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
   shared.peers = &parts_.peers.desk();
   shared.statuses = &statuses_;
   shared.feed_appended = std::move(feed_appended);
+  shared.faults = &*faults_;
+  shared.executed = std::move(executed);
   shared.clock = [this] {
     bool is_confirmed = parts_.clocks.is_confirmed(); // first, so that it holds for the time read below
     auto now = read_clocks();
@@ -143,6 +152,7 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
     discard_damaged_replicas(store, who, parts_.settings.data);
   for (std::uint32_t p = 0; p < who.partitions; ++p) {
     auto found = recover_replica(store, who, parts_.settings.data, {p});
+    load_faults({p}, found);
     checkpoints_.installed({p}); // deletes what earlier processes left of other checkpoints
     // lazy_init keeps the actor from writing before `spawn` returns: a completed write looks it up in `partitions_`.
     partitions_[p] = caf::actor_cast<actors::partition_actor>(
@@ -152,6 +162,20 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
     parts_.routes.local().attach({p}, partitions_[p]);
   for (const auto& p : partitions_)
     caf::anon_send(p, actors::look_inside{[](const partition::core&) {}}); // the first message starts the actor
+}
+
+void replica_host::load_faults(partition_id partition, partition::start& found) {
+  auto& store = parts_.folder.store();
+  const auto& consensus = found.consensus;
+  auto checkpoint = consensus.snapshot ? consensus.snapshot->index : 0;
+  auto stored = store.get_fact(actors::faults_fact(partition)).value_or("");
+  found.faults = partition::decode_faults(stored, checkpoint);
+  faults_->resume(partition, checkpoint + consensus.log.size(), found.faults);
+  if (auto bytes = partition::encode_faults(found.faults); bytes != stored)
+    store.put_fact(actors::faults_fact(partition), bytes);
+  for (const auto& r : found.faults)
+    logging::warn("entry.failed partition={} index={} unit={} attempts={}: {}", partition.value, r.fault.index,
+                  to_string(r.fault.unit), r.attempts, r.fault.cause);
 }
 
 partition::config replica_host::partition_config(partition_id partition) const {
@@ -172,6 +196,10 @@ partition::config replica_host::partition_config(partition_id partition) const {
   c.is_exclusive = codec::is_exclusive;
   c.checkpoint_log_bytes = parts_.settings.checkpoint_log_mib * 1024 * 1024;
   c.entities.active_sessions_max = parts_.settings.active_sessions_max;
+  c.reports_executed = !parts_.settings.backup_destination.location.empty();
+  c.build = version::version_text();
+  if (const auto& forced = parts_.settings.forced_suspensions; forced.contains(partition))
+    c.forced_suspension = forced.at(partition);
   return c;
 }
 

@@ -33,8 +33,9 @@ public:
 
   explicit replica_host(const parts& p);
 
-  /// Recovers the replicas and spawns their actors; a bridge node has none. Throws start_failure.
-  void start(caf::actor_system& system, actors::effect_port& effects, std::function<void()> feed_appended);
+  /// Recovers the replicas and spawns their actors; a bridge node has none. `executed` may be empty. Throws start_failure.
+  void start(caf::actor_system& system, actors::effect_port& effects, std::function<void()> feed_appended,
+             actors::entry_sink executed);
 
   // The steps of a shutdown, in this order. Each blocks for a few seconds at most.
 
@@ -57,11 +58,13 @@ public:
 
 private:
   partition::config partition_config(partition_id partition) const;
+  void load_faults(partition_id partition, partition::start& found);
   void on_durable(const std::vector<storage::durable>& writes);
   void note_rollback();
   void write_metrics(metrics::scrape& out);
 
   parts parts_;
+  std::optional<actors::fault_journal> faults_;
   actors::partition_status_table statuses_;
   std::vector<actors::partition_actor> partitions_;
   storage::log_writer log_;

@@ -82,7 +82,8 @@ bool startup_job::awaits_comparison() {
   if (!folder.awaits_comparison())
     return false;
   auto seen = parts_.health.observe_readiness();
-  bool is_brief = folder.store().get_fact("restored-to-end") == std::to_string(parts_.who.founding_epoch);
+  auto inherited = control::load_inherited(folder.store(), parts_.who.founding_epoch);
+  bool is_brief = inherited && inherited->is_to_end;
   if (!seen.is_stopping && diagnosis::is_loaded(seen) &&
       parts_.audits.is_restore_secured({folder.has_unlisted_payments(), is_brief}))
     folder.mark_compared();

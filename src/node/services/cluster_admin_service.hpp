@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/metrics.hpp"
+#include "node/services/suspension_service.hpp"
 #include "platform/rpc/backups.hpp"
 #include "platform/rpc/cluster_admin.hpp"
 #include "platform/rpc/health.hpp"
@@ -16,6 +17,7 @@ public:
     control::cluster& peers;
     const rpc::backups& backups;
     const rpc::health& health;
+    const suspension_service& suspensions;
     metrics::registry& metrics;
   };
 
@@ -30,6 +32,8 @@ public:
   void rebalance(rpc::on_done done) override { parts_.peers.rebalance(std::move(done)); }
 
   void move(event_number event, partition_id to, rpc::on_moved done) override;
+
+  void release(const std::string& event, rpc::on_done done) override { parts_.suspensions.release(event, done); }
 
   void place(event_number event, std::function<void(std::optional<rpc::event_place>)> done) override {
     parts_.peers.place(event, std::move(done));

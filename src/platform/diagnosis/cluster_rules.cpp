@@ -195,6 +195,8 @@ std::pair<std::string, std::string> explain_leaderless(const cluster_observation
   if (std::any_of(p.replicas.begin(), p.replicas.end(), [](const auto& r) { return r.is_halted; }))
     return {"; its replicas have different data, and no majority agrees",
             "restart its nodes; if this happens again, restore a backup"};
+  if (std::ranges::any_of(p.replicas, &replica_observation::is_before_fault))
+    return {"; its next log entry fails", "see the finding ENTRY_FAILING"};
   auto rejoining = static_cast<std::size_t>(std::count_if(
       p.replicas.begin(), p.replicas.end(), [](const auto& r) { return r.is_rejoining && !r.is_learner; }));
   if (rejoining > 0 && 2 * (rejoining + away.size()) >= p.voters.size())
@@ -219,7 +221,8 @@ void check_leader(const cluster_observation& o, const partition_observation& p, 
 
 bool is_stalled(const partition_observation& p, const replica_observation& r) {
   bool needs_checkpoint = r.applied + 1 < p.first;
-  return !r.is_halted && r.stalled_for >= (needs_checkpoint ? milliseconds{transfer_stall_max} : stall_max);
+  return !r.is_halted && !r.is_before_fault &&
+         r.stalled_for >= (needs_checkpoint ? milliseconds{transfer_stall_max} : stall_max);
 }
 
 void check_replicas(const cluster_observation& o, const peer_observation& n, findings& out) {

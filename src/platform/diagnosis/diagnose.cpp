@@ -280,6 +280,8 @@ findings diagnose(const observation& o) {
   for (const auto& warning : o.consumer_warnings)
     check_consumer(warning, out);
   append(out, diagnose_erasures(o.overdue_erasures));
+  append(out, diagnose_continuous_backup(o));
+  append(out, diagnose_faults(o));
   for (const auto& d : o.alert_destinations) {
     auto& f = add(out, code::alert_delivery_failing, "alerts do not reach the destination " + d.name,
                   "find the cause with: sluicectl alerts test");

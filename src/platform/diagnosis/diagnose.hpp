@@ -29,6 +29,8 @@ findings diagnose_cluster(const cluster_observation& o);
 /// The part of `diagnose_cluster` about payment accounts.
 findings diagnose_accounts(const cluster_observation& o);
 findings diagnose_erasures(const std::vector<overdue_erasure>& overdue);
+findings diagnose_continuous_backup(const observation& o);
+findings diagnose_faults(const observation& o);
 
 /// Whether all partitions and events are available, apart from those that are leaderless for long.
 bool is_loaded(const readiness_observation& o);

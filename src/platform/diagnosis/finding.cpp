@@ -74,6 +74,13 @@ constexpr std::array code_table{
     entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it
     entry(code::notices_late, "NOTICES_LATE", severity::warning, scope::sale),
     entry(code::backup_overdue, "BACKUP_OVERDUE", severity::warning, scope::node),
+    entry(code::backup_lagging, "BACKUP_LAGGING", severity::warning, scope::node),
+    entry(code::backup_maintenance_failing, "BACKUP_MAINTENANCE_FAILING", severity::warning, scope::node, 10),
+    entry(code::backup_unverified, "BACKUP_UNVERIFIED", severity::warning, scope::sale),
+    entry(code::backup_not_continuous, "BACKUP_NOT_CONTINUOUS", severity::warning, scope::sale),
+    entry(code::entry_failing, "ENTRY_FAILING", severity::critical, scope::node),
+    // Its fix can be a rolling upgrade, which a finding about the cluster would hold up.
+    entry(code::event_suspended, "EVENT_SUSPENDED", severity::critical, scope::sale),
     // An erasure that was blocked for long continues within seconds.
     entry(code::erasure_overdue, "ERASURE_OVERDUE", severity::warning, scope::sale, 10),
     entry(code::alert_delivery_failing, "ALERT_DELIVERY_FAILING", severity::warning, scope::sale),

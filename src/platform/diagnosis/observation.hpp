@@ -62,6 +62,27 @@ struct backup_observation {
   std::string failure{}; // of the last scheduled backup
 };
 
+struct continuous_backup_observation {
+  bool is_needed = false;    // there is none, although the node has a live payment account
+  std::string destination{}; // empty: none
+  milliseconds lag{0};
+  std::optional<wall_time> copied_until{}; // empty: nothing since the node started
+  std::optional<wall_time> latest_base{};
+  std::string failure{};             // of the last upload
+  std::string maintenance_failure{}; // of a base backup or a deletion
+  std::optional<wall_time> verified{};
+  std::string verification_failure{};
+};
+
+/// A state machine has failed in a log entry.
+struct fault_observation {
+  std::uint32_t partition = 0;
+  std::uint64_t index = 0;
+  std::string event{};
+  std::string cause{};
+  bool awaits_voters = false; // of a stalled replica: the event is suspended once all have reported
+};
+
 struct failing_destination {
   std::string name{};
   std::string error{};
@@ -79,6 +100,8 @@ struct node_observation {
   std::vector<std::string> rejected_peers{};           // each with the reason
   std::vector<std::uint32_t> rolled_back_partitions{}; // that have not caught up yet
   backup_observation backups{};
+  continuous_backup_observation continuous_backup{};
+  std::vector<fault_observation> stalls{};
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
@@ -168,8 +191,9 @@ struct replica_observation {
   bool is_rejoining = false;
   bool is_halted = false;
   std::uint64_t applied = 0;
-  std::uint64_t lag = 0;       // committed entries that it has not applied
-  milliseconds stalled_for{0}; // set by progress_watch; 0: it makes progress, or has nothing to apply
+  std::uint64_t lag = 0;        // committed entries that it has not applied
+  milliseconds stalled_for{0};  // set by progress_watch; 0: it makes progress, or has nothing to apply
+  bool is_before_fault = false; // its next entry fails
 };
 
 struct partition_observation {
@@ -189,6 +213,7 @@ struct cluster_observation {
   std::uint32_t feature_level = 0;
   std::vector<peer_observation> nodes{}; // includes the observing node
   std::vector<partition_observation> partitions{};
+  std::vector<fault_observation> suspensions{};
 };
 
 struct overdue_erasure {

@@ -50,7 +50,7 @@ bool accept(stretch& s, const partition::note_source& note) {
 bool ends(const stretch& s, std::string_view body) {
   proto::PartitionStep step;
   return !step.ParseFromArray(body.data(), static_cast<int>(body.size())) || step.has_founded_anew() ||
-         (!step.has_erasure() && step.slot() == slot_of(s.event).value) ||
+         (!step.has_erasure() && !step.has_release() && step.slot() == slot_of(s.event).value) ||
          step.part().luggage().feature_level() > s.level;
 }
 
@@ -73,7 +73,8 @@ std::vector<partition::proposal> commands_for(stretch& s, const partition::log_e
 }
 
 void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& stored, storage::shelf::items& out) {
-  bool has_commands = stored.kind == static_cast<std::uint8_t>(raft::entry_kind::commands);
+  bool has_commands =
+      stored.kind == static_cast<std::uint8_t>(raft::entry_kind::commands) && !partition::is_decision(*stored.payload);
   auto entry =
       (has_commands ? partition::decode_entry(*stored.payload) : std::nullopt).value_or(partition::log_entry{});
   std::set<event_number> addressed;
@@ -122,10 +123,16 @@ recorder::recorder(storage::log_store& store, storage::shelf& shelf, std::functi
 
 std::set<partition_id> recorder::pass(const std::map<event_number, wish>& wishes,
                                       const std::map<partition_id, replica>& replicas, wall_time now) {
+  for (const auto& [partition, r] : replicas)
+    for (auto event : r.suspended)
+      if (auto known = stretches_.find(event);
+          known != stretches_.end() && !std::exchange(known->second.back().has_ended, true))
+        shelf_.put({{known->second.back().key(), wire::write(known->second.back())}});
   copy_logs(wishes, replicas);
   std::map<partition_id, std::map<event_number, milliseconds>> due;
   for (const auto& [event, w] : wishes)
-    if (replicas.contains(w.partition) && needs_stretch(event, w, now))
+    if (replicas.contains(w.partition) && !replicas.at(w.partition).suspended.contains(event) &&
+        needs_stretch(event, w, now))
       due[w.partition][event] = w.kept;
   std::set<partition_id> too_old;
   for (const auto& [partition, events] : due)
@@ -158,7 +165,8 @@ bool recorder::begin(partition_id partition, const replica& r, const std::map<ev
     auto* before = known == stretches_.end() ? nullptr : &known->second.back();
     if (state.ended_groups.contains(event))
       continue;
-    if (!state.slots.is_here(event) || (before != nullptr && !can_follow(*before, s))) {
+    if (!state.slots.is_here(event) || state.suspensions.contains(entity_ref::of_event(event)) ||
+        (before != nullptr && !can_follow(*before, s))) {
       serves_all = false;
       continue;
     }

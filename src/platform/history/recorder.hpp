@@ -19,7 +19,8 @@ public:
 
   struct replica {
     log_index applied = 0;
-    std::uint64_t checkpoint = 0; // in force; 0: none
+    std::uint64_t checkpoint = 0;          // in force; 0: none
+    std::set<event_number> suspended = {}; // the log has commands for them that were not executed
   };
 
   /// `assigned` returns the partition a group was assigned to at the founding.

@@ -34,6 +34,8 @@ public:
   virtual void rebalance(on_done done) = 0;
   /// Begins to move the event to another partition, or reports the state of that move.
   virtual void move(event_number event, partition_id to, on_moved done) = 0;
+  /// Ends the suspension of an event after a fault.
+  virtual void release(const std::string& event, on_done done) = 0;
   /// Finds the event's partition; nothing if that partition's leader does not answer.
   virtual void place(event_number event, std::function<void(std::optional<event_place>)> done) = 0;
   /// Calls `done` once all reachable nodes know this revision of the event, or after a short timeout.

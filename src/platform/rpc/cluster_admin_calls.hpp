@@ -62,6 +62,18 @@ struct transfer {
   static void fields(auto& m, auto& f) { f(1, m.at)(2, m.to); }
 };
 
+/// To a partition's leader: end the suspension that began at this entry.
+struct release {
+  using answer = accepted;
+  static constexpr std::string_view name = "release";
+  static constexpr auto timeout = default_timeout;
+  partition_id at;
+  log_index index = 0;
+  event_number event;
+
+  static void fields(auto& m, auto& f) { f(1, m.at)(2, m.index)(3, m.event); }
+};
+
 /// To any node: balance the leaders now.
 struct rebalance {
   using answer = accepted;

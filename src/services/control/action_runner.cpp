@@ -77,15 +77,16 @@ void action_runner::run(const propose_bootstrap& a, const controller_ref& reply_
   const auto& who = parts_.who;
   domain::found_cluster command;
   command.last_event = a.last_event;
-  command.cluster_id = "sluice-" + hex(crypto::random_bytes<6>());
-  command.wrapped_keys = crypto::seal(who.seal_key, auth::key_ring::generate());
+  auto inherited = load_inherited(parts_.store, who.founding_epoch);
+  command.cluster_id = inherited ? inherited->cluster : new_cluster_id();
+  command.wrapped_keys = inherited ? inherited->wrapped_keys : crypto::seal(who.seal_key, auth::key_ring::generate());
   if (!who.admin_key.empty())
     command.admin_key_hash = crypto::sha256_hex(who.admin_key);
   command.epoch = who.founding_epoch;
   command.recovered = parts_.store.get_fact("recovered").value_or(std::string{});
   if (!command.recovered.empty())
     command.keys = domain::old_keys::prevail;
-  else if (who.founding_epoch > 1)
+  else if (who.founding_epoch > 1 && !(inherited && inherited->is_to_end))
     command.keys = domain::old_keys::end;
   domain::node_entry first;
   first.id = who.self;

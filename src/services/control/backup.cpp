@@ -53,7 +53,7 @@ std::vector<found_backup> find_backups(const fs::path& folder) {
 
 } // namespace
 
-std::string list_backups(const fs::path& folder) {
+std::string list_backups(const fs::path& folder, const std::string& continuous) {
   auto found = find_backups(folder);
   std::string text;
   json::json_writer w{text};
@@ -63,7 +63,10 @@ std::string list_backups(const fs::path& folder) {
       manifest.pop_back();
     w.raw(manifest);
   }
-  w.end_array().end_object();
+  w.end_array();
+  if (!continuous.empty())
+    w.key("continuous").raw(continuous);
+  w.end_object();
   return text;
 }
 

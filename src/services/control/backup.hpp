@@ -25,14 +25,18 @@ constexpr const char* unlisted_fact = "unlisted-payments";
 // SHA-256, log index and term; it is written last. An encrypted backup has format 2 and files p-<number>.parts.age.
 // Its manifest is not encrypted and describes the encrypted files, so a copy can be checked without the key.
 
-/// JSON: {"folder":"…","backups":[manifest, …]}, newest last. Throws backup_storage_error.
-std::string list_backups(const std::filesystem::path& folder);
+/// JSON: {"folder":"…","backups":[manifest, …]}, newest last, and `continuous` unless that is empty. Throws
+/// backup_storage_error.
+std::string list_backups(const std::filesystem::path& folder, const std::string& continuous = {});
 
 /// The backups of one cluster. Throws backup_storage_error.
 std::vector<stored_backup> stored_backups(const std::filesystem::path& folder, const std::string& cluster,
                                           std::uint32_t epoch);
 /// Also deletes what interrupted backups have left more than a day ago. Logs its failures.
 void delete_backups(const std::filesystem::path& folder, const std::vector<std::string>& ids);
+
+/// Throws std::runtime_error unless the store is empty, or that of an interrupted restore.
+void check_restorable(storage::log_store& store);
 
 /// Verifies the whole backup, then copies it into the store of an empty data folder, which becomes the first node of a
 /// cluster with a new id and a higher epoch. Throws std::runtime_error with the reason; the restore can be repeated.

@@ -158,9 +158,7 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
 void join(storage::log_store& store, const cluster_options& settings, identity& id, const std::string& peer_address,
           const std::string& http_address) {
   auto joined = ask_cluster(settings, id, peer_address, http_address);
-  write_secret(
-      settings.data / "cluster.key",
-      hex(std::span{reinterpret_cast<const std::uint8_t*>(joined.seal_key().data()), joined.seal_key().size()}));
+  write_seal_key(settings.data, joined.seal_key());
   store.put_fact("partitions", std::to_string(joined.partitions()));
   store.put_fact("generation", std::to_string(joined.generation()));
   remember_peers(store, peers_from(joined.nodes()));
@@ -251,6 +249,28 @@ void found_restored(storage::log_store& store, const std::string& name, std::uin
   store.put_fact("founding-epoch", std::to_string(epoch));
   store.put_fact("founder", "1");
   store.put_fact("node", "1");
+}
+
+std::string new_cluster_id() {
+  return "sluice-" + hex(crypto::random_bytes<6>());
+}
+
+void remember_inherited(storage::log_store& store, std::uint32_t epoch, const inherited_founding& founding) {
+  store.put_fact("inherited-epoch", std::to_string(epoch));
+  store.put_fact("inherited-cluster", founding.cluster);
+  store.put_fact("inherited-keys", founding.wrapped_keys);
+  store.put_fact("restored-to-end", founding.is_to_end ? "1" : "");
+}
+
+std::optional<inherited_founding> load_inherited(storage::log_store& store, std::uint32_t epoch) {
+  if (number_fact(store, "inherited-epoch", 0) != epoch)
+    return std::nullopt;
+  return inherited_founding{fact(store, "inherited-cluster"), fact(store, "inherited-keys"),
+                            !fact(store, "restored-to-end").empty()};
+}
+
+void write_seal_key(const std::filesystem::path& data, const std::string& key) {
+  write_secret(data / "cluster.key", hex(std::span{reinterpret_cast<const std::uint8_t*>(key.data()), key.size()}));
 }
 
 std::string left_fact(partition_id partition) {

@@ -45,6 +45,22 @@ std::uint64_t disk_id(storage::log_store& store);
 /// Gives a folder that was filled from a backup the identity of the first node of a new cluster.
 void found_restored(storage::log_store& store, const std::string& name, std::uint32_t partitions, std::uint32_t epoch);
 
+std::string new_cluster_id();
+
+/// What the restore of a continuous backup passes on to the founding that follows it.
+struct inherited_founding {
+  std::string cluster;
+  std::string wrapped_keys;
+  bool is_to_end = false; // of the log, so that no revoked API key can come back
+};
+
+void remember_inherited(storage::log_store& store, std::uint32_t epoch, const inherited_founding& founding);
+/// Empty if this epoch has another origin.
+std::optional<inherited_founding> load_inherited(storage::log_store& store, std::uint32_t epoch);
+
+/// Writes cluster.key. Throws start_failure.
+void write_seal_key(const std::filesystem::path& data, const std::string& key);
+
 /// Name of the store's fact that a partition was moved away from this node, so that the replica here is outdated: "1".
 std::string left_fact(partition_id partition);
 

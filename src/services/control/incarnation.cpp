@@ -27,12 +27,16 @@ std::uint64_t new_incarnation(storage::log_store& store, std::uint32_t generatio
   return std::uint64_t{generation} << generation_shift | starts << starts_shift | random;
 }
 
+std::uint64_t start_of(std::uint64_t incarnation) {
+  return incarnation >> starts_shift & starts_mask;
+}
+
 std::uint64_t lowest_of_same_start(std::uint64_t incarnation) {
   return incarnation >> starts_shift << starts_shift;
 }
 
 void skip_incarnations(storage::log_store& store, std::uint64_t own, std::uint64_t forgotten) {
-  auto starts = forgotten >> starts_shift & starts_mask;
+  auto starts = start_of(forgotten);
   if (forgotten >> generation_shift == own >> generation_shift && starts > stored_starts(store))
     store.put_fact(starts_fact, std::to_string(starts));
 }

@@ -12,6 +12,9 @@ namespace sluice::control {
 /// disks, unless the disk was rolled back.
 std::uint64_t new_incarnation(storage::log_store& store, std::uint32_t generation);
 
+/// The count of starts on this disk.
+std::uint64_t start_of(std::uint64_t incarnation);
+
 /// The lowest number that the start of this process could have chosen.
 std::uint64_t lowest_of_same_start(std::uint64_t incarnation);
 

@@ -150,10 +150,14 @@ void put_in_force(storage::log_store& store, const backed_up& b, const proto::Pa
 
 } // namespace
 
-void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name,
-                    const fs::path& identity) {
+void check_restorable(storage::log_store& store) {
   if (store.get_fact("node") || (store.get_fact("partitions") && !store.get_fact("restoring")))
     throw std::runtime_error{"the data folder is not empty; restore into a new one"};
+}
+
+void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name,
+                    const fs::path& identity) {
+  check_restorable(store);
   auto m = read_manifest(backup);
   if (m.is_encrypted && identity.empty())
     refuse(backup, "is encrypted; name the file with its private key: --restore-identity FILE");
@@ -174,6 +178,7 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
   bool is_listed = std::any_of(records.begin(), records.end(),
                                [](const auto& r) { return r.feature_level() >= domain::listed_payments_level; });
   store.put_fact(unlisted_fact, is_listed ? "" : "1");
+  remember_inherited(store, 0, {}); // an interrupted restore of a continuous backup may have left one
   // Last: until the folder has an identity, an interrupted restore can start over.
   found_restored(store, name, static_cast<std::uint32_t>(m.partitions.size()), m.epoch + 1);
 }

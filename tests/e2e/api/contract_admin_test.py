@@ -51,6 +51,7 @@ POST /admin/v1/cluster/actions/remove
 POST /admin/v1/cluster/actions/replace
 POST /admin/v1/cluster/actions/move
 POST /admin/v1/cluster/actions/rebalance
+POST /admin/v1/cluster/actions/release
 POST /admin/v1/cluster/actions/transfer
 GET /admin/v1/keys
 POST /admin/v1/keys
@@ -339,7 +340,7 @@ class Cluster(ContractCase):
         made = self.node.admin("POST", "/keys", {"name": "cluster-operator", "role": "operator"})
         wait_for(lambda: self.node.client(made["key"]).get("/admin/v1/cluster").status == 200, 5, "the key is known")
         for action in ("join", "replace", "drain", "activate", "remove", "replication", "activate-feature", "transfer",
-                       "rebalance", "move"):
+                       "rebalance", "move", "release"):
             self.assert_problem(self.act(action, {"node": "a"}, made["key"]), 403, "FORBIDDEN")
 
 

@@ -14,6 +14,7 @@ import threading
 import unittest
 
 import readme_test
+from backups import await_copied
 from harness import APPROVED, PROGRAMS, REPOSITORY, Case, Client, Customer, definition, free_port, main, wait_for
 from hosted_provider import HostedProvider, url_of
 from pages import Page, Shell, blocks_of, substitute
@@ -344,7 +345,16 @@ class HowTo(Case):
         self.page.run("Start and stop", background=True)
 
     def backups(self):
-        self.page.values |= {"BACKUP": re.search(r"(?m)^folder +(\S+)", self.page.run("Backups"))[1], "NEW": "restored"}
+        recipient = re.search(r"age1\w+", self.page.run("Set up continuous backup"))[0]
+        destination = self.node.data.with_name("destination")
+        destination.mkdir()
+        self.page.values |= {"DESTINATION": str(destination), "NEW": "restored"}
+        self.node.stop()
+        self.node.options += ("--backup-destination", destination, "--backup-recipient", recipient)
+        await_copied(self.node.start())
+        self.page.run("Set up continuous backup")
+        self.page.run("Snapshots")
+        self.node.stop()
 
     def after_a_restore(self):
         self.lose_a_sale("B-A-1")

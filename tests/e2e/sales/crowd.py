@@ -70,6 +70,8 @@ class Connection:
         head += f"Idempotency-Key: {secrets.token_hex(8)}\r\n" if method == "POST" else ""
         head += "Prefer: wait=10\r\n" if wait else ""
         response = await self._repeat(head.encode() + b"\r\n" + content)
+        if response.code == "TOKEN_INVALID" and self.crowd.is_restored:
+            return await self.call(method, path, await self.crowd.renewals[token](self), body, expect, wait)
         assert response.status in expect or response.code in expect, f"{method} {path} {body}: {response}"
         self.crowd.responses[response.code or "ok"] += 1
         return response
@@ -100,6 +102,8 @@ class Crowd:
         self.nodes = nodes
         self.connections = connections
         self.responses = collections.Counter()
+        self.renewals = {}  # by token: how its owner gets another
+        self.is_restored = False  # which ends all tokens
 
     def run(self, people, act, midway=None):
         """Awaits `act(connection, person)` for everybody, in order. `midway` is called when half of them have begun."""
@@ -143,6 +147,11 @@ class Buyer:
         body = {"userId": self.user, **({"accessCode": self.code} if self.code else {})}
         response = await http.call("POST", self.path + "/queue", key, body, (200, 202, "SOLD_OUT"))
         self.token, self.number = response.json.get("token"), response.json.get("ticketNumber")
+
+        async def renew(http):
+            await self.join(http, key)
+            return self.token
+        http.crowd.renewals[self.token] = renew
         return not response.code
 
     async def claim(self, http, gives_up=lambda: False):
@@ -154,6 +163,11 @@ class Buyer:
             assert time.monotonic() < deadline, f"{self.user} is not admitted: {response}"
             await asyncio.sleep(0.1)
         self.admission = response.json["admissionToken"]
+
+        async def renew(http):
+            await self.claim(http)
+            return self.admission
+        http.crowd.renewals[self.admission] = renew
         return True
 
     async def hold(self, http, body, *refusals):

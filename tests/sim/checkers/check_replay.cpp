@@ -59,6 +59,11 @@ void replay_checker::at_the_end(partition_id partition, node_id node, log_index 
   if (applied < known)
     run_.fail("durability", where + " ends at index " + std::to_string(applied) + ", but index " +
                                 std::to_string(known) + " was answered for");
+  check_feed(partition, where, disk);
+}
+
+void replay_checker::check_feed(partition_id partition, const std::string& where, sim_disk& disk) {
+  const auto& s = stories_[partition];
   auto flushed = disk.checkpoint_index(partition);
   std::map<log_index, std::uint64_t> stored;
   disk.scan_feed(partition, 0, [&](log_index index, std::string_view record) {

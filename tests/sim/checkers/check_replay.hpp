@@ -31,6 +31,8 @@ public:
   void recovered(partition_id partition, const storage::recovered& found);
   /// A replica is what it will be at the end: all that was promised, and the facts of all entries up to its checkpoint.
   void at_the_end(partition_id partition, node_id node, log_index applied, sim_disk& disk);
+  /// The disk has the facts of all entries up to its checkpoint.
+  void check_feed(partition_id partition, const std::string& where, sim_disk& disk);
   /// The facts of an entry; true when they are told for the first time.
   bool told(partition_id partition, log_index index, std::string_view record);
   /// The two times an entry carries.

@@ -159,6 +159,11 @@ void replay_from_the_beginning(scene& run, replay_checker& replay, partition::co
   for (auto& e : log) // the only voter there is now
     if (e.members)
       e.members = std::make_shared<const raft::membership>(raft::membership{{node_id{1}}, {}});
+  for (const auto& e : log) // as a backup has them
+    if (e.payload && partition::is_decision(*e.payload)) {
+      auto& faulty = log.at(partition::decode_entry(*e.payload)->suspends.front().index - 1).payload;
+      faulty = std::make_shared<const std::string>(*faulty + *e.payload);
+    }
   settings.checkpoint_entries = ~log_index{0};
   settings.checkpoint_log_bytes = ~std::size_t{0};
   settings.entities = {};

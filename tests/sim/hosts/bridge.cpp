@@ -182,6 +182,8 @@ void bridge::refused(const partition::refusal_out& refusal, node_id hint) {
   if (refusal.why == errc::overloaded)
     ++run_.counts[fault::overload];
   auto& p = found->second;
+  if (refusal.why == errc::event_suspended && !run_.faulty_events.contains(p.to.event))
+    run_.fail("containment", to_string(p.to) + " is refused because of another event's fault");
   if (refusal.why == errc::not_leader && run_.time.now() < p.until) {
     auto& known = leads_[p.partition];
     if (known.node == p.sent_to || !known.node)

@@ -63,6 +63,11 @@ struct hash_parcel {
   partition::hash_out what;
 };
 
+struct fault_parcel {
+  partition_id partition;
+  partition::fault_report what;
+};
+
 /// Give me the next part of a checkpoint.
 struct chunk_request {
   partition_id partition;
@@ -92,8 +97,9 @@ struct slot_parcel {
   partition::slot_pulled what;
 };
 
-using parcel = std::variant<raft_parcel, commands_parcel, questions_parcel, answers_parcel, refusal_parcel,
-                            leads_parcel, hash_parcel, chunk_request, chunk_parcel, slot_request, slot_parcel>;
+using parcel =
+    std::variant<raft_parcel, commands_parcel, questions_parcel, answers_parcel, refusal_parcel, leads_parcel,
+                 hash_parcel, chunk_request, chunk_parcel, slot_request, slot_parcel, fault_parcel>;
 
 /// Owned by one cluster.
 class peer_net {

@@ -2,30 +2,16 @@
 
 #include "base/core/planted.hpp"
 #include "cluster/partition/core.hpp"
-
-#include <charconv>
+#include "cluster/partition/wire.hpp"
 
 namespace sluice::simulation {
 
 std::string encode_members(const raft::membership& m) {
-  std::string bytes;
-  for (auto v : m.voters)
-    bytes += "v" + std::to_string(v.value) + " ";
-  for (auto l : m.learners)
-    bytes += "l" + std::to_string(l.value) + " ";
-  return bytes;
+  return partition::encode(m);
 }
 
 raft::membership decode_members(std::string_view bytes) {
-  raft::membership m;
-  while (!bytes.empty()) {
-    auto end = bytes.find(' ');
-    node_id node;
-    std::from_chars(bytes.data() + 1, bytes.data() + end, node.value);
-    (bytes.front() == 'v' ? m.voters : m.learners).insert(node);
-    bytes.remove_prefix(end + 1);
-  }
-  return m;
+  return partition::decode_membership(std::string{bytes}).value();
 }
 
 storage::log_batch to_batch(partition_id partition, const partition::log_write& w) {

@@ -24,9 +24,12 @@ void replica::start(const storage::recovered& found, const raft::membership& boo
     slots.restore(p);
   read_digests(slots);
   reached_ = found.checkpoint ? found.checkpoint->index : 0;
-  core_ = std::make_unique<partition::core>(node_.config_of(id_));
+  auto settings = node_.config_of(id_);
   auto begin = to_start(found, bootstrap);
   begin.consensus.may_vote = may_vote;
+  for (auto* extension : node_.home().extensions)
+    extension->on_start(node_, settings, begin);
+  core_ = std::make_unique<partition::core>(std::move(settings));
   for (const auto& e : begin.consensus.log)
     log_[e.index] = e;
   handle(std::move(begin));
@@ -98,6 +101,8 @@ void replica::check_notes(const partition::outputs& out) {
 void replica::carry_out(partition::outputs& out) {
   if (node_.disk().dead())
     return; // the power went during this event: nothing leaves any more
+  for (auto* extension : node_.home().extensions)
+    extension->on_outputs(node_, id_, *core_, out);
   if (out.fatal && out.untrue && is_untrue()) {
     ++run_.counts[deed::found_untrue];
     return node_.forget(id_);
@@ -250,6 +255,9 @@ bool replica::wake(entity& e) {
 void replica::deliver(entity& e, const partition::delivery& d) {
   if (!wake(e))
     return;
+  for (auto* extension : node_.home().extensions)
+    if (extension->is_fatal(node_, id_, d))
+      return;
   if (executing_ != d.index)
     stamps_.clear();
   executing_ = d.index;
@@ -391,6 +399,10 @@ void replica::tell_peers(partition::outputs& out) {
     node_.leading_ended(id_);
   if (out.leading_began)
     node_.leading_began(id_, core_->status().consensus.term);
+  for (const auto& report : out.reports)
+    for (const auto& other : node_.home().nodes())
+      if (other.id() != node_.id())
+        node_.send(other.id(), fault_parcel{id_, report});
   for (const auto& h : out.hashes) {
     auto members = core_->status().consensus.members;
     members.voters.merge(members.learners);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/checkers/checkers.hpp"
+#include "sim/hosts/node_extension.hpp"
 #include "sim/hosts/peer_net.hpp"
 #include "sim/hosts/sim_node.hpp"
 #include "sim/provider/sim_provider.hpp"
@@ -56,6 +57,8 @@ public:
   bool can_work(partition_id p);
   /// Where a request for this partition may be sent when nobody knows better.
   std::vector<node_id> candidates(partition_id p) const;
+
+  std::vector<node_extension*> extensions; // added before `found`
 
 private:
   /// Keeps account of outages.

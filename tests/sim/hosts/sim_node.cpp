@@ -70,6 +70,8 @@ void sim_node::boot() {
       run_, clock_, provider_, [this](const entity_ref& session, const auto& outcome) { settle(session, outcome); });
   bridge_ = std::make_unique<bridge>(run_, *this);
   fetcher_ = std::make_unique<fetcher>(run_, *this);
+  for (auto* extension : home_.extensions)
+    extension->on_boot(*this);
   for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
     if (!has_founded_ ? home_.founders({p}).voters.contains(id_)
                       : home_.target({p}).voters.contains(id_) || checkers_.cluster.involves({p}, id_))
@@ -457,6 +459,11 @@ void sim_node::on(node_id from, std::uint64_t, hash_parcel& p) {
   ++run_.counts[deed::compared];
   if (auto* r = find(p.partition))
     r->handle(partition::compare_state{from, p.what.index, p.what.hash});
+}
+
+void sim_node::on(node_id from, std::uint64_t, fault_parcel& p) {
+  if (auto* r = find(p.partition))
+    r->handle(partition::fault_reported{from, p.what});
 }
 
 void sim_node::on(node_id from, std::uint64_t, chunk_request& p) {

@@ -120,6 +120,7 @@ private:
   void on(node_id from, std::uint64_t incarnation, refusal_parcel& p);
   void on(node_id from, std::uint64_t incarnation, leads_parcel& p);
   void on(node_id from, std::uint64_t incarnation, hash_parcel& p);
+  void on(node_id from, std::uint64_t incarnation, fault_parcel& p);
   void on(node_id from, std::uint64_t incarnation, chunk_request& p);
   void on(node_id from, std::uint64_t incarnation, chunk_parcel& p);
   void on(node_id from, std::uint64_t incarnation, slot_request& p);

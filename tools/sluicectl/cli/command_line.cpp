@@ -279,6 +279,9 @@ void add_event_commands(CLI::App& app, arguments& a) {
     add_event_or_series(add(event, a, word, what,
                             [&a, action = std::string{word}] { act_on_event_or_series(a.common, a.event, action); }),
                         a);
+  add_event(add(event, a, "release", "Resume an event that was suspended after a fault",
+                [&a] { release_event(a.common, a.event); }),
+            a);
   auto* remove = add(event, a, "delete", "Delete an event with its queue, seats and reservations",
                      [&a] { delete_event_or_series(a.common, a.event, a.force, a.yes); });
   add_event_or_series(remove, a);
@@ -614,20 +617,33 @@ void add_payment_commands(CLI::App& app, arguments& a) {
 }
 
 void add_backup_commands(CLI::App& app, arguments& a) {
-  auto& backup = *app.add_subcommand("backup", "Create, list and restore cluster backups");
+  auto& backup = *app.add_subcommand("backup", "Create, list, verify and restore cluster backups");
   backup.require_subcommand(1);
   add(backup, a, "create", "Back up every partition, with checksums, to the node at --url",
       [&a] { create_backup(a.common); });
-  add(backup, a, "list", "List the backups on the node at --url", [&a] { list_backups(a.common); });
+  add(backup, a, "list", "Show the continuous backup and list the snapshots of the node at --url",
+      [&a] { list_backups(a.common); });
   auto* restore = add(backup, a, "restore", "Restore a backup as a new cluster and run its first node",
                       [&a] { restore_backup(a.common, a.text, a.output, a.node_options); });
-  restore->add_option("--from", a.text, "Backup directory")->required()->type_name("DIR");
+  restore->add_option("--from", a.text, "Snapshot directory, or destination of a continuous backup")
+      ->required()
+      ->type_name("DIR");
   restore->add_option("--data", a.output, "Data directory of the new node; must be empty")
       ->required()
       ->type_name("DIR");
   add_node_options(restore, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow",
-                    "--restore-identity"});
+                    "--restore-identity", "--until", "--backup-login-file", "--backup-region", "--backup-ca-file"});
+  auto* verify = add(backup, a, "verify",
+                     "Rehearse a restore of a continuous backup on this machine, and recount each event", [&a] {
+                       become_sluiced({"--verify-backup", a.text}, a.node_options);
+                     });
+  verify->add_option("--from", a.text, "Backup destination: a directory or a bucket's URL")
+      ->required()
+      ->type_name("DESTINATION");
+  add_node_options(
+      verify, a,
+      {"--restore-identity", "--until", "--config", "--backup-login-file", "--backup-region", "--backup-ca-file"});
 }
 
 void add_monitoring_commands(CLI::App& app, arguments& a) {

@@ -114,6 +114,7 @@ void rebalance_cluster(const settings& s);
 void renew_keys(const settings& s, bool yes);
 /// No events: all of them.
 void show_places(const settings& s, std::vector<std::string> events);
+void release_event(const settings& s, const std::string& event);
 /// Waits up to `wait_seconds` for the event to arrive.
 void move_event(const settings& s, const std::string& event, std::uint32_t partition, unsigned wait_seconds);
 /// `hook`: shell command to run if there is advice, with the advice as JSON on its standard input; may be empty.

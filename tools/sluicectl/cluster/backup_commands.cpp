@@ -1,7 +1,8 @@
-// backup: creates and lists copies of the live cluster, and starts a new cluster from one.
+// backup: creates, lists and verifies copies of the live cluster, and starts a new cluster from one.
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 namespace sluice::ctl {
@@ -12,6 +13,26 @@ void add_row(table& t, const json::document& b) {
   t.add({printable(text_in(b, "id")), printable(text_in(b, "createdAt")), figure_in(b, "epoch"),
          std::to_string(list_in(b, "partitions").size()), figure_in(b, "bytes"), flag_in(b, "scheduled") ? "yes" : "no",
          b.find("encryption") != nullptr ? "yes" : "no"});
+}
+
+void show_continuous(const json::document& backup) {
+  auto time = [&](const char* field) {
+    return backup.find(field) != nullptr ? printable(text_in(backup, field)) : "not yet";
+  };
+  put_line("continuous backup  " + printable(text_in(backup, "destination")) + "\ncopied until       " +
+           time("copiedUntil") + "\nbase backup        " + time("baseBackupAt") + "\nverified           " +
+           time("verifiedAt"));
+  for (const auto& failure : list_in(backup, "failures"))
+    put_line("failure            " + printable(failure.text));
+}
+
+/// sluiced finds out whether it can be restored.
+bool may_be_backup(const std::filesystem::path& from) {
+  auto is_cluster = [](const std::filesystem::path& p) { return p.filename().string().starts_with("sluice-"); };
+  std::error_code ignored;
+  return from.string().find("://") != std::string::npos || std::filesystem::exists(from / "manifest.json") ||
+         is_cluster((from / "").parent_path()) ||
+         std::ranges::any_of(std::filesystem::directory_iterator{from, ignored}, is_cluster);
 }
 
 } // namespace
@@ -35,6 +56,12 @@ void list_backups(const settings& s) {
   table t{{"BACKUP", "CREATED", "EPOCH", "PARTITIONS", "BYTES", "SCHEDULED", "ENCRYPTED"}};
   for (const auto& b : list_in(told.body, "backups"))
     add_row(t, b);
+  if (const auto* continuous = told.body.find("continuous")) {
+    show_continuous(*continuous);
+    if (t.size() == 0)
+      return;
+    put_line("");
+  }
   if (t.size() == 0)
     return put_line("no backups in " + printable(text_in(told.body, "folder")) +
                     " of this node; backups are stored per node, so select another node with --url");
@@ -43,8 +70,9 @@ void list_backups(const settings& s) {
 
 void restore_backup(const settings&, const std::filesystem::path& backup, const std::filesystem::path& data,
                     const std::vector<std::string>& options) {
-  if (!std::filesystem::exists(backup / "manifest.json"))
-    throw failure{exit_code::refused, backup.string() + " is not a backup: it has no manifest.json"};
+  if (!may_be_backup(backup))
+    throw failure{exit_code::refused,
+                  backup.string() + " is not a backup: it has no manifest.json, and no continuous backup"};
   bool cut_short = std::filesystem::exists(data / "restoring"); // an interrupted restore: sluiced starts it over
   if (std::filesystem::exists(data) && !std::filesystem::is_empty(data) && !cut_short)
     throw failure{exit_code::refused, data.string() + " is not empty; restore into a new data folder"};

@@ -142,6 +142,13 @@ void transfer_partition(const settings& s, std::uint32_t partition, const std::s
   tell(s, "partition", std::to_string(partition), to.empty() ? "it has a new leader" : "its leader is now " + to);
 }
 
+void release_event(const settings& s, const std::string& event) {
+  std::string body;
+  json::json_writer{body}.begin_object().field("event", event).end_object();
+  admin_api{s}.send(verb::post, std::string{actions} + "release", body, "releasing the event");
+  tell(s, "event", event, "released");
+}
+
 void move_event(const settings& s, const std::string& event, std::uint32_t partition, unsigned wait_seconds) {
   using clock = std::chrono::steady_clock;
   admin_api api{s};

@@ -234,6 +234,13 @@ void move_event(bridge& b, const call_ptr& c) {
       });
 }
 
+void release_event(bridge& b, const call_ptr& c) {
+  std::string slug;
+  if (read_body(b, c, false, [&](json::object_reader& r) { read_node_name(r, "event", slug, true); }))
+    b.services().node.cluster->release(slug,
+                                       on_done(b, c, answer_noted(b, c, "event released", slug, "after a fault")));
+}
+
 void event_place(bridge& b, const call_ptr& c) {
   if (!b.find_event(c))
     return;
@@ -301,6 +308,7 @@ std::vector<route> cluster_routes() {
       {post, "/admin/v1/cluster/actions/activate-feature", kind::json, admin, raise_feature_level},
       {post, "/admin/v1/cluster/actions/transfer", kind::json, admin, transfer_leader},
       {post, "/admin/v1/cluster/actions/move", kind::json, admin, move_event},
+      {post, "/admin/v1/cluster/actions/release", kind::json, admin, release_event},
       {post, "/admin/v1/cluster/actions/rebalance", kind::optional_json, admin, rebalance},
       {post, "/admin/v1/cluster/actions/renew-keys", kind::optional_json, admin, renew_keys},
   };

@@ -166,6 +166,7 @@ export const korean = {
   'The same request is still being worked on.': '같은 요청을 처리하고 있습니다.',
   'The seating plan has changed.': '좌석 배치가 바뀌었습니다.',
   'The server cannot save anything at the moment.': '지금은 서버에 저장할 수 없습니다.',
+  'This sale is interrupted by a technical problem. Confirmed bookings remain valid.': '기술적인 문제로 예매가 일시 중단되었습니다. 확정된 예매는 그대로 유효합니다.',
   'The server is busy. This page keeps trying.': '서버가 바쁩니다. 이 페이지에서 계속 다시 시도합니다.',
   'The server is not ready yet.': '서버가 아직 준비되지 않았습니다.',
   'The server is restarting.': '서버를 다시 시작하고 있습니다.',

@@ -41,6 +41,7 @@ const known = {
   NODE_NOT_READY: [t`The server is not ready yet.`, t`Try again in a few seconds.`],
   TOO_MANY_CONNECTIONS: [t`The site is very busy right now.`, t`Try again in a few seconds.`],
   STORAGE_FAILED: [t`The server cannot save anything at the moment.`, t`Try again later.`],
+  EVENT_SUSPENDED: [t`This sale is interrupted by a technical problem. Confirmed bookings remain valid.`, t`Try again later.`],
   REQUEST_TIMEOUT: [t`The request took too long to arrive.`, t`Try again.`],
   IDEMPOTENCY_KEY_IN_USE: [t`The same request is still being worked on.`, t`Wait a moment.`],
   IDEMPOTENCY_KEY_REUSED: [

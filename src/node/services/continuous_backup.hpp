@@ -1,0 +1,66 @@
+// Hosts the continuous backup's copier, and stops a node that must not sell.
+#pragma once
+
+#include "actors/node_pools.hpp"
+#include "actors/partition.hpp"
+#include "base/core/metrics.hpp"
+#include "node/replicas/data_folder.hpp"
+#include "platform/diagnosis/observation.hpp"
+#include "services/backup/encrypted_destination.hpp"
+#include "services/backup/engine/copier.hpp"
+
+#include <mutex>
+
+namespace sluice::node {
+
+/// Thread-safe. Without a destination, or on a bridge, it does nothing.
+class continuous_backup final : private backup::local_node {
+public:
+  struct parts {
+    const config& settings;
+    const control::identity& who;
+    data_folder& folder;
+    const control::cluster& peers;
+    const views::read_models& models;
+    actors::cluster_router& routes;
+    const actors::partition_status_table& statuses;
+    actors::node_pools& pools;
+    metrics::registry& metrics;
+  };
+
+  explicit continuous_backup(const parts& p);
+
+  /// Call it before the replicas start, since they resume payments. Waits a few seconds for the destination. Returns what the
+  /// replicas pass their entries to. Throws start_failure.
+  actors::entry_sink start();
+  /// Call it after the replicas have stopped. Waits a few seconds for the last upload.
+  void stop();
+
+  diagnosis::continuous_backup_observation observe() const;
+
+private:
+  partition::status replica_of(partition_id partition) override;
+  void request_checkpoint(partition_id partition) override;
+  bool is_removed(node_id node) override;
+
+  bool is_enabled() const { return !parts_.settings.bridge && !parts_.settings.backup_destination.location.empty(); }
+
+  void run_and_wait(const std::function<void()>& task);
+  void step();
+  void publish();
+  backup::copier_status status() const;
+  std::string explain_fence(backup::fence why) const;
+  void write_metrics(metrics::scrape& out) const;
+
+  parts parts_;
+  const wall_time started_;
+  const bool has_live_account_;
+  std::optional<backup::encrypted_destination> destination_;
+  std::optional<backup::copier> copier_;
+  bool has_finished_ = false; // on `queue_` only
+  mutable std::mutex lock_;
+  backup::copier_status status_;
+  actors::task_queue queue_{parts_.pools.transfers};
+};
+
+} // namespace sluice::node

@@ -1,0 +1,68 @@
+// The rules for the continuous backup, and for faults of state machines.
+#include "base/json/times.hpp"
+#include "platform/diagnosis/diagnose.hpp"
+
+namespace sluice::diagnosis {
+
+namespace {
+
+std::string entry_of(const fault_observation& f) {
+  return "entry " + std::to_string(f.index) + " of partition " + std::to_string(f.partition);
+}
+
+} // namespace
+
+findings diagnose_continuous_backup(const observation& o) {
+  constexpr std::chrono::seconds backup_lag_max{15};
+  constexpr std::chrono::days verification_age_max{8};
+  const auto& b = o.node.continuous_backup;
+  findings out;
+  if (b.lag > backup_lag_max)
+    add(out, code::backup_lagging,
+        "this node's continuous backup " +
+            (b.copied_until ? "ends at " + json::to_text(*b.copied_until) : "has not caught up since its start"),
+        "check the destination; see: sluicectl backup list")
+        .detail = b.failure.empty() ? b.maintenance_failure : b.failure;
+  else if (!b.maintenance_failure.empty())
+    add(out, code::backup_maintenance_failing, "this node cannot make a base backup, or cannot delete expired ones",
+        "check the destination; see: sluicectl backup list")
+        .detail = b.maintenance_failure;
+  for (auto& f : out)
+    f.node = o.readiness.node;
+  if (b.verified && (!b.verification_failure.empty() || o.node.now - *b.verified > verification_age_max))
+    add(out, code::backup_unverified,
+        "the continuous backup " +
+            std::string{b.verification_failure.empty() ? "was last verified" : "failed its verification"} + " at " +
+            json::to_text(*b.verified),
+        "on the machine with the private key, run: sluicectl backup verify")
+        .detail = b.verification_failure;
+  if (b.is_needed)
+    add(out, code::backup_not_continuous, "a node with a live payment account has no continuous backup",
+        "set backup-destination on every member")
+        .detail = "node " + o.readiness.node;
+  return out;
+}
+
+findings diagnose_faults(const observation& o) {
+  findings out;
+  for (const auto& stall : o.node.stalls) {
+    auto& f =
+        add(out, code::entry_failing,
+            "this node cannot execute " + entry_of(stall) + ", which fails in event " + stall.event,
+            stall.awaits_voters ? "start the members that are down; the event is then suspended, and the others go on"
+                                : "run a version of sluiced without this fault; see the runbook");
+    f.node = o.readiness.node;
+    f.subject = "partition " + std::to_string(stall.partition);
+    f.detail = stall.cause;
+  }
+  for (const auto& fault : o.cluster.suspensions) {
+    auto& f =
+        add(out, code::event_suspended, "event " + fault.event + " is suspended after a fault in " + entry_of(fault),
+            "see the runbook, then: sluicectl event release " + fault.event);
+    f.subject = "event " + fault.event;
+    f.detail = fault.cause;
+  }
+  return out;
+}
+
+} // namespace sluice::diagnosis

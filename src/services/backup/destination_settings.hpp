@@ -1,0 +1,20 @@
+// How a node or a restore reaches a backup's destination.
+#pragma once
+
+#include <string>
+
+namespace sluice::backup {
+
+struct destination_settings {
+  std::string location; // a folder, or the URL of a bucket with any prefix; without a final slash
+  // For a bucket:
+  std::string login = {};  // "KEY:SECRET"
+  std::string region = {}; // empty: taken from the host's name
+  std::string ca_file = {};
+  std::string proxy = {};
+  std::string proxy_login = {};
+
+  bool is_bucket() const { return location.find("://") != std::string::npos; }
+};
+
+} // namespace sluice::backup

@@ -1,0 +1,125 @@
+// One node's continuous backup: uploads the log, decides on base backups, prunes, and checks that the node may run.
+#pragma once
+
+#include "base/core/time/time.hpp"
+#include "services/backup/engine/base_writer.hpp"
+#include "services/backup/engine/entry_buffer.hpp"
+#include "services/backup/engine/pruner.hpp"
+
+namespace sluice::backup {
+
+struct copier_settings {
+  node_id node;
+  std::uint32_t partitions = 0;
+  std::string cluster_key = {};
+  std::string base_settings = {}; // a change causes a base backup
+  milliseconds retention = std::chrono::days{7};
+  milliseconds upload_interval{1'000};
+  milliseconds base_timeout{60'000}; // without progress; also the first delay before another attempt
+  std::size_t buffer_bytes = 128 * 1024 * 1024;
+  std::size_t file_bytes = 4 * 1024 * 1024;
+  // These bound the time of a restore. The log may also grow to twice the size of its base backup.
+  std::uint64_t log_bytes_max = 128 * 1024 * 1024;
+  std::uint64_t log_files_max = 10'000;
+};
+
+/// Why a node must not sell.
+enum class fence : std::uint8_t {
+  none,
+  superseded,  // its cluster was restored elsewhere
+  rolled_back, // its disk is older than its backup, and no other node has the data
+};
+
+struct copier_status {
+  backup::fence fence{};
+  std::optional<wall_time> copied_until = {}; // a restore would reach this time; empty: unknown
+  std::optional<wall_time> latest_base = {};
+  std::string failure = {};             // of the last upload; empty: none
+  std::string maintenance_failure = {}; // of the last base backup or deletion
+  std::optional<proto::BackupVerification> verification = {};
+  std::string verification_error = {}; // why it cannot be read
+  std::uint64_t uploaded_bytes = 0;
+};
+
+/// Reads no clock and starts no thread. For one thread at a time, except `buffer`.
+class copier {
+public:
+  /// Construct it before the replicas start. `cluster` is empty if that is yet to be founded.
+  copier(copier_settings settings, storage::log_store& store, local_node& node, destination& to,
+         const std::string& cluster, wall_time now);
+
+  entry_buffer& buffer() { return buffer_; }
+
+  void set_cluster(const std::string& cluster) { progress_.set_cluster(cluster); }
+
+  /// Finds out whether the node may start, if the destination answers.
+  void check_fence(const partition::reading& now);
+  /// Makes a few requests, and returns the delay before the next step.
+  milliseconds step(const partition::reading& now);
+  /// Uploads the rest, after the replicas have stopped.
+  void finish(const partition::reading& now);
+
+  const copier_status& status() const { return status_; }
+
+private:
+  struct log_upload {
+    std::string name;
+    std::string bytes;
+    wall_time first_entry;
+    std::vector<log_index> reaches;
+  };
+
+  struct base_run {
+    base_writer writer;
+    host_time deadline;
+    std::vector<log_index> awaited = {}; // the log up to here makes its checkpoints consistent with each other
+
+    base_run(storage::log_store& store, local_node& node, const series& into, std::vector<log_index> wanted,
+             host_time until)
+        : writer{store, node, into, std::move(wanted)}, deadline{until} {}
+  };
+
+  void resume_replica(partition_id partition, wall_time now);
+  void inspect_destination(const partition::reading& now);
+  bool has_lost_series(const series& base) const;
+  bool is_ahead_of_disk(const std::vector<series>& own) const;
+  void set_fence(backup::fence why);
+  void begin_series(wall_time now);
+  void upload_log(const partition::reading& now);
+  void note_gaps(const entry_buffer::summary& buffered);
+  /// Empty while a replica may lack entries that the cluster has acknowledged.
+  std::optional<wall_time> uploaded_until(wall_time now);
+  void send_heartbeat(const partition::reading& now, bool has_stopped);
+  bool is_base_due(const partition::reading& now) const;
+  void begin_base(const partition::reading& now);
+  /// These return whether more work is ready.
+  bool maintain(const partition::reading& now);
+  bool continue_base(const partition::reading& now);
+  void commit_base();
+  void save_progress();
+
+  const copier_settings settings_;
+  storage::log_store& store_;
+  local_node& node_;
+  destination& to_;
+  entry_buffer buffer_;
+  proto::BackupProgress progress_;
+  std::string saved_progress_;
+  bool is_sole_voter_ = false;
+  std::uint64_t gaps_ = 0;                 // that `progress_` accounts for
+  std::optional<series> series_;           // empty until the destination has answered
+  std::optional<wall_time> current_since_; // all replicas have been following their logs since
+  std::optional<log_upload> upload_;
+  std::optional<base_run> base_;
+  std::uint32_t base_failures_ = 0;
+  pruner pruner_;
+  std::optional<partition::reading> pruned_;
+  host_time next_upload_{};
+  host_time next_heartbeat_{};
+  host_time next_base_{};
+  host_time next_pruning_{};
+  host_time next_maintenance_{};
+  copier_status status_;
+};
+
+} // namespace sluice::backup

@@ -1,0 +1,55 @@
+#include "services/backup/opened_backup.hpp"
+
+#include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "services/backup/engine/restore_error.hpp"
+#include "services/backup/folder_destination.hpp"
+
+namespace sluice::backup {
+
+namespace {
+
+std::string cluster_named_by(const destination_settings& from) {
+  constexpr std::size_t id_digits = 12;
+  auto last = from.location.substr(from.location.rfind('/') + 1);
+  bool is_id = last.starts_with(cluster_prefix) && last.size() == cluster_prefix.size() + id_digits &&
+               from_hex(last.substr(cluster_prefix.size()));
+  return is_id && from.location.size() > last.size() ? last : std::string{};
+}
+
+destination_settings root_of(destination_settings from) {
+  if (!cluster_named_by(from).empty())
+    from.location.resize(from.location.rfind('/'));
+  return from;
+}
+
+} // namespace
+
+bool is_continuous(const destination_settings& from) {
+  std::error_code ignored;
+  if (from.is_bucket())
+    return true;
+  if (!std::filesystem::is_directory(from.location, ignored) ||
+      std::filesystem::exists(from.location + "/manifest.json", ignored))
+    return false;
+  folder_destination folder{root_of(from).location};
+  return !list_clusters(folder).empty();
+}
+
+opened_backup::opened_backup(const restore_options& options)
+    : files{root_of(options.from), {{}, options.identity}}, source{choose_source(files, cluster_named_by(options.from),
+                                                                                 options.until)} {
+  if (options.identity.empty())
+    throw restore_error::of_request(
+        "the backup is encrypted; name the file with its private key: --restore-identity FILE");
+}
+
+std::string explain(const std::runtime_error& failure) {
+  const auto* of_restore = dynamic_cast<const restore_error*>(&failure);
+  if (of_restore == nullptr || !of_restore->possible_until)
+    return failure.what();
+  return std::string{failure.what()} + ". The nearest time that can be restored is: --until " +
+         json::to_text(*of_restore->possible_until);
+}
+
+} // namespace sluice::backup

@@ -1,0 +1,29 @@
+// A continuous backup as an operator names it, for a restore or a verification.
+#pragma once
+
+#include "services/backup/encrypted_destination.hpp"
+#include "services/backup/engine/replay.hpp"
+
+namespace sluice::backup {
+
+struct restore_options {
+  destination_settings from; // may end in a cluster's id
+  std::filesystem::path identity;
+  std::optional<wall_time> until;
+};
+
+/// Otherwise it is the folder of a snapshot backup, or no backup.
+bool is_continuous(const destination_settings& from);
+
+struct opened_backup {
+  /// Throws restore_error and destination_error.
+  explicit opened_backup(const restore_options& options);
+
+  encrypted_destination files;
+  restore_source source;
+};
+
+/// The message, with the time that can be restored instead.
+std::string explain(const std::runtime_error& failure);
+
+} // namespace sluice::backup
