@@ -112,7 +112,7 @@ constexpr std::uint32_t final_answers_level = 6;
 constexpr std::uint32_t screening_level = 6;
 /// The event indexes who has held or booked.
 constexpr std::uint32_t owner_index_level = 6;
-/// A payment is not restored under the id of a buyer's hold.
+/// A restored payment ends the hold that it paid for, and cannot take the id of another.
 constexpr std::uint32_t hold_check_level = 6;
 /// After a restore, bookings are frozen until they are compared, and sales can wait for an operator.
 constexpr std::uint32_t freeze_level = 6;

@@ -2,8 +2,9 @@
 import json
 import socket
 
+from backups import Destination, await_copied
 from console_case import ConsoleTest, main
-from stack import CONCERT, COURSE, NEXT_YEAR, http
+from stack import CONCERT, COURSE, NEXT_YEAR, Stack, http
 from page_case import GOOD, World
 from programs import wait_for
 
@@ -183,6 +184,22 @@ class Operations(ConsoleTest):
         self.browser.press("button", "점검")
         self.browser.wait_text("결제 계정 default", "dialog")
         self.look("account-ko")
+
+    def test_continuous_backup_and_its_failure(self):
+        (folder := World.folder / "backed-up").mkdir()
+        backup = Destination(folder)
+        self.stack = Stack(folder, folder, backup.options)
+        self.addCleanup(self.stack.stop)
+        self.url, self.keys = self.stack.url, {}
+        await_copied(self.stack.node)
+        self.open("/cluster/maintenance", "viewer")
+        self.browser.wait_text(str(backup.location))
+        self.assertEqual(self.browser.text().count("Not yet"), 1)
+        backup.location.rename(folder / "away")
+        self.stack.put_event(**CONCERT)
+        self.open("/cluster/maintenance", "viewer", "ko")
+        self.browser.wait_text("mount its disk")
+        self.look("continuous-backup-ko")
 
     def test_a_failed_refund_is_paid_only_by_its_own_button(self):
         def refunds():

@@ -94,6 +94,31 @@ TEST_CASE("restore: a payment cannot take the id of a buyer's hold", "[domain][r
   CHECK(g.block(2).counts().confirmed == 1);
 }
 
+TEST_CASE("restore: a payment ends the hold that its buyer has for the same items", "[domain][restore]") {
+  paid_sale g{"stripe", hold_check_level};
+  auto hold = [&g](std::uint8_t name, std::vector<wanted_part> parts) {
+    auto id = make_routed_id<hold_id>({}, group::number, {name}, {1});
+    g.get<hold_reply>(g.alice, request_hold{{std::to_string(name)}, g.alice_visit, id, std::move(parts)});
+    return id;
+  };
+  g.get<done>(g.alice, release_hold{g.alice_visit, group::hold_named(1)});
+  auto other = hold(7, {group::places(3, 1)});
+  auto paid = hold(8, {group::seats(1, {6, 7}), group::places(3, 1)});
+  g.get<done>(g.event_ref, note_mismatches{{1, "restored", {{1}, {3}}, true}});
+
+  restore_payment lost{.reservation = make_routed_id<reservation_id>({}, group::number, {9}, {1}),
+                       .parts = {group::seats(1, {6})},
+                       .method = payment_method::card};
+  auto keeper = entity_ref::of_session(group::number, restored_owner(lost.reservation));
+  CHECK(g.refused(keeper, lost) == errc::seat_not_available);
+  lost.parts = {group::places(3, 1), group::seats(1, {7, 6})};
+  CHECK(g.get<reservation_reply>(keeper, lost).state == reservation_state::confirmed);
+  CHECK(g.block(1).counts().confirmed == 2);
+  CHECK(g.the_area(3).counts().held == 1);
+  CHECK(g.refused(g.alice, release_hold{g.alice_visit, paid}) == errc::hold_lapsed);
+  g.get<done>(g.alice, release_hold{g.alice_visit, other});
+}
+
 TEST_CASE("restore: all of a payment's seats are booked, or none", "[domain][restore]") {
   restored_sale g;
   auto why = [&](std::vector<wanted_part> parts) {

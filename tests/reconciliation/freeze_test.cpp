@@ -102,6 +102,24 @@ TEST_CASE_METHOD(restored_world, "freeze: after a restore to the end, only a boo
   CHECK_FALSE(found().freezes_any());
 }
 
+TEST_CASE_METHOD(restored_world, "freeze: a lost payment replaces the hold that it paid for, and no other",
+                 "[reconciliation]") {
+  auto hold = [this](const std::string& user, ticket_number entry, seat_index seat) {
+    auto id = make_routed_id<hold_id>({}, group::number, {static_cast<std::uint8_t>(seat)}, entry);
+    cluster.get<hold_reply>(entity_ref::of_session(group::number, user),
+                            request_hold{{"hold"}, cluster.admit(user), id, {group::seats(1, {seat})}});
+  };
+  hold("ann", {1}, 0);
+  hold("bob", {2}, 1);
+  auto anns = lose(0, payment_state::captured, group::number, {1});
+  auto eves = lose(1, payment_state::captured, group::number, {3});
+  restore({.is_brief = true});
+  pass(10s);
+  CHECK(has_only(anns, 0));
+  CHECK(listed() == ids{id_of("LOST_SALE", eves)});
+  CHECK(cluster.block(1).counts().held == 1);
+}
+
 TEST_CASE_METHOD(restored_world, "freeze: naming the returned seat releases a booking", "[reconciliation]") {
   auto dan = lose_half_returned();
   restore({.is_brief = true});

@@ -150,8 +150,8 @@ public:
 
   /// A payment for a seat of block 1 that only the provider knows.
   reservation_id lose(seat_index seat, payment_state state = payment_state::captured,
-                      event_number event = group::number) {
-    auto id = next_id(event);
+                      event_number event = group::number, ticket_number payer = {}) {
+    auto id = next_id(event, payer);
     provider.add(placed().definition.payment, id, cluster.now.wall, state, 5'000, metadata_of(seat));
     return id;
   }
@@ -262,8 +262,8 @@ public:
   }
 
 private:
-  reservation_id next_id(event_number event) {
-    return make_routed_id<reservation_id>(slot_of(event), event, {static_cast<std::uint8_t>(++ids_)});
+  reservation_id next_id(event_number event, ticket_number entry = {}) {
+    return make_routed_id<reservation_id>(slot_of(event), event, {static_cast<std::uint8_t>(++ids_)}, entry);
   }
 
   std::string metadata_of(seat_index seat) { return payment_metadata(sale(), placed(), {{{1}, false, {{seat}}}}); }

@@ -47,6 +47,18 @@ reservation_handle add_restored(const session_context& ctx, reservation_table& r
   return r;
 }
 
+/// A backup can have a hold, but lack its payment. The blocks free its seats before the payment's owner asks for them.
+void end_paid_hold(const restore_handler::dependencies& d, const restore_payment& c) {
+  auto paid = std::ranges::find_if(d.holds, [&](const auto& hold) {
+    return !d.buyer.pins.contains(hold.first) && have_same_items(wanted_of(hold.second.parts), c.parts);
+  });
+  if (paid == d.holds.end())
+    return;
+  auto id = paid->first;
+  d.holds.lapse(d.ctx, id);
+  end_visit_if_done(d.ctx, d.buyer);
+}
+
 } // namespace
 
 std::string restored_owner(const reservation_id& id) {
@@ -79,6 +91,7 @@ void restore_handler::on(const dependencies& d, const restore_checked& t) {
     if (d.buyer.is_in_use(c.hold) || d.buyer.is_in_use(hold_id{c.reservation.bytes}))
       return d.ctx.refuse(errc::order_conflict,
                           "this is the id of a hold; send the reservationId that `book` returned");
+    end_paid_hold(d, c);
     return d.ctx.tell_session(std::move(owner), t);
   }
   if (running_)

@@ -13,6 +13,7 @@ namespace sluice::domain {
 class payment_saga;
 class quota_usage;
 class reservation_table;
+class session_holds;
 struct buyer_view;
 struct session_context;
 
@@ -21,6 +22,7 @@ public:
   struct dependencies {
     const session_context& ctx;
     const buyer_view& buyer;
+    session_holds& holds;
     reservation_table& reservations;
     quota_usage& quotas;
     const payment_saga& saga;

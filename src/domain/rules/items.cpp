@@ -74,6 +74,12 @@ bool names_types(const std::vector<wanted_part>& parts) {
   return std::any_of(parts.begin(), parts.end(), [](const auto& part) { return !part.types.empty(); });
 }
 
+bool have_same_items(const std::vector<wanted_part>& a, const std::vector<wanted_part>& b) {
+  return std::ranges::is_permutation(a, b, [](const wanted_part& x, const wanted_part& y) {
+    return x.block == y.block && x.count() == y.count() && std::ranges::is_permutation(x.seats, y.seats);
+  });
+}
+
 void sort_seats(wanted_part& part) {
   if (part.types.size() != part.seats.size())
     return std::sort(part.seats.begin(), part.seats.end());

@@ -99,7 +99,9 @@ private:
 
   assignment_handler assignments() { return {ctx_, state_.reservations, state_.keys, state_.quotas}; }
 
-  restore_handler::dependencies for_restores() { return {ctx_, buyer_, state_.reservations, state_.quotas, saga_}; }
+  restore_handler::dependencies for_restores() {
+    return {ctx_, buyer_, state_.holds, state_.reservations, state_.quotas, saga_};
+  }
 
   exchange_handler::dependencies for_exchanges() { return {ctx_, buyer_, state_.exchanges, placer_, exchanger_}; }
 

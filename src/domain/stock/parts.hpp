@@ -87,6 +87,8 @@ std::vector<priced_part> parts_of(std::vector<line_item> items);
 std::vector<wanted_part> wanted_of(const std::vector<priced_part>& parts);
 /// Whether any part names a ticket type, which needs feature level 5.
 bool names_types(const std::vector<wanted_part>& parts);
+/// Whether both name the same seats and places, in any order and with any ticket types. Each must name a block only once.
+bool have_same_items(const std::vector<wanted_part>& a, const std::vector<wanted_part>& b);
 /// Sorts the seats together with their types.
 void sort_seats(wanted_part& part);
 /// Adds the item to its block's part, and keeps the parts in the order of the plan.

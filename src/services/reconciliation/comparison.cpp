@@ -274,6 +274,8 @@ private:
     if (is_in_doubt) // before it is booked, so that it is never without the freeze
       to_.frozen.insert(lost.reservation);
     auto kept = is_in_doubt ? stock_.without_resold(lost.parts, lost.amount, refunded) : lost.parts;
+    if (in_.feature_level >= domain::hold_check_level && lost.currency == sale_.placed->definition.currency)
+      stock_.end_paid_hold(lost.reservation, kept);
     if (lost.parts.empty() || lost.currency != sale_.placed->definition.currency) {
       m.remedy = std::string{lost.parts.empty() ? "its seats are not in the event" : "the event has another currency"} +
                  ": apply the file as it was when they were sold, or refund the payment at the provider";

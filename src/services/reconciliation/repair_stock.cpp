@@ -8,17 +8,12 @@
 namespace sluice::reconciliation {
 
 void repair_stock::release(const std::vector<domain::priced_part>& parts) {
-  for (const auto& part : parts) {
-    auto& left = stock_of(part.block);
-    if (part.area) {
-      left.available += part.quantity;
+  for (const auto& part : domain::wanted_of(parts)) {
+    make_available(part);
+    if (part.area)
       released_areas_.insert(part.block);
-    }
-    for (const auto& seat : part.seats)
-      if (seat.seat < left.seats.size()) {
-        left.seats[seat.seat] = domain::seat_status::available;
-        released_seats_.emplace(part.block, seat.seat);
-      }
+    for (auto seat : part.seats)
+      released_seats_.emplace(part.block, seat);
   }
 }
 
@@ -28,6 +23,21 @@ bool repair_stock::needs_release(const wanted_parts& parts) const {
              return released_seats_.contains({part.block, s});
            });
   });
+}
+
+void repair_stock::end_paid_hold(const reservation_id& payment, const wanted_parts& parts) {
+  if (!holds_) {
+    holds_.emplace();
+    for (const auto& [id, held] : sale_.records.open_holds)
+      holds_->emplace(id.queue_entry(), &held);
+  }
+  auto [first, last] = holds_->equal_range(payment.queue_entry());
+  auto paid = std::find_if(first, last, [&](const auto& hold) { return domain::have_same_items(*hold.second, parts); });
+  if (paid == last)
+    return;
+  holds_->erase(paid);
+  for (const auto& part : parts)
+    make_available(part);
 }
 
 bool repair_stock::claim(const wanted_parts& parts) {
@@ -88,6 +98,14 @@ block_stock& repair_stock::stock_of(block_number block) {
   if (auto known = sale_.stock.find(block); is_new && known != sale_.stock.end())
     left->second = known->second;
   return left->second;
+}
+
+void repair_stock::make_available(const domain::wanted_part& part) {
+  auto& left = stock_of(part.block);
+  left.available += part.quantity;
+  for (auto seat : part.seats)
+    if (seat < left.seats.size())
+      left.seats[seat] = domain::seat_status::available;
 }
 
 std::int64_t repair_stock::place_price(block_number area, std::int64_t average) const {

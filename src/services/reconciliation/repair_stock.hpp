@@ -3,6 +3,8 @@
 
 #include "services/reconciliation/sale_snapshot.hpp"
 
+#include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -20,6 +22,9 @@ public:
   /// Whether some of the parts may be free only because of `release`.
   bool needs_release(const wanted_parts& parts) const;
 
+  /// Frees the hold that this payment was for, if the backup has it: restoring the payment ends that hold.
+  void end_paid_hold(const reservation_id& payment, const wanted_parts& parts);
+
   /// Takes all of the parts, or nothing if some are not free.
   bool claim(const wanted_parts& parts);
 
@@ -33,6 +38,7 @@ private:
   using seat_set = std::set<std::pair<block_number, seat_index>>;
 
   block_stock& stock_of(block_number block);
+  void make_available(const domain::wanted_part& part);
   /// The category's price, or the payment's average if ticket types make that lower or the area is free.
   std::int64_t place_price(block_number area, std::int64_t average) const;
 
@@ -41,6 +47,7 @@ private:
   seat_set released_seats_;
   std::set<block_number> released_areas_;
   seat_set resold_;
+  std::optional<std::multimap<ticket_number, const wanted_parts*>> holds_; // by queue entry; listed at the first use
 };
 
 } // namespace sluice::reconciliation

@@ -5,6 +5,8 @@ namespace sluice::reconciliation {
 void sale_records::take(wall_time at, const domain::fact& f) {
   created = created.value_or(at);
   book.take(at, f);
+  if (const auto* moved = std::get_if<domain::stock_moved>(&f))
+    track_hold(*moved);
   const auto* check = std::get_if<domain::sale_checked>(&f);
   if (check == nullptr)
     return;
@@ -12,6 +14,16 @@ void sale_records::take(wall_time at, const domain::fact& f) {
     accepted[check->mismatch].push_back(check->detail);
   if (check->what == "mismatch" && check->detail.starts_with(unlisted_mark))
     has_unlisted = true;
+}
+
+void sale_records::track_hold(const domain::stock_moved& moved) {
+  if (moved.move == domain::stock_move::held || moved.move == domain::stock_move::unpinned) {
+    open_holds[moved.hold].push_back({moved.block, moved.seats.empty(), moved.seats, moved.quantity});
+  } else if (auto hold = open_holds.find(moved.hold); hold != open_holds.end()) {
+    std::erase_if(hold->second, [&](const domain::wanted_part& part) { return part.block == moved.block; });
+    if (hold->second.empty())
+      open_holds.erase(hold);
+  }
 }
 
 } // namespace sluice::reconciliation

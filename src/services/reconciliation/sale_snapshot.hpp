@@ -21,12 +21,17 @@ constexpr std::string_view unlisted_mark = "unlisted payments: ";
 /// What an event's feed records say. Pass it the records in order.
 struct sale_records {
   sale_book book;
+  /// The holds that are not being paid for.
+  std::map<hold_id, std::vector<domain::wanted_part>> open_holds;
   /// By a mismatch's id: the audit text of each time that an operator accepted it.
   std::map<std::string, std::vector<std::string>> accepted;
   bool has_unlisted = false;        // see `unlisted_mark`
   std::optional<wall_time> created; // of the first record
 
   void take(wall_time at, const domain::fact& f);
+
+private:
+  void track_hold(const domain::stock_moved& moved);
 };
 
 struct block_stock {

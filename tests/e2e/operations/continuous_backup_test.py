@@ -268,7 +268,8 @@ class Mishaps(BackupCase):
         for node in cluster.nodes:
             self.addCleanup(node.end)
         cluster.found().let_in(cluster[2])
-        wait_for(lambda: sum(p["voters"] == [2] for p in cluster.describe()["partitions"]) == 2, 60, "each node has partitions of its own", 0.2)
+        placed = [[2], [2], [1], [2]]  # by cluster/placement.cpp
+        wait_for(lambda: [p["voters"] for p in cluster.describe()["partitions"]] == placed, 60, "each node has partitions of its own", 0.2)
         await_copied(cluster[2])
         cluster[2].stop()
         cluster[2].options = ()

@@ -355,6 +355,7 @@ class HowTo(Case):
         self.page.run("Set up continuous backup")
         self.page.run("Snapshots")
         self.node.stop()
+        self.assertIn("the end of the log", self.page.run("Restore a backup"))
 
     def after_a_restore(self):
         self.lose_a_sale("B-A-1")

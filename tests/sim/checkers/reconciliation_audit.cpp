@@ -28,6 +28,16 @@ bool has_recorded(const reconciliation::booking& b, const payment& p) {
   return b.dispute == p.dispute && std::ranges::all_of(p.refunds, has_record);
 }
 
+std::vector<domain::priced_part> unpriced(const std::vector<domain::wanted_part>& parts) {
+  std::vector<domain::priced_part> all;
+  for (const auto& part : parts) {
+    all.push_back({part.block, part.area, {}, part.quantity});
+    for (auto seat : part.seats)
+      all.back().seats.push_back({seat});
+  }
+  return all;
+}
+
 } // namespace
 
 void reconciliation_audit::begin() {
@@ -60,11 +70,19 @@ void reconciliation_audit::lose_payment(const domain::placed_event& event) {
   domain::priced_part part{block.number, block.area, {}, block.area ? 1U : 0U};
   if (!block.area && !block.seats.empty())
     part.seats.push_back({static_cast<seat_index>(dice_.below(block.seats.size()))});
+  std::vector parts{part};
+  ticket_number payer;
+  // The first payment is for a hold that the backup has.
+  if (const auto& holds = host_.records(event.number).open_holds;
+      lost_.empty() && !holds.empty() && run_.level() >= domain::hold_check_level) {
+    payer = holds.begin()->first.queue_entry();
+    parts = unpriced(holds.begin()->second);
+  }
   payment p;
   p.account = event.definition.payment;
   p.amount = 4'500;
   p.currency = event.definition.currency;
-  p.metadata = reconciliation::payment_metadata(reconciler_host::sale_name(event), event, {part});
+  p.metadata = reconciliation::payment_metadata(reconciler_host::sale_name(event), event, parts);
   auto fate = p.account == toss_account ? 0 : dice_.below(6); // it lists only captured payments
   if (fate == 5 && p.account == stripe_account) {
     p.is_open = true;
@@ -76,7 +94,7 @@ void reconciliation_audit::lose_payment(const domain::placed_event& event) {
     p.captured = p.amount;
     p.unknown_state = fate == 3 ? "PROCESSING" : "";
   }
-  auto id = draw_id<reservation_id>(dice_, event.number, {});
+  auto id = draw_id<reservation_id>(dice_, event.number, payer);
   if (fate == 2 && !p.account.empty() && run_.level() >= domain::freeze_level) // a card provider may hide refunds
     p.refunds.push_back({{"re_" + to_text(id), 0, 1'500, domain::refund_state::succeeded}});
   lost_.push_back({id, p.account});
