@@ -125,7 +125,7 @@ void core::on(const reading&, const fault_reported& in, outputs& out) {
 // ---- in the log ------------------------------------------------------------------------------------------------------
 
 void core::suspend(const entry_fault& fault) {
-  state_.suspensions[fault.unit].fault = fault;
+  state_.suspensions.try_emplace(fault.unit, suspension{fault, state_.last.log}).first->second.fault = fault;
   checkpoints_.trim_through(fault.index); // so that nobody reads the entry without the decision
 }
 
@@ -166,8 +166,9 @@ void core::execute_releases(outputs& out) {
       continue; // a repeat
     for (auto& note : s->second.notes)
       state_.sent.add(config_.partition, note.to, std::move(note.body));
+    auto delay = moves_.discount_time(fault.unit.event, state_.last.log - s->second.since);
     state_.suspensions.erase(s);
-    state_.deadlines.delay_group(fault.unit.event, {}); // repeats the pulses that were omitted
+    state_.deadlines.delay_group(fault.unit.event, delay); // also repeats the pulses that were omitted
     for (const auto& [key, effect] : state_.open_effects)
       if (leader_.leads() && key.first.event == fault.unit.event && !is_planted(planted::release_drops_charges))
         out.effects.push_back({key.first, key.second, effect, true});

@@ -217,6 +217,16 @@ void moves::cancel(slot_number slot, slot_state& s, outputs& out) {
   publisher_.begin();
 }
 
+milliseconds moves::discount_time(event_number event, milliseconds time) {
+  if (!event || state_.events_of(slot_of(event)) != std::set{event})
+    return {};
+  auto& s = state_.slots.at(slot_of(event));
+  s.time_shift -= time;
+  if (s.stays.empty())
+    s.assigned = config_.partition;
+  return time;
+}
+
 void moves::arrive(slot_number slot, const proto::SlotArrives& step, outputs& out) {
   // Ignore a slot that is here or on its way already: its announcement is a repeat from before the cluster was founded
   // again, or the peer is faulty.

@@ -67,6 +67,10 @@ public:
 
   void start_over() { pulling_.clear(); }
 
+  /// Sets back the clock of an event that has executed nothing for `time`, and returns by how much. Events in one slot share
+  /// a clock, so it does nothing unless the event is alone there.
+  milliseconds discount_time(event_number event, milliseconds time);
+
 private:
   struct pulling {
     std::string position;

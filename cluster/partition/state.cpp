@@ -133,6 +133,7 @@ std::string state::encode() const {
       break;
     auto& saved = *p.add_suspensions();
     partition::encode(s.fault, *saved.mutable_fault());
+    saved.set_since_ms(to_ms(s.since));
     for (const auto& note : s.notes) {
       auto& item = *saved.add_waiting();
       partition::encode(note.to, *item.mutable_to());
@@ -173,6 +174,7 @@ bool state::decode(const std::string& bytes) {
   for (const auto& saved : p.suspensions()) {
     auto& s = suspensions[partition::decode(saved.fault().unit())];
     s.fault = partition::decode(saved.fault());
+    s.since = log_time_from_ms(saved.since_ms());
     for (const auto& item : saved.waiting())
       s.notes.push_back({partition::decode(item.to()), item.body()});
   }

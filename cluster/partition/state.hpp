@@ -19,6 +19,7 @@ namespace sluice::partition {
 
 struct suspension {
   entry_fault fault;
+  log_time since{};
   std::vector<waiting_note> notes = {}; // delivered after the release
 };
 

@@ -135,7 +135,7 @@ struct node::components {
                           replicas.statuses(), calls, pools, log_backup}};
   backup_scheduler scheduled_backups{
       {settings, peers, backups, [this] { return health.has_served(); }, jobs, pools, metrics}};
-  suspension_service suspensions{{peers, models, routes, replicas.statuses(), calls}};
+  suspension_service suspensions{{peers, models, routes, replicas.statuses(), calls, jobs}};
   cluster_admin_service admin{{who, peers, backups, health, suspensions, metrics}};
   sale_report_service reports{{models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};

@@ -90,6 +90,15 @@ TEST_CASE_METHOD(two_nodes, "merged log: a lost file is a gap, unless another no
   CHECK(merge().damage().size() == 1);
 }
 
+TEST_CASE_METHOD(two_nodes, "merged log: an unreadable end after the target may hide erasures", "[backup]") {
+  a.upload({11, 12});
+  at.put(a.upload({13}), "noise");
+  CHECK_THAT(merge(minute(12)).warnings().at(0), Contains("repeat the erasures"));
+  b.upload({11, 12});
+  b.upload({13});
+  CHECK(merge(minute(12)).warnings().empty());
+}
+
 TEST_CASE_METHOD(two_nodes, "merged log: a full buffer leaves a gap that a restore sees", "[backup]") {
   a.upload({11});
   for (log_index index = 12; index < 100; ++index)

@@ -62,6 +62,18 @@ TEST_CASE("containment: the second fault suspends the event until its release", 
   CHECK(next_queue_number(r) == 2);
 }
 
+TEST_CASE("containment: no time passes for a suspended event", "[cluster][partition]") {
+  replica first{{}, after_faults(suspension_level, 2)};
+  auto before = first.core().status().time.log;
+  replica r{{}, first.stored(), GENERATE(true, false)};
+  r.pass(1min);
+  r.handle(partition::propose{{release_of(r.core().status().suspensions.at(0))}});
+  r.pass(100ms);
+  CHECK(next_queue_number(r) == 2);
+  CHECK(r.core().status().time.log - before > 1min);
+  CHECK(r.deliveries.back().now.log - before < 1s);
+}
+
 TEST_CASE("containment: an entry that must not change waits for another build", "[cluster][partition]") {
   auto found = GENERATE(true, false) ? after_faults(suspension_level - 1, 2) : after_faults(suspension_level, 2, true);
   config forcing;

@@ -111,13 +111,16 @@ TEST_CASE_METHOD(restored_world, "freeze: a lost payment replaces the hold that 
   };
   hold("ann", {1}, 0);
   hold("bob", {2}, 1);
+  hold("cat", {3}, 2);
   auto anns = lose(0, payment_state::captured, group::number, {1});
-  auto eves = lose(1, payment_state::captured, group::number, {3});
+  auto eves = lose(1, payment_state::captured, group::number, {4});
+  auto cats = lose(2, payment_state::captured, group::number, {3});
+  change(cats).report.refunded = 1'000;
   restore({.is_brief = true});
   pass(10s);
   CHECK(has_only(anns, 0));
-  CHECK(listed() == ids{id_of("LOST_SALE", eves)});
-  CHECK(cluster.block(1).counts().held == 1);
+  CHECK(listed(true) == ids{id_of("LOST_SALE", eves), id_of("LOST_SALE", cats)});
+  CHECK(cluster.block(1).counts().held == 2);
 }
 
 TEST_CASE_METHOD(restored_world, "freeze: naming the returned seat releases a booking", "[reconciliation]") {
@@ -164,6 +167,34 @@ TEST_CASE_METHOD(restored_world, "freeze: a full area takes places from a sale o
   std::vector three{group::places(3, 3)};
   CHECK(stock.without_resold(three, 300, 200) == std::vector{group::places(3, 1)});
   CHECK(stock.without_resold(three, 300, 199) == three);
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a refunded booking is cancelled unasked only if its seat was sold again",
+                 "[reconciliation]") {
+  auto resold = buy("ann", 0);
+  auto unsold = buy("bob", 1);
+  for (const auto& id : {resold, unsold}) {
+    change(id).state = payment_state::refunded;
+    change(id).report.refunded = 5'000;
+  }
+  auto eve = lose(0);
+  restore({.is_brief = true});
+  pass(10s);
+  CHECK(has_only(eve, 0));
+  CHECK(found().stopped.empty());
+  CHECK(listed() == ids{id_of("NOT_PAID", unsold)});
+}
+
+TEST_CASE("freeze: released places count as sold again once the free ones are gone", "[reconciliation]") {
+  sale_snapshot sale;
+  sale.stock[{3}].available = 2;
+  repair_stock stock{sale};
+  std::vector one{group::places(3, 1)};
+  stock.release(one);
+  for (bool is_resold : {false, false, true}) {
+    REQUIRE(stock.claim(one));
+    CHECK(stock.is_resold(one) == is_resold);
+  }
 }
 
 TEST_CASE("freeze: too many frozen bookings freeze all", "[reconciliation]") {

@@ -230,8 +230,9 @@ std::string title_of(errc e) {
 int retry_seconds(errc why) {
   switch (why) {
   case errc::line_full:
-  case errc::event_suspended:
     return 30;
+  case errc::event_suspended: // it waits for an operator, and pages tell buyers of a wait above 30 s
+    return 60;
   case errc::payment_unavailable:
     return 10;
   case errc::rate_limited: // idempotency keys are forgotten after a day, the oldest perhaps soon

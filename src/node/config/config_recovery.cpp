@@ -2,6 +2,7 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "node/config/config_options.hpp"
 #include "services/backup/bucket_destination.hpp"
@@ -63,8 +64,9 @@ void recovery_options::add_restore_options(CLI::App& app) {
       ->configurable(false);
   app.add_option("--restore-identity", to_.restore_identity, "File with the age private key of an encrypted backup")
       ->configurable(false);
-  app.add_option("--until", until_,
-                 "Restore a continuous backup only up to this time, such as 2030-06-21T19:30:00+02:00")
+  app.add_option(
+         "--until", until_,
+         "Restore a continuous backup only up to this time, such as 2030-06-21T19:30:00+02:00, or now; the sales then wait for an operator")
       ->configurable(false);
 }
 
@@ -140,10 +142,17 @@ void recovery_options::read_restore() const {
     throw CLI::RequiresError{until_ ? "--until" : "--restore-identity", "--restore"};
   if (!until_)
     return;
+  to_.restore_until = wall_now();
+  if (*until_ == "now")
+    return;
   auto time = json::read_time(*until_, "UTC");
   if (!time || time->is_local)
+    throw option_error{
+        "--until",
+        "must be a time with its UTC offset, such as 2030-06-21T19:30:00+02:00 or 2030-06-21T17:30:00Z, or now"};
+  if (time->at > wall_now() + std::chrono::minutes{1})
     throw option_error{"--until",
-                       "must be a time with its UTC offset, such as 2030-06-21T19:30:00+02:00 or 2030-06-21T17:30:00Z"};
+                       "is in the future, since it is now " + json::to_text(wall_now()) + "; check its UTC offset"};
   to_.restore_until = time->at;
 }
 

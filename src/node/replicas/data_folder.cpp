@@ -116,8 +116,9 @@ std::string data_folder::restore_continuous() {
       "node.restored from={} data={} reached={} entries={} repeated-erasures={}: this is a new cluster, with a new admin key",
       settings_.restore, settings_.data.string(), reached, outcome.entries, outcome.repeated_erasures);
   return "restored up to " + reached +
-         (outcome.is_complete ? ", the end of the log: start the node as usual"
-                              : ": start the node as usual, then run `sluicectl reconcile` for each event");
+         (outcome.is_complete
+              ? ", the end of the log. If the old cluster sold for more than a few seconds after that, its backup was behind: restore again into an empty folder with `--until now`, so that the sales wait for you. Otherwise start the node as usual"
+              : ": start the node as usual, then run `sluicectl reconcile` for each event");
 }
 
 std::string data_folder::restore_snapshot() {

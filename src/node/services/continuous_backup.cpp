@@ -38,6 +38,8 @@ actors::entry_sink continuous_backup::start() {
   const auto& who = parts_.who;
   backup::copier_settings copying{who.self, who.partitions, who.seal_key, version::version_text(),
                                   settings.backup_retention};
+  if (!settings.backup_destination.is_bucket())
+    copying.folder = settings.backup_destination.location;
   for (const auto& recipient : settings.backup_recipients)
     copying.base_settings += ' ' + recipient;
   auto inherited = control::load_inherited(parts_.folder.store(), who.founding_epoch);
@@ -119,8 +121,8 @@ std::string continuous_backup::explain_fence(backup::fence why) const {
            ", and both would sell the same seats. To use this machine, join the new cluster with an empty data folder";
   return "the backup at " + location +
          " is newer than the data folder, as after restoring a disk snapshot, so this node "
-         "would sell seats again. Restore that backup into an empty folder. To discard its newer sales instead, move its folder " +
-         parts_.who.cluster + " elsewhere";
+         "would sell seats again. Restore that backup into an empty folder. To discard its newer sales instead, empty its folder " +
+         parts_.who.cluster;
 }
 
 // ---- for the copier --------------------------------------------------------------------------------------------------

@@ -33,7 +33,7 @@ public:
   /// Call it before the replicas start, since they resume payments. Waits a few seconds for the destination. Returns what the
   /// replicas pass their entries to. Throws start_failure.
   actors::entry_sink start();
-  /// Call it after the replicas have stopped. Waits a few seconds for the last upload.
+  /// Call it after the replicas have stopped. Waits a few seconds for the last upload, but cannot interrupt a folder that hangs.
   void stop();
 
   diagnosis::continuous_backup_observation observe() const;

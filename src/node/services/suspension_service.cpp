@@ -4,10 +4,26 @@
 #include "node/monitoring/health_observation.hpp"
 #include "services/control/partition_summary.hpp"
 
+#include <algorithm>
+
 namespace sluice::node {
 
 suspension_service::suspension_service(const parts& p) : parts_{p} {
   p.calls.answer_with<rpc::calls::release>([this](const auto& call, const auto& done) { log_release(call, done); });
+  p.jobs.every(std::chrono::seconds{1}, "suspensions", [this](auto) { mark_events(); });
+}
+
+void suspension_service::mark_events() {
+  std::set<event_number> suspended;
+  auto statuses = parts_.peers.observer().fresh_statuses();
+  for (const auto& p : control::summarise_partitions(statuses))
+    for (const auto& fault : p.status->suspensions())
+      suspended.insert({fault.unit().event()});
+  marked_.insert(suspended.begin(), suspended.end());
+  for (auto number : marked_)
+    if (auto event = parts_.models.find(number))
+      event->set_suspended(suspended.contains(number));
+  marked_ = std::move(suspended);
 }
 
 void suspension_service::release(const std::string& name, const rpc::on_done& done) const {

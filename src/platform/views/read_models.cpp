@@ -176,6 +176,17 @@ void event_view::set_usual_visit(double seconds) {
   board_.set_usual_visit(seconds);
 }
 
+void event_view::set_suspended(bool is_suspended) {
+  {
+    std::lock_guard lock{lock_};
+    if (board_.is_suspended() == is_suspended)
+      return;
+    board_.set_suspended(is_suspended, clock_.steady());
+  }
+  activity_.note_change();
+  board_changes_.fetch_add(1, std::memory_order_release);
+}
+
 void event_view::apply(log_index version, const domain::board_update& u) {
   {
     std::lock_guard lock{lock_};

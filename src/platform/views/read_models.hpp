@@ -201,6 +201,8 @@ public:
   void apply(log_index version, const domain::board_update& u);
   void apply(log_index version, const domain::block_update& u);
   void apply(const domain::tickets_drawn& u);
+  /// See serving_board::set_suspended.
+  void set_suspended(bool is_suspended);
 
 private:
   /// With `lock_` held.

@@ -143,6 +143,17 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
     present_[lane] = waiting == 0 ? 0 : waiting - std::min(waiting, away_in(lane).between({}, u.last_ticket));
   }
   estimator_.observe(u, present_, now);
+  published_phase_ = u.phase;
+  if (is_suspended_)
+    set_suspended(true, now);
+}
+
+void serving_board::set_suspended(bool is_suspended, steady_time now) {
+  is_suspended_ = is_suspended;
+  if (!known_ || published_phase_ == domain::event_phase::closed)
+    return;
+  figures_.phase = is_suspended ? domain::event_phase::paused : published_phase_;
+  estimator_.observe(figures_, present_, now);
 }
 
 /// `lane` 0: it no longer waits in any.

@@ -59,6 +59,11 @@ public:
   void apply(log_index version, const domain::board_update& u, wall_time as_of,
              std::chrono::steady_clock::time_point now);
 
+  /// An event that is suspended after a fault publishes nothing, so the board itself shows it as paused.
+  void set_suspended(bool is_suspended, steady_time now);
+
+  bool is_suspended() const { return is_suspended_; }
+
   bool known() const { return known_; }
 
   const domain::board_update& figures() const { return figures_; }
@@ -140,6 +145,8 @@ private:
   std::uint32_t latecomers() const;
 
   bool known_ = false;
+  bool is_suspended_ = false;
+  domain::event_phase published_phase_{};
   log_index version_ = 0;
   wall_time as_of_{};
   domain::board_update figures_;       // without its lists

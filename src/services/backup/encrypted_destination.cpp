@@ -89,7 +89,7 @@ std::variant<std::string, unreadable_file> encrypted_destination::unwrap_key(con
     return unreadable_file{
         name,
         "cannot be decrypted (" + std::string{e.what()} +
-            "); --restore-identity must name a readable file with the private key of a backup-recipient",
+            "); --restore-identity needs the private key of a backup-recipient of that time. After a change of keys, put all of them into that file",
         true};
   }
 }

@@ -16,7 +16,7 @@ namespace {
 /// Finds out whether a node of the old cluster still writes. It compares heartbeats, since this machine's clock may be wrong.
 class liveness_check {
 public:
-  explicit liveness_check(opened_backup& backup) : backup_{backup}, first_{read()} {}
+  explicit liveness_check(opened_backup& backup) : backup_{backup}, first_{read()}, files_{newest_files()} {}
 
   void await_silence() {
     constexpr std::chrono::hours clock_error_max{1};
@@ -28,10 +28,22 @@ public:
       logging::info("restore.waiting: making sure that the old cluster has stopped");
     for (check(); std::chrono::steady_clock::now() < until; check())
       std::this_thread::sleep_for(std::chrono::seconds{1});
+    if (newest_files() != files_)
+      throw restore_error::of_request("the old cluster still ran when the restore began, and has added to the backup; "
+                                      "restore again to get all of it");
   }
 
 private:
   heartbeats read() { return read_heartbeats(backup_.files, backup_.source.lineage); }
+
+  /// The number of log files in each node's last series.
+  std::map<std::string, std::size_t> newest_files() {
+    std::map<std::string, std::size_t> counts;
+    for (auto listing = list_cluster(backup_.files, backup_.source.lineage.back());
+         const auto& [node, all] : listing.nodes)
+      counts.emplace(all.back().folder(), list_log_files(backup_.files, all.back()).size());
+    return counts;
+  }
 
   void check() {
     for (const auto& [name, beat] : read())
@@ -43,6 +55,7 @@ private:
 
   opened_backup& backup_;
   heartbeats first_;
+  std::map<std::string, std::size_t> files_;
   std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
 };
 
@@ -80,7 +93,13 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
   succession.set_time_ms(to_ms(wall_now()));
   succession.set_reached_ms(to_ms(replayed.reached));
   succession.set_catalogue_index(replayed.catalogue_index);
-  backup.files.put(succession_file(backup.source.lineage.back()), succession.SerializeAsString());
+  try {
+    backup.files.put(succession_file(backup.source.lineage.back()), succession.SerializeAsString());
+  } catch (const destination_error& e) {
+    throw destination_error{
+        "a restore needs to write one file, which stops the old cluster; if the backup is read-only, restore from a copy. " +
+        std::string{e.what()}};
+  }
   control::found_restored(store, name, static_cast<std::uint32_t>(replayed.indexes.size()), epoch);
   return replayed;
 }

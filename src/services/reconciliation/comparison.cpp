@@ -130,6 +130,9 @@ public:
         if (has_refunds == (p.report.refunded.value_or(0) > 0))
           compare_unknown(in_.accounts[account], id, p);
       });
+    for (auto& m : to_.mismatches)
+      if (m.fix == mismatch::repair::cancel)
+        m.is_certain = stock_.is_resold(domain::wanted_of(sale_.records.book.find(*m.reservation)->last.parts));
     sum_up_accounts();
     return std::move(to_);
   }
@@ -183,7 +186,7 @@ private:
       note_owner(b);
     for (auto& m : open) {
       if (m.fix == mismatch::repair::cancel)
-        stock_.release(r.parts);
+        stock_.release(domain::wanted_of(r.parts));
       if (is_frozen(b) && m.kind != "DISPUTED" && m.kind != "NOT_REFUNDED") {
         to_.frozen.insert(r.reservation);
         m.remedy += ". Until then, the booking is frozen";
@@ -274,7 +277,9 @@ private:
     if (is_in_doubt) // before it is booked, so that it is never without the freeze
       to_.frozen.insert(lost.reservation);
     auto kept = is_in_doubt ? stock_.without_resold(lost.parts, lost.amount, refunded) : lost.parts;
-    if (in_.feature_level >= domain::hold_check_level && lost.currency == sale_.placed->definition.currency)
+    // After a refund, some of the hold's seats may have a later buyer, whom the hold has kept from claiming them.
+    if (refunded == 0 && in_.feature_level >= domain::hold_check_level &&
+        lost.currency == sale_.placed->definition.currency)
       stock_.end_paid_hold(lost.reservation, kept);
     if (lost.parts.empty() || lost.currency != sale_.placed->definition.currency) {
       m.remedy = std::string{lost.parts.empty() ? "its seats are not in the event" : "the event has another currency"} +
@@ -285,7 +290,7 @@ private:
     } else if (stock_.claim(kept)) {
       m.fix = mismatch::repair::book;
       m.remedy = kept == lost.parts ? "book its seats as sold" : "book those of its seats that were not sold again";
-      m.is_certain = refunded == 0 && !stock_.needs_release(kept);
+      m.is_certain = refunded == 0;
       if (refunded == 0)
         stock_.mark_resold(kept);
       lost.parts = std::move(kept);

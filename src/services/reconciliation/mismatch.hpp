@@ -32,7 +32,8 @@ struct mismatch {
   std::string user = {};
   std::optional<domain::restore_payment> lost_sale = {};      // of `repair::book`
   std::optional<domain::note_provider_change> on_accept = {}; // records the difference as a refund
-  bool is_certain = false; // of `repair::book`: nothing was refunded, and its seats are free without another repair
+  /// The repair needs no operator: it books a payment without refunds, or cancels a refunded booking whose seats were resold.
+  bool is_certain = false;
 };
 
 } // namespace sluice::reconciliation

@@ -7,21 +7,17 @@
 
 namespace sluice::reconciliation {
 
-void repair_stock::release(const std::vector<domain::priced_part>& parts) {
-  for (const auto& part : domain::wanted_of(parts)) {
+void repair_stock::release(const wanted_parts& parts) {
+  for (const auto& part : parts) {
     make_available(part);
-    if (part.area)
-      released_areas_.insert(part.block);
-    for (auto seat : part.seats)
-      released_seats_.emplace(part.block, seat);
+    released_places_[part.block] += part.quantity;
   }
 }
 
-bool repair_stock::needs_release(const wanted_parts& parts) const {
-  return std::ranges::any_of(parts, [this](const domain::wanted_part& part) {
-    return released_areas_.contains(part.block) || std::ranges::any_of(part.seats, [&](seat_index s) {
-             return released_seats_.contains({part.block, s});
-           });
+bool repair_stock::is_resold(const wanted_parts& released) {
+  return std::ranges::any_of(released, [this](const domain::wanted_part& part) {
+    auto has_owner = [&](seat_index s) { return resold_.contains({part.block, s}); };
+    return stock_of(part.block).available < released_places_[part.block] || std::ranges::any_of(part.seats, has_owner);
   });
 }
 

@@ -18,9 +18,9 @@ public:
   explicit repair_stock(const sale_snapshot& sale) : sale_{sale} {}
 
   /// A repair cancels before it books, so a lost sale can have these seats.
-  void release(const std::vector<domain::priced_part>& parts);
-  /// Whether some of the parts may be free only because of `release`.
-  bool needs_release(const wanted_parts& parts) const;
+  void release(const wanted_parts& parts);
+  /// After all claims: whether a lost sale has needed some of these released parts.
+  bool is_resold(const wanted_parts& released);
 
   /// Frees the hold that this payment was for, if the backup has it: restoring the payment ends that hold.
   void end_paid_hold(const reservation_id& payment, const wanted_parts& parts);
@@ -44,8 +44,7 @@ private:
 
   const sale_snapshot& sale_;
   std::map<block_number, block_stock> left_;
-  seat_set released_seats_;
-  std::set<block_number> released_areas_;
+  std::map<block_number, std::uint32_t> released_places_;
   seat_set resold_;
   std::optional<std::multimap<ticket_number, const wanted_parts*>> holds_; // by queue entry; listed at the first use
 };

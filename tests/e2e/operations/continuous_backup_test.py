@@ -115,8 +115,10 @@ class Restores(BackupCase):
             buyers = [pool.submit(buy_until_lost) for _ in range(4)]
             try:
                 wait_for(lambda: len(confirmed) > 10, 60, "purchases")
+                held = (seated := Customer(old, "show").enter()).hold("A-1-1", "A-1-2")
                 await_copied(old)
                 self.backup.location.rename(away := self.backup.location.with_name("away"))
+                confirmed.append(seated.await_state(seated.pay(held), "CONFIRMED")["reservationId"])
                 copied = len(confirmed)
                 wait_for(lambda: len(confirmed) > copied + 8, 60, "purchases that the backup lacks")
             finally:
@@ -128,11 +130,11 @@ class Restores(BackupCase):
 
         def paid():
             return {reference for reference, payment in self.provider.payments().items() if payment["captured"] > payment["refunded"]}
-        wait_for(lambda: old.ctl("reconcile", "show").returncode == 0 and old.stats("show")["confirmed"] == len(paid()), 90,
+        wait_for(lambda: old.ctl("reconcile", "show").returncode == 0 and old.stats("show")["confirmed"] == len(paid()) + 1, 90,
                  lambda: old.ctl("reconcile", "show"), 0.5)
         self.assertLessEqual(set(confirmed), paid())
         self.assertEqual(max(payment["captures"] for payment in self.provider.payments().values()), 1)
-        self.assert_sells_on(old, len(paid()))
+        self.assert_sells_on(old, len(paid()) + 1)  # one payment is for two seats
 
     def test_until_undoes_a_mistake_but_no_erasure_or_revocation(self):
         old = self.selling_node()
@@ -150,6 +152,7 @@ class Restores(BackupCase):
 
         first, second = self.node("first"), self.node("second")
         self.assertIn("UTC offset", self.backup.restore(first, "--until", "2030-01-01T10:00", exits=105))
+        self.assertIn("in the future", self.backup.restore(first, "--until", "2130-01-01T10:00:00Z", exits=105))
         self.assertIn("The nearest time that can be restored is", self.backup.restore(first, "--until", "2020-01-01T10:00:00Z", exits=1))
         self.backup.restore(first)
         await_copied(first.start())
@@ -166,6 +169,30 @@ class Restores(BackupCase):
         await_erasure(second, erasure)
         second.stop()
         self.assertEqual(places(second, gone), [])
+
+    def test_a_change_of_keys_and_a_backup_that_was_behind(self):
+        old = self.selling_node()
+        self.buy(old, "A-1-1")
+        before = now_text()
+        old.stop()
+        first, second = self.backup.key, self.backup.key.with_name("second.key")
+        recipient = make_key(second)
+        old.options = tuple(recipient if str(word).startswith("age1") else word for word in old.options)
+        self.buy(old.start(), "A-1-2")
+        old.stop()
+        self.assertIn("put all of them into that file", self.backup.verify(exits=1))
+        self.assertEqual(self.backup.files("verified"), [])
+        self.assertIn("erased people may be back", self.backup.verify("--until", before, exits=1))
+        (both := first.with_name("both.key")).write_text(first.read_text() + second.read_text(), "utf-8-sig")
+        self.assertIn("byte order mark", self.backup.verify(exits=1, key=both))
+        both.write_text(first.read_text() + second.read_text())
+        self.assertIn("show: 1 of 20 sold", self.backup.verify("--until", before, key=both))
+
+        self.assertIn("--until now", self.backup.restore(self.node("hasty"), key=second))
+        self.backup.restore(new := self.node("new"), "--until", "now", key=both)
+        self.assertIn("SALE_RESTORED", findings(new.start()))
+        self.assertEqual(new.ctl("reconcile", "show", "--repair", "--yes").returncode, 0)
+        self.assert_sells_on(new, 2)
 
 
 class Mishaps(BackupCase):
@@ -213,11 +240,13 @@ class Mishaps(BackupCase):
         self.backup.location.rename(away := self.backup.location.with_name("away"))
         Customer(node, "show").enter().buy("A-1-1")
         node.stop()
+        self.backup.location.mkdir()  # a bare mount point
         node.start()
         Customer(node, "show").enter().buy("A-1-2")
         self.assertIn("mount its disk", wait_for(lambda: findings(node).get("BACKUP_LAGGING"), 60, "the finding", 0.3)["detail"])
         self.assertGreater(node.metric("sluice_backup_lag_seconds"), 15)
         self.assertIn("mount its disk", node.ctl("backup", "list").stdout)
+        self.assertEqual(self.backup.files(), [])
         away.rename(self.backup.location)
         await_copied(node)
         self.assertNotIn("BACKUP_LAGGING", findings(node))
@@ -261,6 +290,17 @@ class Mishaps(BackupCase):
         shutil.rmtree(self.backup.files("manifest")[-1].parent)
         self.buy(node, "A-1-1")
         wait_for(lambda: len(self.backup.files("*.base-*")) == 2, 60, "a new base backup", 0.2)
+        self.assertIn("show: 1 of 20 sold", self.backup.verify())
+
+    def test_a_new_disk_is_used_once_it_has_the_cluster_s_folder(self):
+        node = self.selling_node()
+        node.stop()
+        (folder,) = self.backup.location.iterdir()
+        shutil.rmtree(folder)
+        node.start()
+        wait_for(lambda: f"create the folder {folder.name}" in node.ctl("backup", "list").stdout, 30, "the advice", 0.2)
+        folder.mkdir()
+        self.buy(node, "A-1-1")
         self.assertIn("show: 1 of 20 sold", self.backup.verify())
 
     def test_a_member_that_has_stopped_copying_makes_the_restore_incomplete(self):

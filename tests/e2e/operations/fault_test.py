@@ -63,9 +63,19 @@ class FaultCase(Case):
 
     def assert_contained(self, seat):
         self.assert_problem(self.node.client().post("/api/v1/events/bad/queue", {"userId": "ann"}), 503, "EVENT_SUSPENDED")
+        self.await_shown("PAUSED", True)
+        self.assertEqual(self.node.stats("bad")["limitedBy"]["code"], "SUSPENDED")
+        self.assertRegex(self.node.ctl("event", "list").stdout, r"(?m)^bad +SUSPENDED")
         Customer(self.node, "good").enter().buy(seat)
 
+    def await_shown(self, phase, is_suspended):
+        def shown():
+            answers = [self.node.client().get(f"/api/v1/events/bad{path}").json for path in ("", "/status")]
+            return {(answer.get("phase"), answer.get("suspended", False)) for answer in answers}
+        wait_for(lambda: shown() == {(phase, is_suspended)}, 20, shown, 0.1)
+
     def assert_sells(self, seat, sold):
+        self.await_shown("OPEN", False)
         Customer(self.node, "bad").enter().buy(seat)
         self.assertEqual(self.assert_adds_up(self.node, "bad")["confirmed"], sold)
 
@@ -139,10 +149,15 @@ class OnOneNode(FaultCase):
 class OnThreeNodes(FaultCase):
     SIZE = 3
 
+    def latest_base_backup(self):
+        await_copied(self.node)
+        return self.node.admin("GET", "/backups")["continuous"]["baseBackupAt"]
+
     def test_the_suspension_waits_for_every_voter_unless_it_is_forced(self):
         *running, absent = self.cluster.nodes
         for count, is_forced in enumerate((False, True), 2):
             absent.stop()
+            based = self.latest_base_backup()
             self.poison("poison-assertion")
             self.supervise(running, lambda node: "ENTRY_FAILING" in findings(node), "the stall")
             finding = findings(self.node)["ENTRY_FAILING"]
@@ -153,6 +168,7 @@ class OnThreeNodes(FaultCase):
                 self.await_suspension(running)
             self.await_suspension(self.cluster.nodes)
             self.assert_contained(f"A-1-{count}")
+            self.assertGreater(self.latest_base_backup(), based)
             self.release()
             self.assert_sells(f"A-1-{count}", count)
         self.cluster.await_equal_states()

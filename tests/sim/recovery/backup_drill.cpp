@@ -45,6 +45,8 @@ void backup_drill::act() {
   if (!run_.stormy)
     return;
   note_claims();
+  if (run_.settings.nodes > run_.settings.replicas) // otherwise each node has every partition
+    rehearse_lagging();
   if (auto choice = dice_.below(6); choice < 2)
     rehearse(std::nullopt);
   else if (choice < 4)
@@ -80,12 +82,13 @@ void backup_drill::note_claims() {
 
 // ---- restores beside the cluster -------------------------------------------------------------------------------------
 
-std::optional<backup::replay_outcome> backup_drill::restore(sim_disk& into, std::optional<wall_time> until) {
+std::optional<backup::replay_outcome> backup_drill::restore(backup::destination& from, sim_disk& into,
+                                                            std::optional<wall_time> until) {
   auto was_stormy = std::exchange(run_.stormy, false); // no power cut meanwhile
   std::optional<backup::replay_outcome> outcome;
   while (!outcome) {
     try {
-      outcome = backup::replay_backup(files_, backup::choose_source(files_, {}, until), into);
+      outcome = backup::replay_backup(from, backup::choose_source(from, {}, until), into);
     } catch (const backup::restore_error& e) {
       run_.say("restore: " + (last_error_ = e.what()));
       if (last_error_.starts_with("entry ") || last_error_.find("different versions") != std::string::npos)
@@ -102,7 +105,7 @@ std::optional<backup::replay_outcome> backup_drill::restore(sim_disk& into, std:
 
 void backup_drill::rehearse(std::optional<wall_time> until) {
   sim_disk disk{run_};
-  auto outcome = restore(disk, until);
+  auto outcome = restore(files_, disk, until);
   if (!outcome) {
     if (first_base_ && *first_base_ <= until.value_or(wall_time::max()))
       run_.fail("backup", "a restore within the retention period fails: " + last_error_);
@@ -114,6 +117,24 @@ void backup_drill::rehearse(std::optional<wall_time> until) {
   for (const auto& [id, acknowledged] : erasures_)
     if (acknowledged < claimed_ && outcome->warnings.empty() && outcome->catalogue.erasures.find(id) == nullptr)
       run_.fail("backup", "a restore has forgotten " + id);
+}
+
+void backup_drill::rehearse_lagging() {
+  auto files = files_;
+  for (auto listing = backup::list_cluster(files, cluster()); const auto& [node, all] : listing.nodes) {
+    auto end = backup_time(run_) - milliseconds{dice_.between(0, 6'000)};
+    files.remove(backup::heartbeat_file(cluster(), node));
+    for (const auto& s : all) {
+      if (s.base > end)
+        files.remove(s.base_marker());
+      for (const auto& log : backup::list_log_files(files, s))
+        if (log.first_entry > end)
+          files.remove(s.log_file(log.number, log.first_entry));
+    }
+  }
+  sim_disk disk{run_};
+  if (auto outcome = restore(files, disk, std::nullopt))
+    check_state(disk, *outcome);
 }
 
 void backup_drill::check_state(sim_disk& disk, const backup::replay_outcome& outcome) {
@@ -155,9 +176,10 @@ void backup_drill::check_at_end() {
   if (!run_.options.loses_cluster)
     return;
   sim_disk disk{run_};
-  auto outcome = restore(disk, std::nullopt);
+  auto outcome = restore(files_, disk, std::nullopt);
   if (!outcome || !outcome->is_complete)
-    return run_.fail("backup", "long after the storm, the log cannot be restored to its end: " + last_error_);
+    return run_.fail("backup", "long after the storm, the log cannot be restored to its end: " +
+                                   (outcome && !outcome->warnings.empty() ? outcome->warnings.front() : last_error_));
   check_state(disk, *outcome);
   check_reach(*outcome, backup_time(run_) - std::chrono::seconds{2}, wall_time::max());
 }
@@ -170,7 +192,7 @@ bool backup_drill::has_everything() {
     if (node.up())
       hosts_.at(node.id())->flush();
   sim_disk disk{run_};
-  auto outcome = restore(disk, std::nullopt);
+  auto outcome = restore(files_, disk, std::nullopt);
   return outcome && outcome->is_complete && std::ranges::all_of(executed_, [&](const auto& log) {
            return outcome->indexes[log.first.value] == std::max(log.second.rbegin()->first, begun_[log.first]);
          });
@@ -197,7 +219,7 @@ void backup_drill::replace_disk(sim_node& node, log_term term) {
   auto& disk = node.disk();
   for (auto partition : disk.partitions())
     disk.lose_all(partition);
-  restore(disk, std::nullopt);
+  restore(files_, disk, std::nullopt);
   run_.stormy = false;
   for (auto partition : disk.partitions()) {
     auto found = disk.recover(partition);

@@ -30,8 +30,11 @@ private:
   void request_erasure();
   void note_claims();
   void rehearse(std::optional<wall_time> until);
+  /// As if each node had lost the destination at a moment of its own.
+  void rehearse_lagging();
   /// Follows an error's advice. Empty: nothing can be restored.
-  std::optional<backup::replay_outcome> restore(sim_disk& into, std::optional<wall_time> until);
+  std::optional<backup::replay_outcome> restore(backup::destination& from, sim_disk& into,
+                                                std::optional<wall_time> until);
   void check_state(sim_disk& disk, const backup::replay_outcome& outcome);
   /// Everything executed before `least` is there, and nothing executed after `most`.
   void check_reach(const backup::replay_outcome& outcome, wall_time least, wall_time most);

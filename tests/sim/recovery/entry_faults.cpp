@@ -38,6 +38,8 @@ void entry_faults::on_outputs(sim_node& node, partition_id partition, const part
     for (const auto& e : w.what.append)
       if (e.payload && partition::is_decision(*e.payload)) {
         auto fault = partition::decode_entry(*e.payload)->suspends.front();
+        for (auto& i : all_)
+          i.is_logged = i.is_logged || (i.partition == partition && i.fault.is_same(fault));
         if (std::ranges::none_of(
                 all_, [&](const injected& i) { return i.where == reach::everywhere && i.fault.is_same(fault); }))
           run_.fail("containment",
@@ -47,9 +49,17 @@ void entry_faults::on_outputs(sim_node& node, partition_id partition, const part
     return;
   begun_[partition] = out.deliveries.back().index;
   const auto& d = dice_.one_of(out.deliveries);
-  if (is_armed_ && d.to.event && d.now.level >= partition::suspension_level &&
-      run_.time.now() + 5 * second < run_.settings.storm)
-    inject(node.id(), partition, d);
+  if (!is_armed_ || !d.to.event || d.now.level < partition::suspension_level ||
+      run_.time.now() + 5 * second >= run_.settings.storm)
+    return;
+  std::set<entity_ref> bystanders;
+  for (const auto& other : out.deliveries)
+    if (other.index == d.index && other.to.event != d.to.event)
+      bystanders.insert(other.to);
+  if (bystanders.empty() && dice_.below(4) != 0) // few entries have several events
+    return;
+  inject(node.id(), partition, d);
+  all_.back().bystanders = std::move(bystanders);
 }
 
 void entry_faults::inject(node_id node, partition_id partition, const partition::delivery& d) {
@@ -75,6 +85,8 @@ bool entry_faults::is_fatal(sim_node& node, partition_id partition, const partit
   if (own.failed_process == node.incarnation())
     return true;
   for (auto& i : all_) {
+    if (i.is_logged && i.partition == partition && d.index == i.fault.index)
+      i.bystanders.erase(d.to);
     if (i.partition != partition || i.fault.unit != partition::unit_of(d.to))
       continue;
     if (i.where == reach::everywhere && d.index > i.fault.index && !i.may_be_released)
@@ -107,6 +119,9 @@ void entry_faults::release(replica& leader, partition_id partition, const partit
   for (auto& i : all_) {
     if (i.partition != partition || !i.fault.is_same(suspended))
       continue;
+    if (!i.bystanders.empty())
+      run_.fail("containment",
+                to_string(*i.bystanders.begin()) + " has lost its commands in another event's faulty entry");
     run_.counts[deed::event_suspended] += std::exchange(i.is_decided, true) ? 0 : 1;
     if (run_.stormy && !i.may_be_released && dice_.below(4) != 0)
       continue;

@@ -24,6 +24,8 @@ private:
     reach where{};
     node_id first; // that executed it
     bool has_struck = false;
+    std::set<entity_ref> bystanders = {}; // of other events in the entry, until it reaches them after the decision
+    bool is_logged = false;
     bool is_decided = false;
     bool may_be_released = false;
   };

@@ -168,9 +168,14 @@ std::vector<domain::definition_error> account_doubts(const settings& s, const lo
   return doubts;
 }
 
+/// See sale_state.
+std::string stop_of(const json::document& event) {
+  return flag_in(event, "suspended") ? "SUSPENDED" : text_in(event, "saleStopped");
+}
+
 std::string current_state(admin_api& api, const domain::event_definition& d) {
   auto event = api.get("/api/v1/events/" + percent_encoded(d.id)).body;
-  return sale_state(d, text_in(event, "phase"), text_in(event, "saleStopped"), now());
+  return sale_state(d, text_in(event, "phase"), stop_of(event), now());
 }
 
 std::vector<loaded_event> read_all(const settings& s, const std::vector<std::string>& files) {
@@ -386,7 +391,7 @@ void list_events(const settings& s, const event_list_options& options) {
   table t{row({"ID", "PHASE", "STARTS", "PLACES", "NAME"}, "SERIES")};
   for (const auto& e : events)
     t.add(
-        row({text_in(e, "id"), phase_shown(text_in(e, "phase"), text_in(e, "saleStopped")),
+        row({text_in(e, "id"), phase_shown(text_in(e, "phase"), stop_of(e)),
              local_time(text_in(e, "startsAt"), text_in(e, "timeZone")), figure_in(e, "capacity"), text_in(e, "name")},
             e.find("series") != nullptr ? text_in(*e.find("series"), "id") : "-"));
   for (const auto& id : list_in(all.body, "unavailable"))
@@ -402,7 +407,7 @@ void list_events(const settings& s, const event_list_options& options) {
     say("sluicectl: " + std::to_string(events.size()) + " of " + grouped(number_in(all.body, "total")) +
         " events; for the next ones, use --after " + printable(next));
   for (const auto& e : events)
-    if (auto stopped = text_in(e, "saleStopped"); !stopped.empty())
+    if (auto stopped = stop_of(e); !stopped.empty())
       say("sluicectl: " + text_in(e, "id") + ": " + stop_text(text_in(e, "id"), stopped));
 }
 
@@ -418,7 +423,7 @@ void show_event(const settings& s, const std::string& event) {
     return put(pretty(file.body) + "\n");
   auto status = api.get(path_of(event) + "/stats").body;
   auto shown = api.get_if_available("/api/v1/events/" + percent_encoded(event));
-  auto stopped = shown ? text_in(shown->body, "saleStopped") : std::string{};
+  auto stopped = shown ? stop_of(shown->body) : std::string{};
   auto heading = "# " + sale_state(definition, text_in(status, "phase"), stopped, now()) + "\n";
   if (flag_in(status, "standsStill"))
     heading = "# unavailable: its partition has no leader; see `sluicectl cluster status`\n" + heading;

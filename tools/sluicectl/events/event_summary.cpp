@@ -143,11 +143,15 @@ std::string sale_state(const domain::event_definition& d, std::string_view phase
 }
 
 std::string phase_shown(std::string_view phase, std::string_view stopped) {
+  if (stopped == "SUSPENDED")
+    return std::string{stopped};
   return std::string{stopped == "ALL" && (phase == "OPEN" || phase == "QUEUEING" || phase == "DRAINING") ? "STOPPED"
                                                                                                          : phase};
 }
 
 std::string stop_text(const std::string& event, std::string_view stopped) {
+  if (stopped == "SUSPENDED")
+    return "suspended after a fault, until `sluicectl event release " + event + "`; see `sluicectl cluster status`";
   return std::string{stopped == "ALL" ? "the sale is stopped" : "some blocks are stopped"} +
          " after a restore or a mismatch: `sluicectl reconcile " + event + "` shows what to do";
 }

@@ -74,6 +74,7 @@ std::string limiting_factor_text(const json::document& limited_by) {
   auto rate = figure("usersPerMinute");
   auto lowered = rate + " of the configured " + figure("configuredUsersPerMinute") + " users per minute";
   const std::map<std::string, std::string> texts{
+      {"SUSPENDED", "the event is suspended after a fault"},
       {"CLOSED", "the sale is closed"},
       {"SOLD_OUT", "every seat is sold"},
       {"PAUSED", "admission is paused"},

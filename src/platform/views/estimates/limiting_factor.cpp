@@ -58,6 +58,7 @@ sale_state sale_state::of(const event_view& event, const plan_view& plan) {
   auto stock = stock_of(event, plan);
   return event.with_board([&](const serving_board& board) {
     auto s = of(plan.definition(), board.figures(), board.away(), stock);
+    s.is_suspended = board.is_suspended();
     const auto& stopped = board.figures().found.stopped;
     s.is_stopped = !stopped.empty() && std::ranges::all_of(plan.placed().blocks, [&](const auto& block) {
       return block.retired || std::binary_search(stopped.begin(), stopped.end(), block.number);
@@ -67,13 +68,15 @@ sale_state sale_state::of(const event_view& event, const plan_view& plan) {
 }
 
 std::string_view word_of(limiting_factor factor) {
-  constexpr std::string_view words[] = {"CLOSED",   "SOLD_OUT",      "PAUSED", "DRAW", "NOT_OPEN",
-                                        "STOPPED",  "PROVIDER_DOWN", "STOCK",  "CAP",  "PROVIDER",
-                                        "ADAPTIVE", "RATE",          "DEMAND"};
+  constexpr std::string_view words[] = {"SUSPENDED", "CLOSED",   "SOLD_OUT",      "PAUSED", "DRAW",
+                                        "NOT_OPEN",  "STOPPED",  "PROVIDER_DOWN", "STOCK",  "CAP",
+                                        "PROVIDER",  "ADAPTIVE", "RATE",          "DEMAND"};
   return words[static_cast<std::size_t>(factor)];
 }
 
 limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away) {
+  if (sale.is_suspended)
+    return limiting_factor::suspended;
   if (sale.phase == domain::event_phase::closed)
     return limiting_factor::closed;
   if (sale.phase == domain::event_phase::sold_out)

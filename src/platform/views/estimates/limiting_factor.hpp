@@ -27,6 +27,7 @@ struct sale_state {
   bool sells = false;
   bool takes_payments = false; // through a provider
   bool is_stopped = false;     // every block, because of a mismatch or a restore
+  bool is_suspended = false;   // after a fault
   bool awaits_draw = false;    // entry to the raffle has closed
   std::optional<wall_time> opens_at;
   std::optional<wall_time> closes_at;
@@ -46,6 +47,7 @@ struct sale_state {
 
 /// In the order in which they are tested.
 enum class limiting_factor : std::uint8_t {
+  suspended,
   closed,
   sold_out,
   paused,

@@ -230,6 +230,8 @@ std::string status_json(const event_view& event, const plan_view& plan) {
     w.field("lastTicket", f.last_ticket.value).field("waitingUsers", f.waiting).field("activeUsers", f.active);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     write_wait(w, board.standing_of_newcomer(event.clock().steady(), event.clock().wall()).wait);
+    if (board.is_suspended())
+      w.field("suspended", true);
     if (auto opens = board.opens_at())
       w.field("opensAt", json::to_text(*opens));
     if (f.servable > 0)
@@ -387,6 +389,8 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   w.field("currency", d.currency).field("capacity", plan.capacity());
   if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
     w.field("cancelled", true);
+  if (event.with_board([](const serving_board& b) { return b.is_suspended(); }))
+    w.field("suspended", true);
   if (auto stopped =
           event.with_board([&](const serving_board& b) { return stopped_part(b.figures().found, plan.placed()); });
       !stopped.empty())
@@ -464,6 +468,8 @@ std::string event_revision(const event_view& event) {
     std::string revision{word_of(f.phase)};
     if (f.cancellation)
       revision += '!';
+    if (board.is_suspended())
+      revision += '?';
     for (auto block : f.found.stopped)
       revision.append(" ").append(std::to_string(block.value));
     return revision;

@@ -100,6 +100,7 @@ milliseconds copier::step(const partition::reading& now) {
   bool has_work = maintain(now);
   auto until = uploaded_until(now.wall);
   note_gaps(buffer_.summarise());
+  note_suspensions();
   if (until && progress_.base_series() != 0)
     status_.copied_until = until;
   auto delay = std::max(std::chrono::ceil<milliseconds>(next_upload_ - now.host), milliseconds{0});
@@ -136,6 +137,8 @@ void copier::inspect_destination(const partition::reading& now) {
   bool is_ahead = !series_ && is_ahead_of_disk(own);
   if (status_.fence == fence::superseded && own.empty())
     return; // an empty folder may be a disk that is not mounted
+  if (own.empty())
+    check_mounted();
   set_fence(listing.is_superseded ? fence::superseded : is_ahead && is_sole_voter_ ? fence::rolled_back : fence::none);
   if (status_.fence != fence::none)
     return;
@@ -158,6 +161,14 @@ void copier::inspect_destination(const partition::reading& now) {
   } catch (const destination_error& e) { // another user has written it, and the log must go on
     status_.verification_error = e.what();
   }
+}
+
+/// A backup into the bare mount point would be on the disk that it is meant to protect.
+void copier::check_mounted() const {
+  if (!settings_.folder.empty() && settings_.folder == progress_.folder() &&
+      !std::ranges::binary_search(list_clusters(to_), progress_.cluster()))
+    throw destination_error{settings_.folder + " no longer has this cluster's backup; mount its disk. To begin a new " +
+                            "backup there, create the folder " + progress_.cluster() + " in it"};
 }
 
 bool copier::has_lost_series(const series& base) const {
@@ -230,8 +241,21 @@ void copier::upload_log(const partition::reading& now) {
 }
 
 void copier::note_gaps(const entry_buffer::summary& buffered) {
-  if (std::exchange(gaps_, buffered.gaps) == buffered.gaps || is_planted(planted::ignores_backup_gap))
-    return;
+  if (std::exchange(gaps_, buffered.gaps) != buffered.gaps && !is_planted(planted::ignores_backup_gap))
+    require_base();
+}
+
+/// After `--suspend-unsafe`, a lost member may have uploaded the entry without the decision, and no restore could pass it.
+void copier::note_suspensions() {
+  for (partition_id partition{0}; partition.value < settings_.partitions; ++partition.value)
+    for (auto status = node_.replica_of(partition); const auto& fault : status.suspensions)
+      if (auto& last = last_suspension_[partition]; fault.index > last) {
+        last = fault.index;
+        require_base();
+      }
+}
+
+void copier::require_base() {
   progress_.set_base_series(0);
   base_.reset();
 }
@@ -260,14 +284,8 @@ bool copier::maintain(const partition::reading& now) {
       return continue_base(now);
     if (progress_.base_series() == 0)
       return false;
-    if (now.host >= next_pruning_) {
-      // A clock that leaps forward must not expire the whole retention period at once.
-      auto limit = pruned_ ? pruned_->wall + 2 * std::chrono::floor<milliseconds>(now.host - pruned_->host) : now.wall;
-      pruned_ = {now.host, std::min(now.wall, limit)};
-      pruner_.plan(to_, *series_, pruned_->wall - settings_.retention,
-                   [this](node_id n) { return node_.is_removed(n); });
-      next_pruning_ = now.host + std::min<milliseconds>(settings_.retention / 4, std::chrono::minutes{15});
-    }
+    if (now.host >= next_pruning_)
+      plan_pruning(now);
     bool has_more = pruner_.step(to_);
     if (base_failures_ == 0)
       status_.maintenance_failure.clear();
@@ -279,9 +297,22 @@ bool copier::maintain(const partition::reading& now) {
   }
 }
 
+/// A wrong clock must not expire the whole retention period at once. After a start, it has one interval to be corrected.
+void copier::plan_pruning(const partition::reading& now) {
+  if (next_pruning_ != host_time{}) {
+    auto limit = pruned_ ? pruned_->wall + 2 * std::chrono::floor<milliseconds>(now.host - pruned_->host) : now.wall;
+    pruned_ = {now.host, std::min(now.wall, limit)};
+    pruner_.plan(to_, *series_, pruned_->wall - settings_.retention, [this](node_id n) { return node_.is_removed(n); });
+  }
+  next_pruning_ = now.host + std::min<milliseconds>(settings_.retention / 4, std::chrono::minutes{15});
+}
+
 bool copier::is_base_due(const partition::reading& now) const {
   if (now.host < next_base_)
     return false;
+  for (partition_id partition{0}; partition.value < settings_.partitions; ++partition.value)
+    if (auto replica = node_.replica_of(partition); replica.applied == 0 && replica.consensus.leader == settings_.node)
+      return false; // a new partition, which the base backup would leave out
   if (progress_.base_series() == 0 || !status_.latest_base || progress_.base_settings() != settings_.base_settings)
     return true;
   if (const auto& v = status_.verification;
@@ -328,6 +359,7 @@ void copier::commit_base() {
   to_.put(series_->manifest_file(), manifest.SerializeAsString());
   to_.put(series_->base_marker(), {});
   progress_.set_base_series(series_->number);
+  progress_.set_folder(settings_.folder);
   progress_.set_base_settings(settings_.base_settings);
   progress_.set_base_bytes(base_->writer.bytes());
   progress_.set_repaired_verification(status_.verification ? status_.verification->time_ms() : 0);

@@ -14,6 +14,7 @@ struct copier_settings {
   std::string cluster_key = {};
   std::string base_settings = {}; // a change causes a base backup
   milliseconds retention = std::chrono::days{7};
+  std::string folder = {}; // the destination, unless that is a bucket
   milliseconds upload_interval{1'000};
   milliseconds base_timeout{60'000}; // without progress; also the first delay before another attempt
   std::size_t buffer_bytes = 128 * 1024 * 1024;
@@ -81,15 +82,20 @@ private:
 
   void resume_replica(partition_id partition, wall_time now);
   void inspect_destination(const partition::reading& now);
+  void check_mounted() const;
   bool has_lost_series(const series& base) const;
   bool is_ahead_of_disk(const std::vector<series>& own) const;
   void set_fence(backup::fence why);
   void begin_series(wall_time now);
   void upload_log(const partition::reading& now);
   void note_gaps(const entry_buffer::summary& buffered);
+  void note_suspensions();
+  /// The log counts as copied again only after a new base backup.
+  void require_base();
   /// Empty while a replica may lack entries that the cluster has acknowledged.
   std::optional<wall_time> uploaded_until(wall_time now);
   void send_heartbeat(const partition::reading& now, bool has_stopped);
+  void plan_pruning(const partition::reading& now);
   bool is_base_due(const partition::reading& now) const;
   void begin_base(const partition::reading& now);
   /// These return whether more work is ready.
@@ -109,6 +115,7 @@ private:
   std::uint64_t gaps_ = 0;                 // that `progress_` accounts for
   std::optional<series> series_;           // empty until the destination has answered
   std::optional<wall_time> current_since_; // all replicas have been following their logs since
+  std::map<partition_id, log_index> last_suspension_;
   std::optional<log_upload> upload_;
   std::optional<base_run> base_;
   std::uint32_t base_failures_ = 0;

@@ -50,8 +50,13 @@ void merged_log::each_file(destination& from, std::span<const series> all, const
       try {
         auto file = read_log_file(from, names[i], bases_.size());
         visit(file);
+        last_read_ = std::max(last_read_, files[i].first_entry);
       } catch (const unreadable_file& e) {
-        damage_.emplace_back(e.what());
+        if (damage_.empty() || damage_.back() != e.what()) // a series has one key for all its files
+          damage_.emplace_back(e.what());
+        if (e.is_wrong_key)
+          key_error_ = e.what();
+        last_unread_ = std::max(last_unread_, files[i].first_entry);
         if (files[i].first_entry <= until_)
           unread_.insert(files[i].first_entry);
       }
@@ -176,6 +181,8 @@ void merged_log::check_complete() const {
     for (const auto& [index, e] : log)
       if (e.at < *loss)
         whole = std::max(whole, e.at);
+  if (!key_error_.empty())
+    throw restore_error::of_request(key_error_, whole);
   throw restore_error{
       "the log has a gap: " +
           (damage_.empty() ? "a file is missing, or the destination was unavailable for too long" : damage_.front()),
@@ -184,13 +191,14 @@ void merged_log::check_complete() const {
 
 bool merged_log::may_lack_erasures() const {
   auto end = std::max(catalogue_end_, catalogue_entries_.empty() ? 0 : *catalogue_entries_.rbegin());
-  return has_incomplete_successor_ || end > bases_[0] + catalogue_entries_.size();
+  return has_incomplete_successor_ || last_unread_ > last_read_ || end > bases_[0] + catalogue_entries_.size();
 }
 
 std::vector<std::string> merged_log::warnings() const {
   std::vector<std::string> all;
   if (may_lack_erasures())
-    all.emplace_back("the log has a gap after the time reached; repeat the erasures that were requested during it");
+    all.emplace_back(
+        "part of the log after the time reached is missing or cannot be read, so erased people may be back; repeat the erasures that were requested since");
   if (has_fallen_)
     all.emplace_back("a node's clock was set back, so the target time occurred twice; the first one was used");
   return all;

@@ -62,6 +62,9 @@ private:
   std::vector<std::string> damage_;
   std::set<wall_time> unread_; // when each unreadable file before the target begins
   wall_time read_until_{};     // when the last readable one does
+  wall_time last_unread_{};    // the same two, also after the target
+  wall_time last_read_{};
+  std::string key_error_;
   bool has_incomplete_successor_ = false;
   bool has_fallen_ = false; // a node's clock passed the target twice
 };

@@ -153,7 +153,10 @@ private:
     constexpr std::chrono::seconds lag_max{5};
     auto last_alive = std::ranges::max(reached_);
     for (const auto& [name, beat] : beats) {
-      last_alive = std::max(last_alive, wall_time_from_ms(beat.time_ms()));
+      // The last heartbeat of a member without replicas can be a whole interval newer than those that count.
+      bool has_replicas = std::ranges::any_of(beat.copied().indexes(), [](log_index index) { return index > 0; });
+      auto allowance = has_replicas ? std::chrono::seconds{0} : heartbeat_interval;
+      last_alive = std::max(last_alive, wall_time_from_ms(beat.time_ms()) - allowance);
       for (std::size_t p = 0; p < reached_.size() && std::cmp_less(p, beat.copied().indexes_size()); ++p)
         if (beat.copied().indexes(static_cast<int>(p)) > 0)
           reached_[p] = std::max(reached_[p], wall_time_from_ms(beat.copied().time_ms()));

@@ -9,19 +9,25 @@ namespace sluice::backup {
 namespace {
 
 std::vector<std::string> only_lineage(destination& from, const successions& all) {
-  std::set<std::vector<std::string>> lineages;
+  std::map<std::vector<std::string>, wall_time> lineages; // with the time of each one's oldest series
   for (const auto& cluster : list_clusters(from))
-    if (list_cluster(from, cluster).has_base())
-      lineages.insert(lineage_of(cluster, all));
-  if (lineages.size() > 1) {
-    std::string names;
-    for (const auto& lineage : lineages)
-      names += (names.empty() ? "" : ", ") + lineage.back();
-    throw restore_error::of_request("the destination has backups of several clusters (" + names +
-                                    "); choose one by adding /ID to the destination. `sluicectl backup verify` shows "
-                                    "the time and the events of each");
-  }
-  return lineages.empty() ? std::vector<std::string>{} : *lineages.begin();
+    if (auto listing = list_cluster(from, cluster); listing.has_base()) {
+      auto& began = lineages.try_emplace(lineage_of(cluster, all), wall_time::max()).first->second;
+      for (const auto& [node, its_series] : listing.nodes)
+        began = std::min(began, its_series.front().began);
+    }
+  if (lineages.size() <= 1)
+    return lineages.empty() ? std::vector<std::string>{} : lineages.begin()->first;
+  std::multimap<wall_time, std::string> by_age;
+  for (const auto& [lineage, began] : lineages)
+    by_age.emplace(began, lineage.back());
+  std::string names;
+  for (const auto& [began, name] : by_age)
+    names += (names.empty() ? "" : ", ") + name;
+  throw restore_error::of_request(
+      "the destination has backups of several clusters, oldest first: " + names +
+      ". A node that started with an empty disk may have created the last. Choose one by adding /ID to the destination; "
+      "`sluicectl backup verify --from DESTINATION/ID` shows its events");
 }
 
 proto::BackupManifest read_manifest(destination& from, const series& of) {

@@ -34,8 +34,10 @@ using entry_stamps = std::map<event_number, entry_stamp>;
 std::string to_string(const entry_stamp& at);
 
 /// How late, in log time, what is due may be done: an outage adds up to 5 s at once, two in a row twice that, and disks and
-/// queues are slow.
-constexpr std::chrono::seconds line_patience{14};
+/// queues are slow. An event that is suspended after a fault can wait for the rest of the storm.
+inline milliseconds line_patience(const scene& run, event_number event) {
+  return std::chrono::seconds{14} + milliseconds{run.faulty_events.contains(event) ? run.settings.storm / ms : 0};
+}
 
 class line_checker {
 public:

@@ -93,7 +93,8 @@ void line_checker::check_progress(const entry_stamp& at, event_number event, lin
     first = std::max(*first, l.admissions.back());
   if (l.closes_before && *l.closes_before <= at.wall)
     first.reset(); // the hour came meanwhile, which no fact tells
-  auto enough = milliseconds{60'000 / l.rates.back().users_per_minute + 1 + 2 * a.batch_ms} + line_patience;
+  auto enough =
+      milliseconds{60'000 / l.rates.back().users_per_minute + 1 + 2 * a.batch_ms} + line_patience(run_, event);
   if (first && *first + enough < at.log)
     return fail(at, event,
                 "nobody was let through for " + std::to_string((at.log - *first).count()) +

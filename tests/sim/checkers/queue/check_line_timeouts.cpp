@@ -79,7 +79,7 @@ void line_checker::check_expiry(const entry_stamp& at, event_number event, line&
   if (auto due = earliest_expiry(l, k); at.log < due)
     return complain(std::to_string((due - at.log).count()) + " ms early");
   auto due = std::max(latest_expiry(l, k), l.rates.back().from); // settings may have made it due at once
-  if (due + line_patience < at.log)
+  if (due + line_patience(run_, event) < at.log)
     complain(std::to_string((at.log - due).count()) + " ms late");
 }
 

@@ -6,7 +6,7 @@ import { bookedAs } from '../client/identity.js';
 import { hasWaitingLists, isFree, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
-import { phase } from '../ui/problems.js';
+import { explain, phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
 import { worded } from '../ui/site_words.js';
 import { keepsCookies, wayOn } from './way_back.js';
@@ -198,7 +198,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       s.phase === 'PREQUEUE'
         ? worded(t`The opening is delayed. You can join the line already.`)
         : worded(t`The opening is delayed. You can join here as soon as the sale begins.`);
-    const notOpen = isLate ? delay : `${p.name}. ${outside}`;
+    const notOpen = s.suspended ? Object.values(explain({ code: 'EVENT_SUSPENDED' })).join(' ') : isLate ? delay : `${p.name}. ${outside}`;
     const isAhead = !isLate && ['SCHEDULED', 'PREQUEUE'].includes(s.phase) && Boolean(event.saleWindow?.opensAt);
     opens.node.hidden = !isAhead;
     if (isAhead) opens.until(event.saleWindow.opensAt);

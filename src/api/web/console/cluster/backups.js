@@ -1,5 +1,5 @@
 // The backups on the node that serves the page.
-import { actions, api, badge, bytes, el, facts, moment, note, table } from '../frame/index.js';
+import { actions, api, badge, bytes, el, facts, moment, note, table, timeText } from '../frame/index.js';
 import { liveCard, twoLines } from './live_card.js';
 import { t } from './words.js';
 
@@ -11,7 +11,7 @@ const backUp = () => ({
   done: t`The snapshot is complete.`,
 });
 
-const timeOrNotYet = (/** @type {string | undefined} */ time) => (time ? moment(time) : t`Not yet`);
+const timeOrNotYet = (/** @type {string | undefined} */ time) => (time ? timeText(time, { dateStyle: 'medium', timeStyle: 'medium' }) : t`Not yet`);
 
 /** @type {(backup: any) => HTMLElement[]} */
 const continuousState = (backup) => [

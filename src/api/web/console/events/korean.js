@@ -38,6 +38,7 @@ export const korean = {
   'Show the dates': '회차 보기',
   'Sold out or closed': '매진 또는 종료',
   'Starts (local time)': '시작(현지 시각)',
+  'Suspended after a fault': '오류로 중단됨',
   'Stopped by a check': '점검으로 판매 중지됨',
   'The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.': '변경 사항은 대기 중인 구매자에게도 즉시 적용됩니다. 판매 기간이 없는 새 이벤트는 바로 판매가 시작됩니다.',
   'The dry run is ready.': '사전 점검이 끝났습니다.',

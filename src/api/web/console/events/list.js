@@ -26,7 +26,7 @@ const eventTable = (/** @type {any[]} */ events) =>
       { title: t`Event`, cell: nameCell },
       { title: t`Starts (local time)`, cell: startOf },
       { title: t`Capacity`, numeric: true, cell: (event) => count(event.capacity) },
-      { title: t`Phase`, cell: (event) => [phaseBadge(event.cancelled ? 'CANCELLED' : event.phase), event.saleStopped && el('small', { text: t`Stopped by a check` })] },
+      { title: t`Phase`, cell: (event) => [phaseBadge(event.cancelled ? 'CANCELLED' : event.phase), (event.suspended || event.saleStopped) && el('small', { text: event.suspended ? t`Suspended after a fault` : t`Stopped by a check` })] },
     ],
     events,
   );

@@ -7,7 +7,7 @@ export { go, href, redraw, setQuery } from './address.js';
 export { api, download, path } from './api.js';
 export { chart } from './chart.js';
 export { confirmAction, inform } from './dialog.js';
-export { bytes, duration, moment, money, percent, timeOfDay, toMinor } from './format.js';
+export { bytes, duration, moment, money, percent, timeOfDay, timeText, toMinor } from './format.js';
 export { actionButton, field, form } from './forms.js';
 export { nodeUrl } from './http.js';
 export { actions, badge, card, empty, facts, figures, note, phaseBadge, table, toast, update } from './parts.js';

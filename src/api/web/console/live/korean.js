@@ -9,6 +9,7 @@ export const korean = {
   'The raffle awaits its draw, with {0} in the queue.': '순번 추첨을 앞두고 있으며, {0}명이 대기 중입니다.',
   'The sale is not open yet; it is scheduled for {0}.': '아직 판매 전이며, {0}에 시작할 예정입니다.',
   'The sale is not open yet.': '아직 판매 전입니다.',
+  'The event is suspended after a fault. Nothing can be booked until an administrator releases it.': '오류로 이벤트가 중단되었습니다. 관리자가 중단을 해제할 때까지 예매할 수 없습니다.',
   'No seat can be sold until reconciliation has checked the sale.': '대사 작업으로 판매 내역을 확인할 때까지 좌석을 판매할 수 없습니다.',
   'The payment provider does not answer, so buyers cannot pay.': '결제 대행사가 응답하지 않아 구매자가 결제할 수 없습니다.',
   'Stock limits the sale: the seats that are left ({0}) are set aside for admitted buyers.': '남은 {0}석이 모두 입장한 구매자 몫이어서 재고가 판매를 제한하고 있습니다.',

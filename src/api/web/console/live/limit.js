@@ -10,6 +10,8 @@ import { t } from './words.js';
 export function limitSentence(limit, timeZone) {
   const [waiting, rate, configured] = [limit.waitingUsers, limit.usersPerMinute, limit.configuredUsersPerMinute].map((n) => count(n ?? 0));
   switch (limit.code) {
+    case 'SUSPENDED':
+      return { text: t`The event is suspended after a fault. Nothing can be booked until an administrator releases it.`, tone: 'bad' };
     case 'CLOSED':
       return { text: t`The sale is closed.` };
     case 'SOLD_OUT':
