@@ -43,15 +43,17 @@ def purchase(node, seconds, *more):
 
 
 def cpu(arguments):
-    costs = {False: [], True: []}
+    costs, rates = {False: [], True: []}, []
     for _ in range(arguments.rounds):
         for is_backed_up, measured in costs.items():
             with running(arguments, is_backed_up) as (node, _):
                 before = node.cpu_seconds()
                 sold = purchase(node, 8, "-r", 1000)
                 measured.append((node.cpu_seconds() - before) / sold * 1e6)
+                rates.append(sold / 8)
     without, with_backup = map(statistics.median, costs.values())
-    print(f"CPU per purchase: {without:.0f} us without a backup, {with_backup:.0f} us with one, ratio {with_backup / without:.3f}")
+    print(f"CPU per purchase, at {min(rates):.0f} or more a second: {without:.0f} us without a backup, {with_backup:.0f} us with one, "
+          f"ratio {with_backup / without:.3f}")
 
 
 def loss(arguments):

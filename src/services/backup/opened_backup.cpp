@@ -5,8 +5,6 @@
 #include "services/backup/engine/restore_error.hpp"
 #include "services/backup/folder_destination.hpp"
 
-#include <fstream>
-
 namespace sluice::backup {
 
 namespace {
@@ -25,17 +23,11 @@ destination_settings root_of(destination_settings from) {
   return from;
 }
 
-/// age's own errors for these do not name the fix.
-void check_identity(const std::filesystem::path& file) {
-  if (file.empty())
+std::filesystem::path identity_of(const restore_options& options) {
+  if (options.identity.empty())
     throw restore_error::of_request(
         "the backup is encrypted; name the file with its private key: --restore-identity FILE");
-  auto first = std::ifstream{file, std::ios::binary}.get();
-  if (first == EOF)
-    throw restore_error::of_request("the key file " + file.string() + " is missing, empty or not readable");
-  if (first >= 0xEF)
-    throw restore_error::of_request("the key file " + file.string() +
-                                    " begins with a byte order mark; save it as UTF-8 without one");
+  return options.identity;
 }
 
 } // namespace
@@ -52,10 +44,8 @@ bool is_continuous(const destination_settings& from) {
 }
 
 opened_backup::opened_backup(const restore_options& options)
-    : files{root_of(options.from), {{}, options.identity}}, source{choose_source(files, cluster_named_by(options.from),
-                                                                                 options.until)} {
-  check_identity(options.identity);
-}
+    : identity{identity_of(options)}, files{root_of(options.from), {{}, identity.path()}},
+      source{choose_source(files, cluster_named_by(options.from), options.until)} {}
 
 std::string explain(const std::runtime_error& failure) {
   const auto* of_restore = dynamic_cast<const restore_error*>(&failure);

@@ -3,6 +3,7 @@
 
 #include "services/backup/encrypted_destination.hpp"
 #include "services/backup/engine/replay.hpp"
+#include "services/control/age_process.hpp"
 
 namespace sluice::backup {
 
@@ -16,9 +17,10 @@ struct restore_options {
 bool is_continuous(const destination_settings& from);
 
 struct opened_backup {
-  /// Throws restore_error and destination_error.
+  /// Throws restore_error, destination_error and age_error.
   explicit opened_backup(const restore_options& options);
 
+  control::age_identity identity;
   encrypted_destination files;
   restore_source source;
 };

@@ -3,6 +3,8 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <fstream>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -49,7 +51,36 @@ bool has_succeeded(pid_t child) {
   return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
+/// One on each line.
+std::string plain_keys_in(std::string text) {
+  constexpr std::string_view prefix = "AGE-SECRET-KEY-1";
+  std::erase(text, '\0'); // of UTF-16
+  std::string keys;
+  for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1)) {
+    auto end = text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789", at + prefix.size());
+    keys += text.substr(at, end - at) + '\n';
+  }
+  return keys;
+}
+
 } // namespace
+
+age_identity::age_identity(const std::filesystem::path& file) : path_{std::filesystem::absolute(file)} {
+  std::ostringstream text;
+  if (!(text << std::ifstream{file, std::ios::binary}.rdbuf()))
+    throw age_error{"the key file " + file.string() + " is missing, empty or not readable"};
+  auto keys = plain_keys_in(text.str());
+  if (keys.empty())
+    return;
+  copy_ = ::memfd_create("age-identity", MFD_CLOEXEC);
+  if (::write(copy_, keys.data(), keys.size()) == std::ssize(keys))
+    path_ = "/proc/" + std::to_string(::getpid()) + "/fd/" + std::to_string(copy_);
+}
+
+age_identity::~age_identity() {
+  if (copy_ >= 0)
+    ::close(copy_);
+}
 
 age_process::age_process(std::vector<std::string> arguments, int file, direction way)
     : messages_{::memfd_create("age", MFD_CLOEXEC)} {

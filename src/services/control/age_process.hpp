@@ -2,6 +2,7 @@
 // never reaches a disk.
 #pragma once
 
+#include <filesystem>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -12,6 +13,23 @@ namespace sluice::control {
 
 struct age_error : std::runtime_error {
   using std::runtime_error::runtime_error;
+};
+
+/// A file of private keys as age can read it. age rejects the byte order mark or the blanks that a pasted key may have, so it
+/// gets a copy in memory. A file without plain keys, such as one with a passphrase, is passed on as it is.
+class age_identity {
+public:
+  /// Throws age_error.
+  explicit age_identity(const std::filesystem::path& file);
+  ~age_identity();
+  age_identity(const age_identity&) = delete;
+  age_identity& operator=(const age_identity&) = delete;
+
+  const std::filesystem::path& path() const { return path_; }
+
+private:
+  std::filesystem::path path_;
+  int copy_ = -1;
 };
 
 /// The constructor and `finish` throw age_error. The process that uses it must ignore SIGPIPE.

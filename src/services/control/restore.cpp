@@ -4,6 +4,7 @@
 #include "base/storage/snapshot_sink.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
+#include "services/control/age_process.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
 #include "services/control/identity.hpp"
@@ -11,6 +12,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <optional>
 #include <sstream>
 #include <stdexcept>
 
@@ -161,7 +163,8 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
   auto m = read_manifest(backup);
   if (m.is_encrypted && identity.empty())
     refuse(backup, "is encrypted; name the file with its private key: --restore-identity FILE");
-  auto key = m.is_encrypted ? identity : fs::path{};
+  std::optional<age_identity> keys;
+  auto key = m.is_encrypted ? keys.emplace(identity).path() : fs::path{};
   for (const auto& b : m.partitions) {
     check_file(b);
     char first = 0;

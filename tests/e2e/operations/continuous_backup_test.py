@@ -183,9 +183,8 @@ class Restores(BackupCase):
         self.assertIn("put all of them into that file", self.backup.verify(exits=1))
         self.assertEqual(self.backup.files("verified"), [])
         self.assertIn("erased people may be back", self.backup.verify("--until", before, exits=1))
-        (both := first.with_name("both.key")).write_text(first.read_text() + second.read_text(), "utf-8-sig")
-        self.assertIn("byte order mark", self.backup.verify(exits=1, key=both))
-        both.write_text(first.read_text() + second.read_text())
+        self.assertIn("both.key is missing", self.backup.verify(exits=1, key=(both := first.with_name("both.key"))))
+        both.write_text((first.read_text() + second.read_text()).replace("\n", " \r\n"), "utf-16")  # pasted on Windows
         self.assertIn("show: 1 of 20 sold", self.backup.verify("--until", before, key=both))
 
         self.assertIn("--until now", self.backup.restore(self.node("hasty"), key=second))

@@ -50,7 +50,7 @@ class Encrypted(Case):
 
         new = self.make_node(name="new", provider=self.provider)
         for options, complaint in (((), "is encrypted; name the file"), (("--restore-identity", self.keys[2][0]), "no identity matched"),
-                                   (("--restore-identity", self.folder / "absent"), "cannot be decrypted")):
+                                   (("--restore-identity", self.folder / "absent"), "absent is missing")):
             done = self.restore(backup, new, *options)
             self.assertEqual(done.returncode, 1, done)
             self.assertIn(complaint, done.stderr)
