@@ -67,8 +67,11 @@ TEST_CASE("containment: no time passes for a suspended event", "[cluster][partit
   auto before = first.core().status().time.log;
   replica r{{}, first.stored(), GENERATE(true, false)};
   r.pass(1min);
+  r.deliveries.clear();
   r.handle(partition::propose{{release_of(r.core().status().suspensions.at(0))}});
+  r.settle();
   r.pass(100ms);
+  CHECK(std::ranges::any_of(r.deliveries, [](const auto& d) { return d.to == the_event; })); // for its schedule
   CHECK(next_queue_number(r) == 2);
   CHECK(r.core().status().time.log - before > 1min);
   CHECK(r.deliveries.back().now.log - before < 1s);

@@ -51,6 +51,7 @@ bool ends(const stretch& s, std::string_view body) {
   proto::PartitionStep step;
   return !step.ParseFromArray(body.data(), static_cast<int>(body.size())) || step.has_founded_anew() ||
          (!step.has_erasure() && !step.has_release() && step.slot() == slot_of(s.event).value) ||
+         (step.has_release() && step.release().unit().event() == s.event.value) ||
          step.part().luggage().feature_level() > s.level;
 }
 

@@ -64,6 +64,9 @@ public:
 
   bool is_suspended() const { return is_suspended_; }
 
+  /// The phase that the event itself is in, also while it is suspended.
+  domain::event_phase published_phase() const { return published_phase_; }
+
   bool known() const { return known_; }
 
   const domain::board_update& figures() const { return figures_; }

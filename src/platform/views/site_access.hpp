@@ -14,9 +14,9 @@ inline constexpr std::chrono::seconds instant_entry_wait{1};
 /// With `mode: off`, everybody passes without a visit, unless that would undo a pause or overtake people who wait.
 inline bool is_open_to_all(const serving_board& board) {
   using enum domain::event_phase;
-  const auto& f = board.figures();
-  bool is_over = f.phase == closed || f.phase == sold_out; // whoever still waits will not be admitted
-  return is_over || (f.phase != paused && f.waiting <= board.away());
+  auto phase = board.published_phase();
+  bool is_over = phase == closed || phase == sold_out; // whoever still waits will not be admitted
+  return is_over || (phase != paused && board.figures().waiting <= board.away());
 }
 
 /// Whether the admission rate allows so many admissions within `instant_entry_wait`.

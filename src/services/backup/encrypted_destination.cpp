@@ -86,6 +86,9 @@ std::variant<std::string, unreadable_file> encrypted_destination::unwrap_key(con
   try {
     return run_age({"--decrypt", "--identity=" + std::filesystem::absolute(keys_.identity).string()}, *wrapped);
   } catch (const std::runtime_error& e) {
+    for (std::string_view damage : {"failed to read header", "bad header MAC", "failed to read nonce", "payload chunk"})
+      if (std::string_view{e.what()}.find(damage) != std::string_view::npos)
+        return unreadable_file{name, "is damaged"};
     return unreadable_file{
         name,
         "cannot be decrypted (" + std::string{e.what()} +

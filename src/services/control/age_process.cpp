@@ -54,12 +54,11 @@ bool has_succeeded(pid_t child) {
 /// One on each line.
 std::string plain_keys_in(std::string text) {
   constexpr std::string_view prefix = "AGE-SECRET-KEY-1";
+  constexpr std::size_t key_size = 74;
   std::erase(text, '\0'); // of UTF-16
   std::string keys;
-  for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1)) {
-    auto end = text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789", at + prefix.size());
-    keys += text.substr(at, end - at) + '\n';
-  }
+  for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1))
+    keys += text.substr(at, key_size) + '\n';
   return keys;
 }
 

@@ -212,7 +212,7 @@ class Mishaps(BackupCase):
         self.assertIn("cannot be decrypted", self.backup.verify(exits=1, key=other))
         self.assertEqual(self.backup.files("verified"), [])
         *_, middle, last = self.backup.files("log-*")
-        for file in middle, last, self.backup.files("base-*")[-1], self.backup.files("manifest")[-1]:
+        for file in middle, last, self.backup.files("base-*")[-1], self.backup.files("manifest")[-1], last.with_name("key.age"):
             whole = file.read_bytes()
             file.write_bytes(whole[:-1])
             refused(f"{file.name} is damaged")
@@ -237,9 +237,9 @@ class Mishaps(BackupCase):
     def test_an_absent_destination_stops_no_sale_and_leaves_no_gap(self):
         node = self.selling_node()
         self.backup.location.rename(away := self.backup.location.with_name("away"))
+        self.backup.location.mkdir()  # a bare mount point
         Customer(node, "show").enter().buy("A-1-1")
         node.stop()
-        self.backup.location.mkdir()  # a bare mount point
         node.start()
         Customer(node, "show").enter().buy("A-1-2")
         self.assertIn("mount its disk", wait_for(lambda: findings(node).get("BACKUP_LAGGING"), 60, "the finding", 0.3)["detail"])

@@ -101,6 +101,15 @@ class OnOneNode(FaultCase):
         await_copied(self.node)
         self.assertIn("bad: 4 of 20 sold", self.backup.verify())
 
+    def test_a_gate_that_is_off_or_fails_open_lets_visitors_pass(self):
+        for settings in {"admission": {"mode": "off"}}, {"gateWhenDown": "open"}:
+            self.cluster.put_event(definition("bad", gate="fixed", **settings))
+            self.poison("poison-assertion")
+            self.await_suspension([self.node])
+            self.await_shown("PAUSED", True)
+            self.assertEqual(self.node.client().get("/api/v1/events/bad/gate").status, 204)
+            self.release()
+
     def test_a_restore_releases_the_event(self):
         self.poison("poison-assertion")
         self.await_suspension([self.node])

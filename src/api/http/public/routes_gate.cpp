@@ -182,8 +182,9 @@ void gate(bridge& b, const call_ptr& c) {
     c->limit_fields = "X-Gate-When-Down: open\r\n";
   // Proxies turn a 503 into an error page, so a node without news still answers, from what it knew last. The header
   // tells the built-in gate to look for a better node.
-  bool fails_open =
-      d.gate_when_down == domain::gate_failure::open && b.services().node.health->is_leaderless(c->event->number());
+  bool fails_open = d.gate_when_down == domain::gate_failure::open &&
+                    (b.services().node.health->is_leaderless(c->event->number()) ||
+                     c->event->with_board([](const views::serving_board& board) { return board.is_suspended(); }));
   bool is_stale = c->event->is_stale();
   if (fails_open || is_stale)
     c->limit_fields += "X-Stale: true\r\n";

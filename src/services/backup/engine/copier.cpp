@@ -68,6 +68,7 @@ void copier::resume_replica(partition_id partition, wall_time now) {
 
 void copier::check_fence(const partition::reading& now) {
   try {
+    check_mounted();
     inspect_destination(now);
   } catch (const destination_error& e) {
     status_.failure = e.what();
@@ -83,6 +84,7 @@ milliseconds copier::step(const partition::reading& now) {
       status_.maintenance_failure = "the base backup made no progress";
   }
   try {
+    check_mounted();
     bool is_heartbeat_due = now.host >= next_heartbeat_ || !status_.failure.empty() || status_.fence != fence::none;
     if (is_heartbeat_due)
       inspect_destination(now);
@@ -112,6 +114,7 @@ void copier::finish(const partition::reading& now) {
   if (!series_ || status_.fence != fence::none)
     return;
   try {
+    check_mounted();
     while (upload_ || buffer_.summarise().oldest)
       upload_log(now);
     save_progress();
@@ -137,8 +140,6 @@ void copier::inspect_destination(const partition::reading& now) {
   bool is_ahead = !series_ && is_ahead_of_disk(own);
   if (status_.fence == fence::superseded && own.empty())
     return; // an empty folder may be a disk that is not mounted
-  if (own.empty())
-    check_mounted();
   set_fence(listing.is_superseded ? fence::superseded : is_ahead && is_sole_voter_ ? fence::rolled_back : fence::none);
   if (status_.fence != fence::none)
     return;
