@@ -73,8 +73,10 @@ class Addresses(ClusterCase):
 
     def test_a_mistyped_address_is_corrected(self):
         first, node, _ = self.cluster.nodes
-        mistyped = f"{node.host}:{free_port(node.host)}"
         node.kill()
+        # A peer keeps a connection that works. At the old address, one could open before the wrong address arrives.
+        self.relocate(node)
+        mistyped = f"{node.host}:{free_port(node.host)}"
         node.start(wait=False, more=("--peer-address", mistyped))
         wait_for(lambda: f"why=cannot reach {mistyped}" in first.log_text(), 30, "its peers name the wrong address", 0.2)
         wait_for(lambda: mistyped.encode() in node.client().get("/readyz").body, 30,
