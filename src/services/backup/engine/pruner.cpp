@@ -32,7 +32,9 @@ void pruner::plan(destination& at, const series& own, wall_time horizon,
     if (ancestor == own.cluster)
       break;
     for (auto former = list_cluster(at, ancestor); const auto& [node, all] : former.nodes)
-      if (auto kept = covers_period ? all.end() : oldest_needed(all, horizon); covers_period || kept != all.end())
+      if (covers_period)
+        expire(all, all.end());
+      else if (auto kept = oldest_needed(all, horizon); kept != all.end())
         expire(all, kept);
   }
   if (!covers_period)
