@@ -30,8 +30,8 @@ struct node_pools {
   /// Work that calls other nodes. Long while a node does not answer: reports, rehearsals, timelines, warm-ups, consumer lags.
   thread_pool requests{"requests", 5};
   /// The backup schedule, which has nothing to do during a backup. Long: backups, erasures, erasure checks, purges,
-  /// housekeeping, customer scans.
-  thread_pool background{"background", 6, 10};
+  /// housekeeping, customer scans, mail, downloads.
+  thread_pool background{"background", 8, 10};
 
   // The queues that several components share.
 
@@ -39,8 +39,14 @@ struct node_pools {
   task_queue feed_pages{reads};
   /// Reports, and every other use of the archives. They may wait for another node's `feed_pages`.
   task_queue reports{requests};
+  /// Mail with tickets and receipts. This and the next only compute.
+  task_queue mail{background};
+  /// Tickets, receipts and spreadsheets that a request waits for.
+  task_queue downloads{background};
 
   void stop_shared_queues() {
+    downloads.stop();
+    mail.stop();
     reports.stop();
     feed_pages.stop();
   }

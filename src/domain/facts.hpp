@@ -4,6 +4,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/announcements/message_types.hpp"
 #include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_facts.hpp"
 #include "domain/privacy/erasure_messages.hpp"
@@ -280,25 +281,30 @@ struct payment_noted {
   std::string detail; // of "rejected": what did not match the reservation; of "assigned": the operator's reason
   std::string by = {};
   provider_ref ref = {};
+  std::int64_t amount = 0; // of "dispute_lost": what all lost disputes have taken; 0: not known. Since feature level 6
 
   static constexpr std::uint32_t wire_number = 19;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.user)(3, m.what)(4, m.detail)(5, m.by).unless(provider_ref{}, 6, m.ref);
+    f(1, m.reservation)(2, m.user)(3, m.what)(4, m.detail)(5, m.by).unless(provider_ref{}, 6, m.ref)(7, m.amount);
   }
 };
 
-/// The event's start or its sale's opening has moved, and this person waits or has a booking. One record for each person, and only
-/// where the event sends notices. Feature level 5.
+/// The event's start, its venue or its sale's opening has changed, and this person waits or has a booking. Only where the event
+/// sends notices. One record for each person; from feature level 6, one for each address that their bookings have.
 struct user_rescheduled {
   std::string user;
   schedule_change change;
   ticket_number ticket = {};                                // their live queue entry; 0: none
-  std::optional<reservation_id> reservation = std::nullopt; // one of their confirmed bookings, if the start moved
+  std::optional<reservation_id> reservation = std::nullopt; // a confirmed booking, if the start or the venue changed
+  bool is_readmitted = false;                               // the change has undone check-ins of theirs
+  bool is_checked_in = false;                               // they have a ticket that stays checked in
 
   static constexpr std::uint32_t wire_number = 20;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation)(5, m.is_readmitted)(6, m.is_checked_in);
+  }
 };
 
 using fact = large_variant<
@@ -306,6 +312,6 @@ using fact = large_variant<
                  reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
                  visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted, items_held,
                  rules_defined, user_rescheduled, ticket_scanned, tickets_requested, contact_noted, off_sale_changed,
-                 items_exchanged, waiting_entry_moved, users_erased>>;
+                 items_exchanged, waiting_entry_moved, users_erased, holder_messaged>>;
 
 } // namespace sluice::domain

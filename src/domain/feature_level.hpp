@@ -126,6 +126,12 @@ constexpr std::uint32_t appeals_level = 6;
 constexpr std::uint32_t free_text_level = 6;
 /// A visit can have a longest length, and the site behind a gate can end it.
 constexpr std::uint32_t visit_limit_level = 6;
+/// Floors and drawn shapes; best available treats the shards of a place as one block.
+constexpr std::uint32_t places_level = 6;
+/// Tax, the booking fee, the organiser's details, the buyer's name, and what receipts and the ledger need.
+constexpr std::uint32_t billing_level = 6;
+/// Messages to holders; notices of a changed venue; a postponement undoes check-ins.
+constexpr std::uint32_t announcements_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

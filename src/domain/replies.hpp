@@ -141,8 +141,11 @@ struct booking_tickets {
   reservation_reply booking;
   std::vector<issued_ticket> tickets; // none unless it is or was confirmed
   buyer_contact contact;
+  // For receipts; a leader of an older version sends neither.
+  std::vector<priced_part> bought = {}; // the items as they were paid for; empty: those of `booking`
+  wall_time confirmed{};                // zero: not known
 
-  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.tickets)(3, m.contact); }
+  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.tickets)(3, m.contact)(4, m.bought)(5, m.confirmed); }
 
   friend bool operator==(const booking_tickets&, const booking_tickets&) = default;
 };

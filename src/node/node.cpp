@@ -92,12 +92,12 @@ struct node::components {
   delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
   delivery::feed_reader feed{
       {&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system(), pools};
-  delivery::consumer_watch consumers{
-      {&pools,
-       {&job_actors.system(), &commands, &feed, &models, who.seal_key, outbound_of(settings)},
-       &calls,
-       &routes,
-       &metrics}};
+  delivery::consumer_watch consumers{{&pools,
+                                      {&job_actors.system(), &commands, &feed, &models, who.seal_key,
+                                       outbound_of(settings), &pools.mail, settings.payment.public_url},
+                                      &calls,
+                                      &routes,
+                                      &metrics}};
   indexing::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   indexing::follower indexes{
       {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
@@ -197,6 +197,7 @@ void node::components::start() {
                  .log_levels = &log_levels,
                  .erasures = &erasures,
                  .feed = &feed,
+                 .downloads = &pools.downloads,
                  .cards = &payments.cards(),
                  .accounts = &payments.accounts()});
   jobs.every(milliseconds{250}, "rate limits", [this](auto) { abuse.tick(); });

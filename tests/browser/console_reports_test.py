@@ -69,7 +69,7 @@ class Reports(ConsoleTest):
         self.browser.cdp("Emulation.setEmulatedMedia", media="print")
         self.addCleanup(self.browser.cdp, "Emulation.setEmulatedMedia", media="")
         self.browser.screenshot(OUTPUT / "console-reports-paper-ko.png")
-        self.assertTrue(self.browser.text("body").startswith("Block A"), self.browser.text("body"))
+        self.assertTrue(self.browser.text("body").startswith("Floor, Block A"), self.browser.text("body"))
 
     def test_a_download_joins_its_pages(self):
         self.stack.put_event(**{**CONCERT, "id": "reports-large", "areas": [{**CONCERT["areas"][0], "capacity": 11_000}]})

@@ -33,10 +33,13 @@ while (walk.nextNode()) {
   if (unseen || !walk.currentNode.textContent.trim()) continue;
   const style = getComputedStyle(node);
   const inSvg = node.namespaceURI.endsWith('svg');
-  const ink = over(rgb(inSvg ? style.fill : style.color), ground(node));
+  const at = `translate(${+Number(node.getAttribute('x')).toFixed(1)} ${+Number(node.getAttribute('y')).toFixed(1)})`;
+  const seat = node.closest('.seat-numbers') && document.querySelector(`.seat[transform="${at}"]`);
+  const under = seat ? rgb(getComputedStyle(seat).fill) : ground(node);
+  const ink = over(rgb(inSvg ? style.fill : style.color), under);
   const size = parseFloat(style.fontSize);
   const needed = size >= 24 || (size >= 18.66 && Number(style.fontWeight) >= 700) ? 3 : 4.5;
-  const found = ratio(ink, ground(node));
+  const found = ratio(ink, under);
   looked += 1;
   if (found < needed) poor.push(`${walk.currentNode.textContent.trim().slice(0, 40)}: ${found.toFixed(2)} < ${needed}`);
 }

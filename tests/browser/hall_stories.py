@@ -57,7 +57,7 @@ class Hall(PageTest):
         return [float(n) for n in self.browser.run("return document.querySelector('.seat-map').getAttribute('viewBox')").split()]
 
     def focused(self):
-        return self.browser.run("const { seat, block } = document.activeElement.dataset; return seat ?? block")
+        return self.browser.run("const { seat, place } = document.activeElement.dataset; return seat ?? place")
 
     def label(self, css):
         return self.browser.use(css, self.browser.label)
@@ -65,9 +65,9 @@ class Hall(PageTest):
     def test_twenty_thousand_seats_on_a_phone(self):
         self.browser.size(390, 844, mobile=True)
         self.enter(ARENA)
-        self.assertEqual(len(self.browser.all("[data-block]")), 40)
+        self.assertEqual(len(self.browser.all("[data-place]")), 40)
         self.assertEqual(self.shown(), [])
-        self.assertEqual(self.label('[data-block="201"]'), "201, €45.00, 500 available")
+        self.assertEqual(self.label('[data-place="201"]'), "201, €45.00, 500 available")
         loaded = self.browser.run("return performance.getEntriesByType('resource').filter((e) => /\\/plan(\\?|\\/state)/.test(e.name))"
                                   ".map((e) => e.encodedBodySize)")
         self.assertTrue(0 < sum(loaded) < 30_000, loaded)
@@ -80,17 +80,17 @@ class Hall(PageTest):
         self.assertEqual(self.browser.all(".seat.chosen[data-seat]"), [], "a drag chooses nothing")
         self.assertLess(len(self.browser.all(".seat-map *")), 1_500)
 
-        self.browser.click('.block-picker option[value="220"]')
+        self.browser.click('.place-picker option[value="220"]')
         self.browser.find('[data-seat^="220-"]')
         self.touch(((0, 0), (0, 0)))
         self.browser.find('.seat.chosen[data-seat^="220-"]')
         self.look("hall-2-arena-seats")
         self.browser.click('[aria-label="Zoom in"]')
-        self.browser.click('.block-picker option[value=""]')
+        self.browser.click('.place-picker option[value=""]')
         self.browser.wait(lambda: not self.shown(), "the whole hall")
         self.no_complaints()
 
-    def test_the_keyboard_goes_from_blocks_to_seats_and_back(self):
+    def test_the_keyboard_goes_from_sections_to_seats_and_back(self):
         self.enter(ARENA)
         self.browser.run("document.querySelector('.seat-map [tabindex=\"0\"]').focus()")
         self.browser.keys("right")
@@ -115,7 +115,7 @@ class Hall(PageTest):
         self.browser.dark(True)
         self.enter(THEATRE)
         self.look("hall-3-theatre")
-        self.browser.click('.block-picker option[value="S"]')
+        self.browser.click('.place-picker option[value="S"]')
         self.assertEqual(self.label('[data-seat="S-1-1"]'), "Row 1, seat 1, wheelchair space, Stalls, €49.00, available")
         self.browser.find('.seat.blocked[data-seat="S-2-1"]')
         self.stack.admin("POST", f"/events/{self.event}/seats/release", {"seats": ["S-2-1"]})
@@ -127,8 +127,31 @@ class Hall(PageTest):
         self.browser.click('[data-seat="S-3-5"]')
         box = {"id": "X", "name": "Box", "category": "stalls", "rows": [{"id": "1", "seats": 2, "at": [[-700, 300], [-700, 350]]}]}
         self.change(sections=[{"id": "boxes", "name": "Boxes", "blocks": [box]}, *THEATRE["sections"]])
-        self.browser.find('.block-picker option[value="X"]')
+        self.browser.find('.place-picker option[value="X"]')
         for seat, look in (("S-3-5", "chosen"), ("S-1-2", "held"), ("S-2-1", "free"), ("S-2-2", "blocked")):
             self.browser.find(f'.seat.{look}[data-seat="{seat}"]')
         self.look("hall-4-theatre-seats")
+        self.no_complaints()
+
+    def test_the_map_has_the_stage_and_the_floors_and_no_trace_of_blocks(self):
+        def block(block_id, name, rows):
+            return {"id": block_id, "name": name, "category": "stalls", "rows": [curved_row(n, 440 + 60 * n, (-35, 35), 12 + n) for n in rows]}
+        self.browser.size(390, 844, mobile=True)
+        stage = {"label": "Stage", "stage": True, "rectangle": [-300, 0, 600, 200]}
+        shards = [block("a", "Stalls", range(1, 7)), block("b", "Stalls, from row 7", range(7, 13))]
+        self.enter({"id": "floors", "name": "Hamlet", "categories": THEATRE["categories"], "shapes": [stage], "sections": [
+            {"id": "stalls", "name": "Stalls", "floor": "Ground floor", "blocks": shards},
+            {"id": "circle", "name": "Circle", "floor": "First floor", "blocks": [block("c", "Circle", range(4, 8))]}]})
+        self.assertEqual(len(self.browser.all("[data-place]")), 2)
+        labels = self.browser.run("return [...document.querySelectorAll('.scenery text')].map((e) => e.textContent)")
+        self.assertEqual(labels, ["Stage", "Ground floor", "First floor"])
+        self.look("hall-5-floors")
+        self.browser.click('.place-picker option[value="a"]')
+        self.browser.find(".seat-numbers text")
+        self.browser.run("document.querySelector('.seat-map [tabindex=\"0\"]').focus()")
+        self.browser.keys(*["down"] * 7, "space")
+        self.browser.wait_text("Ground floor, Stalls", ".basket")
+        self.assertRegex(self.focused(), "^b-8-")
+        self.assertNotIn("from row", self.browser.text())
+        self.look("hall-6-numbers")
         self.no_complaints()

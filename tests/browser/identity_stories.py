@@ -36,7 +36,7 @@ class Identity(PageTest):
         self.browser.open(bobs_link)
         bob = self.book("A-2-10")
         self.browser.open(anns_link)
-        self.browser.wait(lambda: ann["reservation"] in self.browser.text("main").replace("\n", ""), "Ann's booking")
+        self.browser.wait_text(self.stack.reservations(ann["token"])[0]["bookingNumber"])
         self.assert_hidden(bob)
 
     def test_a_guest_can_return(self):

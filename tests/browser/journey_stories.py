@@ -12,7 +12,7 @@ class Journey(PageTest):
         self.look("00-no-events")
         self.event = SMALL["id"]
         self.stack.put_event(**SMALL)
-        self.browser.find(f'h2 a[href$="{self.event}"]')
+        self.browser.find(f'h2 a[href$="{self.event}/book"]')
 
     def test_from_the_list_to_the_receipt_with_a_reload_at_each_step(self):
         self.sell(CONCERT)
@@ -24,13 +24,12 @@ class Journey(PageTest):
         self.look("01-events")
         self.browser.wait_text("Connected", "footer")
 
-        self.browser.click(f'h2 a[href$="{self.event}"]')
+        self.browser.open(f"{self.stack.url}/#/event/{self.event}")
         self.at_step("join")
         self.reload_at("join")
         self.browser.wait_text("60 available")
         self.look("02-join")
-        self.browser.type("#name", "Ada")
-        self.browser.press("button", "Join the line")
+        self.browser.press("button", "Choose seats")
 
         self.at_step("seats")
         self.wait_seat_map("seats")
@@ -63,7 +62,7 @@ class Journey(PageTest):
         mine = self.own_reservations()
         self.assertEqual([(r["state"], r["amount"], len(r["seats"])) for r in mine], [("CONFIRMED", 17800, 2)])
         number = self.browser.text(".reservation-number code").replace("\n", "")
-        self.assertEqual(number, mine[0]["reservationId"])
+        self.assertEqual(number, mine[0]["bookingNumber"])
 
         self.browser.press("a", "All events")
         self.browser.find(".event")  # the list pushes the bookings down
@@ -92,7 +91,7 @@ class Journey(PageTest):
 
     def test_where_servers_join_for_buyers_the_page_says_so(self):
         self.sell(CONCERT, identity="keyed")
-        self.browser.wait_text("Join this line on the organiser's own website")
+        self.browser.wait_text("Book on the organiser's own website")
         self.look("21-keyed")
         self.assertEqual(self.browser.all("#name"), [])
 
@@ -234,7 +233,7 @@ class Journey(PageTest):
         self.browser.run("localStorage.removeItem('sluice.bookings')")  # of another device this one knows nothing
         self.browser.reload()
         self.wait_phase()
-        self.browser.press("button", "Join the line")
+        self.browser.press("button", "Make your selection")
         self.at_step("seats")
         self.browser.press("button.step", "+")
         self.browser.press("button", "Book now")
@@ -277,8 +276,7 @@ class Journey(PageTest):
     def test_the_way_back_leads_through_the_steps_and_to_the_place_in_the_list(self):
         self.sell(CONCERT)
         self.browser.open(self.stack.url + "/")
-        self.browser.click(f'h2 a[href$="{self.event}"]')
-        self.join()
+        self.browser.click(f'h2 a[href$="{self.event}/book"]')
         self.choose("A-6-1")
         self.browser.run("history.back()")
         self.at_step("held")
@@ -361,13 +359,12 @@ class Journey(PageTest):
 
     def test_with_the_keyboard_alone(self):
         self.sell(CONCERT)
-        self.browser.find("#name")
-        self.tab_to(lambda: self.browser.run("return document.activeElement.id") == "name")
-        self.browser.write("keys@example.org")
+        self.wait_phase()
+        self.tab_to(lambda: self.browser.run("return document.activeElement.textContent") == "Choose seats")
         self.browser.keys("enter")
         self.at_step("seats")
         self.wait_seat_map("seats")
-        self.tab_to(lambda: self.browser.run("return document.activeElement.dataset.block") == "A")
+        self.tab_to(lambda: self.browser.run("return document.activeElement.dataset.place") == "A")
         self.browser.keys("enter", "home")
         self.assertEqual(self.focused()["seat"], "A-1-1")
         self.browser.keys("right", "right", "down")

@@ -171,7 +171,7 @@ class Line(PageTest):
             self.browser.press("button", "Join again")
             self.browser.run("window.seen = true")
             self.wait_phase()
-            self.browser.press("button", "Join the line")
+            self.browser.press("button", "Choose seats")
             self.at_step("seats")
         finally:
             self.browser.no_longer_before(handle)
@@ -278,7 +278,7 @@ class Line(PageTest):
         def join_again():
             self.browser.press("button", "다시 줄 서기")
             self.wait_phase()
-            self.browser.press(".view-join button", "줄 서기")
+            self.browser.click(".join button.main")
         handle = self.browser.before_each_page("""localStorage.setItem('sluice.language', '"ko"');
             Object.defineProperty(document, 'visibilityState', { get: () => window.unseen ? 'hidden' : 'visible' });""")
         self.addCleanup(self.browser.no_longer_before, handle)
@@ -369,7 +369,7 @@ class Line(PageTest):
             self.browser.reload()
             self.browser.wait_text("The server is not ready yet", "main")
             self.browser.run("window.isStale = false")
-            self.browser.wait_text("Get in line", "main")
+            self.browser.wait_text("Choose seats", "main")
             self.join()
             self.at_step("seats")
         finally:

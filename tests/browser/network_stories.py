@@ -185,7 +185,7 @@ class Loading(RelayedTest):
         self.put(SMALL)
         self.addCleanup(self.browser.no_longer_before, self.browser.before_each_page("delete window.AbortController"))
         self.browser.open(f"{self.relay.url}/?event={self.event}")
-        self.browser.wait_text("Wait in line without JavaScript")
+        self.browser.wait_text("Continue without JavaScript")
         self.assertNotIn("Loading", self.browser.text())
         self.look("72-no-scripts")
         self.browser.click("#fallback a")

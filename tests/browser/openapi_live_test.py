@@ -203,7 +203,7 @@ class Walk(Running):
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
         text = (r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$"
-                r"|/order/log$|embed.js| /plain")
+                r"|/order/log$|embed.js| /plain|/pdf$|/sales-receipt$")
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 
@@ -231,7 +231,7 @@ class Walk(Running):
                   "areas": file["areas"]}
         self.ask("POST", "/admin/v1/series/tour/plan", 200, series, key)
         self.ask("PUT", "/admin/v1/series/tour", 200, series, key)
-        for report in ("sales", "refunds", "attendees"):
+        for report in ("sales", "refunds", "attendees", "ledger"):
             self.ask("GET", "/admin/v1/series/tour/reports/" + report, 200, token=key)
         self.ask("POST", "/admin/v1/events/concert/actions/delete-finished", 409, {"dryRun": True}, key)
         self.ask("DELETE", "/admin/v1/events/tour-2030-04-12", 204, None, key)
@@ -408,9 +408,10 @@ class Walk(Running):
         self.ask("DELETE", event + "/waiting-list/1", 204, token=waiter)
         self.ask("DELETE", "/admin/v1/events/term/waiting-list/2", 204, token=key)
         self.send_example("/admin/v1/events/term/areas/a/cancel", 204, key)
+        self.send_example("/admin/v1/events/term/messages", 409, key)
         self.send_example("/admin/v1/events/term/reservations", 201, key, items=[{"area": "b"}], reason="tutor")
         self.send_example("/admin/v1/events/term/reservations", 409, key, items=[{"area": "b"}])
-        for path in ("reservations", "reports/sales?by=category,payment", "reports/refunds", "reports/attendees?limit=1"):
+        for path in ("reservations", "reports/sales?by=category,payment", "reports/refunds", "reports/attendees?limit=1", "reports/ledger"):
             self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
 
     def tickets(self):

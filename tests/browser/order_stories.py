@@ -1,7 +1,7 @@
 """A line whose order is open, in the organiser's own look; places by lot; and the line without JavaScript."""
 import base64
 
-from stack import SMALL
+from stack import COURSE, SMALL
 from page_case import PageTest, from_now
 
 LOGO = "data:image/svg+xml;base64," + base64.b64encode(
@@ -34,6 +34,10 @@ class Order(PageTest):
         self.browser.wait_text("It does not hold")
         self.browser.close_tab()
         self.browser.open(self.stack.url + "/")
+        self.browser.wait(lambda: self.browser.text(".brand") == "Lake Theatre", "the name of the only organiser")
+        self.stack.put_event(**COURSE)
+        self.browser.reload()
+        self.browser.wait_text(COURSE["name"])
         self.browser.wait(lambda: self.browser.text(".brand") == "Sluice", "the page's own name")
 
     def test_places_by_lot_are_explained(self):
@@ -52,20 +56,20 @@ class Order(PageTest):
         self.browser.wait_text("This access code is not known")
         self.look("48-access-code")
         self.browser.type("#code", "spring")
-        self.browser.press("button", "Join the line")
+        self.browser.press("button", "Choose seats")
         self.at_step("seats")
 
     def test_the_language_is_chosen_by_hand(self):
         self.sell(SMALL)
         self.wait_phase()
         self.browser.press("button", "한국어")
-        self.browser.wait_text("줄 서기")
+        self.browser.wait_text("좌석 선택")
         self.browser.reload()
-        self.browser.wait_text("줄 서기")
+        self.browser.wait_text("좌석 선택")
         self.wait_phase()
         self.look("45-korean-by-hand")
         self.browser.press("button", "English")
-        self.browser.wait_text("Get in line")
+        self.browser.wait_text("Choose seats")
 
     def test_a_line_without_javascript(self):
         self.sell(SMALL)

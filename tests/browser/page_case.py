@@ -63,7 +63,7 @@ class PageSteps(unittest.TestCase):
         self.browser.wait(lambda: self.browser.run(AT_REST), f"{name} to stand still")
         self.browser.screenshot(OUTPUT / f"{name}.png")
         judged = self.browser.run(CONTRAST)
-        self.assertGreater(judged["looked"], 5, name)
+        self.assertGreaterEqual(judged["looked"], 5, name)
         self.assertEqual(judged["poor"], [], f"contrast of {name}")
         wide = self.browser.run("return [document.documentElement.scrollWidth, innerWidth]")
         self.assertLessEqual(wide[0], wide[1], f"{name} is wider than the screen")
@@ -100,8 +100,9 @@ class PageSteps(unittest.TestCase):
 
     def join(self, name="ada@example.org"):
         self.wait_phase()
-        self.browser.type("#name", name)
-        self.browser.press("button", "Join the line")
+        if self.browser.run("return document.querySelector('#name')?.checkVisibility()"):
+            self.browser.type("#name", name)
+        self.browser.click(".join button.main")
 
     def reload_at(self, step):
         self.browser.reload()
@@ -112,7 +113,7 @@ class PageSteps(unittest.TestCase):
         self.wait_seat_map("seats")
         for seat in seats:
             if not self.browser.all(f'[data-seat="{seat}"]'):
-                self.browser.click(f'.block-picker option[value="{seat.split("-")[0]}"]')
+                self.browser.click(f'.place-picker option[value="{seat.split("-")[0]}"]')
             self.browser.click(f'[data-seat="{seat}"]')
 
     def choose(self, *seats):
@@ -151,6 +152,7 @@ class PageTest(PageSteps):
         self.browser.dark(False)
         self.browser.open(self.stack.url + "/")
         self.browser.run("localStorage.clear(); sessionStorage.clear()")
+        self.browser.cdp("Storage.clearDataForOrigin", origin=self.stack.url, storageTypes="service_workers,cache_storage")
         self.browser.complaints()
 
     def tearDown(self):

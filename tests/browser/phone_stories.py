@@ -80,7 +80,8 @@ class Phone(PageTest):
 
     def test_another_language_keeps_what_was_typed(self):
         self.sell(SMALL)
-        self.wait_phase()
+        self.stack.enter(self.event, "first")
+        self.browser.wait_text("Join the line")
         self.browser.type("#name", "Ada")
         self.browser.click("#language")
         self.browser.wait_text("줄 서기")

@@ -118,9 +118,7 @@ class Theatre(SaleTest):
         self.browser.press("h2 a", "Hamlet")
         self.in_both_languages("theatre-1-dates", ".date")
         self.assertEqual(len(self.browser.all(".date")), 20)
-        self.browser.click(f'.date[href$="{self.event}"]')
-        self.in_both_languages("theatre-2-join", ".state:not(:empty)")
-        self.join_line()
+        self.browser.click(f'.date[href$="{self.event}/book"]')
 
         self.in_both_languages("theatre-3-hall", ".seat-map[width]")
         self.assert_on_first_screen(".best", ".seat-window", ".basket button.main")

@@ -53,7 +53,7 @@ class Tickets(PageTest):
         self.browser.size(720, 1000)
         self.browser.cdp("Emulation.setEmulatedMedia", media="print")
         try:
-            self.assertNotRegex(self.browser.text(), "Print tickets|Reservation number")
+            self.assertNotRegex(self.browser.text(), "Print tickets|Booking number")
             return self.codes_on_screen(name)
         finally:
             self.browser.cdp("Emulation.setEmulatedMedia", media="")

@@ -114,6 +114,7 @@ private:
                                                                    {"state", 2},
                                                                    {"step", 2},
                                                                    {"why", 10},
+                                                                   {"transient_reasons", 10},
                                                                    {"notices", 2},
                                                                    {"warm_up", 1},
                                                                    {"history", 3},
@@ -123,6 +124,8 @@ private:
                                                                    {"purpose", 2},
                                                                    {"erasure_kind", 2},
                                                                    {"tender", 2},
+                                                                   {"buyer_name", 2},
+                                                                   {"sluice.proto.PlanShape.kind", 2},
                                                                    {"sluice.proto.BrokenRule.kind", 3},
                                                                    {"checkout_stage", 3},
                                                                    {"ticket_status", 2},
@@ -133,7 +136,7 @@ private:
                                                                    {"sluice.proto.Seat.kind", 2},
                                                                    {"sluice.proto.Seat.off_sale", 1},
                                                                    {"sluice.proto.FactOutcome.kind", 2}};
-  inline static const std::set<std::string> once{"confirmed"};
+  inline static const std::set<std::string> once{"confirmed", "transient_reasons"};
 
   int alternative_;
   bool negative_;

@@ -72,6 +72,7 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
                                       "sluice::domain::waiting_room::counters",
                                       // Likewise, the components of `session_state`.
                                       "sluice::domain::active_visit",
+                                      "sluice::domain::announcement_inbox",
                                       "sluice::domain::area_removals",
                                       "sluice::domain::contact_store",
                                       "sluice::domain::exchange_history",

@@ -1,6 +1,7 @@
 // Offsets, ids, and what may go out to whom.
 #include "base/net/client_address.hpp"
 #include "services/delivery/feed_text.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,10 +1,10 @@
 // What goes out to receivers, by which route, and what their answers mean.
 #include "domain/catalogue/consumers.hpp"
 #include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/progress_report.hpp"
 #include "services/delivery/receiver_breaker.hpp"
 #include "services/delivery/receiver_client.hpp"
-#include "services/delivery/webhook.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -150,7 +150,7 @@ TEST_CASE("receiver_address: a proxy does not lift the guard", "[delivery]") {
 
 TEST_CASE("webhook: a sender's name is quoted or encoded", "[delivery]") {
   auto from = [](const std::string& name) {
-    auto text = delivery::mail_text({"ann@shop.example", true, "s", "t"}, "a@shop.example", name, "id", "today");
+    auto text = delivery::mail_text({"ann@shop.example", "s", "t"}, "a@shop.example", name, "id", "today");
     auto begin = text.find("From: ") + 6;
     return text.substr(begin, text.find("\r\nTo: ") - begin);
   };

@@ -245,7 +245,8 @@ TEST_CASE("openapi: generators of clients accept it without warnings", "[http][o
   }
   each_content([](const std::string& where, const std::string& type, const document& content) {
     INFO(where << " " << type);
-    CHECK((type.starts_with("text/") || type.ends_with("json") || type == "application/x-www-form-urlencoded"));
+    CHECK((type.starts_with("text/") || type.ends_with("json") || type == "application/pdf" ||
+           type == "application/x-www-form-urlencoded"));
     check_schema(at(content, "schema"), false);
   });
 }

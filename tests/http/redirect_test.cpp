@@ -41,7 +41,7 @@ TEST_CASE_METHOD(redirect_sale, "redirect: the provider gets links on the public
   CHECK(details.account == domain::payment_account{"stripe", domain::account_mode::test});
   CHECK(details.checkout.value() ==
         domain::checkout_terms{"https://tickets.example/api/v1/payments/stripe/return/" + id,
-                               "https://tickets.example/#/return/show", "Show", "ko", 600s});
+                               "https://tickets.example/#/return/show", "Show, 2031-05-01 20:00", "ko", 600s});
   auto r = reservation();
   CHECK(r.text("/state") == "PAYING");
   CHECK(r.text("/method") == "redirect");

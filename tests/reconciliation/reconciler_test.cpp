@@ -225,8 +225,12 @@ TEST_CASE("reconciler: a dispute follows the provider, and an accepted one does 
   w.pass(5min, 1s);
   for (auto state : {inquiry, open, lost, open, won, open, lost, won}) {
     w.change(id).report.dispute = state;
+    w.change(id).report.lost_to_disputes = state == lost ? 7 : 0;
     w.pass(5min, 1s);
     CHECK(w.booking_of(id).dispute == state);
+    auto is_note = [](const auto& f) { return std::holds_alternative<payment_noted>(f); };
+    auto note = std::find_if(w.cluster.facts.rbegin(), w.cluster.facts.rend(), is_note);
+    CHECK(std::get<payment_noted>(*note).amount == (state == lost ? 7 : 0));
     auto listed = w.listed();
     CHECK(listed == (state == won ? ids{} : ids{id_of("DISPUTED", id)}));
     CHECK(w.listed(false, listed).empty());

@@ -3,6 +3,7 @@
 #include "base/core/wire/wire_format.hpp"
 #include "base/json/times.hpp"
 #include "base/storage/rocks_store.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "formats/codec/fact.hpp"
 #include "reports/box_office_group.hpp"
 #include "services/audit/archive/archive_reports.hpp"
@@ -89,12 +90,19 @@ struct reported_sale : box_office_group {
     return std::move(*builder).finish();
   }
 
+  reports::report ledger() {
+    auto options =
+        reports::ledger_options({reports::report_kind::ledger, {}, {}, {}, {}, head().placement.placed->tax_rates});
+    return list("ledger", "", 7, 1, options.c_str());
+  }
+
   reports::report sales(const char* by) { return *page("sales", by, "", {}, 1); }
 
-  reports::report list(const char* kind, const char* area = "", std::size_t limit = 1'000, std::uint32_t dates = 1) {
-    auto all = *page(kind, "", area, {}, limit, dates);
+  reports::report list(const char* kind, const char* area = "", std::size_t limit = 1'000, std::uint32_t dates = 1,
+                       const char* by = "") {
+    auto all = *page(kind, by, area, {}, limit, dates);
     while (!all.next.empty()) {
-      auto more = *page(kind, "", area, all.next, limit, dates);
+      auto more = *page(kind, by, area, all.next, limit, dates);
       REQUIRE_FALSE(more.rows.empty());
       REQUIRE(more.rows.size() <= limit);
       all.rows.insert(all.rows.end(), more.rows.begin(), more.rows.end());
@@ -134,7 +142,7 @@ public:
     else if (choice < 76)
       g_.run(to, cancel_reservation{id, true});
     else if (choice < 80)
-      g_.run(to, note_provider_change{id, {.dispute = static_cast<dispute_state>(1 + below(r_, 3))}});
+      move_dispute(id, user);
     else if (choice < 86)
       settle_refund();
     else if (choice < 90)
@@ -158,7 +166,24 @@ public:
     return all;
   }
 
+  /// What the provider has after its refunds and lost disputes.
+  std::int64_t provider_balance() const {
+    auto balance = captured_less_refunds_;
+    for (const auto& [id, amount] : lost_)
+      balance -= amount;
+    return balance;
+  }
+
 private:
+  /// A bank takes a part of the payment, and keeps it during an appeal.
+  void move_dispute(const reservation_id& id, const std::string& user) {
+    auto state = static_cast<dispute_state>(1 + below(r_, 3));
+    auto amount = state == dispute_state::lost ? g_.booking(user, id).amount / 3 : 0;
+    g_.run(reported_sale::session_of(user), note_provider_change{id, {.dispute = state, .lost_to_disputes = amount}});
+    if (state != dispute_state::open && g_.booking(user, id).dispute == state)
+      lost_[id] = amount;
+  }
+
   wanted_part some_item() {
     auto block = static_cast<std::uint32_t>(1 + below(r_, 3));
     auto part = block == reported_sale::floor ? group::places(block, 1)
@@ -179,8 +204,10 @@ private:
     }
     g_.enter(user.c_str());
     auto held = *g_.run(reported_sale::session_of(user), g_.wish(user, parts));
-    if (const auto* h = std::get_if<hold_reply>(&held))
+    if (const auto* h = std::get_if<hold_reply>(&held)) {
       owners_.emplace_back(g_.book(user, *h), user);
+      captured_less_refunds_ += h->amount;
+    }
   }
 
   void settle_refund() {
@@ -189,6 +216,7 @@ private:
     auto c = g_.charges.front();
     auto owner = std::ranges::find(owners_, c.reservation, [](const auto& o) { return o.first; })->second;
     auto outcome = chance(r_, 50) ? charge_outcome::done : charge_outcome::refused;
+    captured_less_refunds_ -= outcome == charge_outcome::done ? c.amount : 0;
     g_.run(reported_sale::session_of(owner), charge_settled{c.reservation, c.step, c.attempt, outcome, {}});
   }
 
@@ -196,6 +224,8 @@ private:
   rng r_;
   std::vector<std::pair<reservation_id, std::string>> owners_;
   unsigned users_ = 0;
+  std::int64_t captured_less_refunds_ = 0;
+  std::map<reservation_id, std::int64_t> lost_;
 };
 
 } // namespace
@@ -331,6 +361,70 @@ TEST_CASE("reports: whatever happens, all totals agree with the event and with e
                Catch::UnorderedEquals(seller.valid_tickets()));
   }
   CHECK(g.all<items_exchanged>().size() > 3);
+}
+
+TEST_CASE("ledger: a payment and its refunds have their receipts, their tax and their fees", "[reports]") {
+  reported_sale g;
+  g.now.level = billing_level;
+  g.file.tax = {7'000};
+  g.file.fee = {150, {}, tax_rule{19'000}};
+  g.apply();
+  auto id = g.buys("ann", {group::seats(1, {0, 1})});
+  auto ann = g.session_of("ann");
+  g.get<reservation_reply>(ann, g.operator_swap(id, {group::seats(1, {0})}, {group::seats(2, {0})}));
+  g.settle("ann", charge_step::refund, charge_outcome::done);
+  g.get<reservation_reply>(ann, g.refunding(id, {group::seats(1, {1})}, 5'000));
+  CHECK(g.ledger().rows.size() == 2); // the provider has not paid the second yet
+  g.settle("ann", charge_step::refund, charge_outcome::done);
+  auto ledger = g.ledger();
+  CHECK(shown(ledger, {"kind", "amount", "amountAt7", "taxAt7", "amountAt19", "taxAt19", "bookingFee", "net"}) ==
+        lines{"payment 10300 10000 654 300 48 300 9598", "refund -3000 -3000 -196 0 0 0 -2804",
+              "refund -5000 -5000 -327 0 0 0 -4673"});
+  auto number = "E" + std::to_string(id.event().value) + "-" + booking_number_of(id);
+  CHECK(shown(ledger, {"receipt"}) == lines{number, number + "-R1", number + "-R2"});
+}
+
+TEST_CASE("ledger: no exchange moves money to another tax rate", "[reports]") {
+  reported_sale g;
+  g.now.level = billing_level;
+  g.file.tax = {7'000};
+  g.file.categories[1].tax = tax_rule{19'000};
+  g.apply();
+  auto child = reported_sale::typed(group::seats(1, {0}), {"child"});
+  auto id = g.buys("ann", {child, group::seats(2, {0, 1})});
+  auto ann = g.session_of("ann");
+  CHECK(g.refused(ann, g.operator_swap(id, {group::seats(1, {0}), group::seats(2, {0, 1})}, {group::seats(1, {5})})) ==
+        errc::not_exchangeable);
+  g.get<reservation_reply>(ann, g.operator_swap(id, {group::seats(2, {0})}, {group::seats(2, {5})}));
+}
+
+TEST_CASE("ledger: whatever happens, it equals the provider's records, and its past stays as it is", "[reports]") {
+  reported_sale g;
+  g.now.level = billing_level;
+  g.area_at(reported_sale::floor).capacity = 200;
+  g.file.tax = {7'000};
+  g.file.fee = {133, {}, tax_rule{19'000}};
+  g.apply();
+  auto seed = GENERATE(range(1, 9));
+  random_seller seller{g, static_cast<std::uint64_t>(seed)};
+  lines exported;
+  for (int round = 0; round < 6; ++round) {
+    for (int step = 0; step < 30; ++step)
+      seller.act();
+    INFO("seed " << seed << ", round " << round);
+    auto ledger = g.ledger();
+    std::int64_t by_card = 0;
+    for (const auto& line : shown(ledger, {"payment", "amount"}))
+      by_card += line.starts_with("card ") ? std::stoll(line.substr(5)) : 0;
+    REQUIRE(by_card == seller.provider_balance());
+    REQUIRE(sum(ledger, "net") + sum(ledger, "tax") == sum(ledger, "amount"));
+    auto now = shown(ledger, {"reservationId", "at", "kind", "amount", "tax"});
+    REQUIRE_THAT(now, Catch::Contains(exported));
+    exported = now;
+    g.pass(7h);
+    g.file.tax.rate += 1'000;
+    g.apply();
+  }
 }
 
 } // namespace report_test

@@ -12,7 +12,7 @@ target_include_directories(sluice_control_sim PUBLIC "${PROJECT_SOURCE_DIR}/test
 
 sluice_test_program(sim_tests SOURCES *_test.cpp hosts/*_test.cpp LINKS sluice_sim)
 sluice_library(sluice_sim EXCEPT raft_sim_main UNITS 4 SPEED background
-  LINKS sluice_backup_engine sluice_history sluice_reconciliation sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy sluice_test_messages
+  LINKS sluice_backup_engine sluice_history sluice_reconciliation sluice_ledger sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy sluice_test_messages
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 

@@ -118,6 +118,7 @@ std::string words_for(const domain::fact& f) {
           [](const domain::order_stated& x) { return "stated " + x.statement; },
           [](const domain::payment_stepped& x) { return "a step of payment " + brief(x.reservation); },
           [](const domain::user_called& x) { return x.user + " is called"; },
+          [](const domain::holder_messaged& x) { return x.user + " gets a message"; },
           [](const domain::user_rescheduled& x) { return x.user + " is told of the new schedule"; },
           [](const domain::sale_checked& x) { return "check: " + x.what; },
           [](const domain::visits_renewed& x) {

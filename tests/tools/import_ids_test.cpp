@@ -21,6 +21,7 @@ domain::event_definition imported(const std::string& lines, const domain::event_
   import_options o;
   o.id = "show";
   o.default_price = 1'000;
+  o.block_seats = 500;
   auto made = build_event(read_seat_list("Block,Row,Seat\n" + lines), o, earlier);
   for (const auto& e : made.errors)
     FAIL(e.detail);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { contains, distance, nearestTowards } from '../../src/api/web/buyer/seats/geometry.js';
-import { coversSeats, nameBeforeRow, outlineOf, Plan, statusCodes } from '../../src/api/web/buyer/seats/plan.js';
+import { coversSeats, Plan, statusCodes } from '../../src/api/web/buyer/seats/plan.js';
 import { seatPixels, Viewport } from '../../src/api/web/buyer/seats/viewport.js';
 
 function rowThrough(id, points) {
@@ -12,27 +12,39 @@ function rowThrough(id, points) {
 
 const planOf = (...rows) => new Plan({ tag: '1', seatSize: 10, focalPoint: [0, 0], blocks: [{ id: 'A', name: 'A', rows }] });
 
-function isInside(path, { x, y }) {
-  const corners = path.slice(1, -1).split('L').map((corner) => corner.split(' ').map(Number));
-  const crossings = corners.filter(([x1, y1], i) => {
-    const [x2, y2] = corners[(i + 1) % corners.length];
-    return y1 > y !== y2 > y && x < x1 + ((y - y1) * (x2 - x1)) / (y2 - y1);
-  });
-  return crossings.length % 2 === 1;
-}
-
 test('a label covers the seats under it, also when it is turned', () => {
-  const { blocks } = planOf(rowThrough('1', [[0, 0], [10, 0], [20, 0]]));
-  assert.equal(coversSeats(blocks, { x: 10, y: 4, angle: 0 }, 60, 6), true);
-  assert.equal(coversSeats(blocks, { x: 10, y: 14, angle: 0 }, 60, 6), false);
-  assert.equal(coversSeats(blocks, { x: 60, y: 0, angle: 0 }, 60, 6), false);
-  assert.equal(coversSeats(blocks, { x: 34, y: 14, angle: Math.PI / 4 }, 60, 6), true);
-  assert.equal(coversSeats(blocks, { x: 34, y: 14, angle: -Math.PI / 4 }, 60, 6), false);
+  const { places } = planOf(rowThrough('1', [[0, 0], [10, 0], [20, 0]]));
+  assert.equal(coversSeats(places, { x: 10, y: 4, angle: 0 }, 60, 6), true);
+  assert.equal(coversSeats(places, { x: 10, y: 14, angle: 0 }, 60, 6), false);
+  assert.equal(coversSeats(places, { x: 60, y: 0, angle: 0 }, 60, 6), false);
+  assert.equal(coversSeats(places, { x: 34, y: 14, angle: Math.PI / 4 }, 60, 6), true);
+  assert.equal(coversSeats(places, { x: 34, y: 14, angle: -Math.PI / 4 }, 60, 6), false);
 });
 
-test('a seat in a later part of a section names its row once', () => {
-  const names = ['Second tier, from row J', 'Stalls, from row 3, seat 9', 'Stalls, left'];
-  assert.deepEqual(names.map(nameBeforeRow), ['Second tier', 'Stalls', 'Stalls, left']);
+test('the blocks of a place are one, with whole rows from the front to the back', () => {
+  const row = (id, y, from) => ({ ...rowThrough(id, [[from, y], [from + 10, y]]), idPrefix: `${id}${from}-` });
+  const plan = new Plan({
+    tag: '1',
+    seatSize: 10,
+    focalPoint: [0, -50],
+    blocks: [{ id: 'a', rows: [row('A', 0, 0), row('C', 24, 0)] }, { id: 'b', rows: [row('C', 24, 20), row('B', 12, 0)] }],
+    places: [{ id: 'a', name: 'Stalls', blocks: ['a', 'b'], outlines: [[-8, -8, 38, -8, 38, 32, -8, 32]] }],
+  });
+  assert.deepEqual(plan.places.map((place) => place.name), ['Stalls']);
+  assert.deepEqual(plan.places[0].rows.map(({ id, seats }) => [id, seats.length]), [['A', 2], ['B', 2], ['C', 4]]);
+  assert.equal(plan.placeOf(plan.byId.get('B0-1')), plan.places[0]);
+  assert.ok(plan.front);
+});
+
+test('the whole hall includes its shapes, and a stage replaces the mark of the front', () => {
+  const shapes = [
+    { rectangle: [0, -100, 200, 20], rotation: 90, stage: true, at: [100, -90] },
+    { polygon: [[0, 0], [-300, 0], [0, 400]], at: [0, 0] },
+    { label: 'Bar', at: [500, 0] },
+  ];
+  const plan = new Plan({ tag: '1', seatSize: 10, focalPoint: [100, -90], blocks: [{ id: 'A', name: 'A', rows: [rowThrough('1', [[0, 0]])] }], shapes });
+  for (const [x, y] of [[100, -190], [-300, 400], [508, 0]]) assert.ok(contains(plan.box, { x, y }), `${x} ${y}`);
+  assert.equal(plan.front, null);
 });
 
 test('a plan gives each seat its id, category, kind and position', () => {
@@ -50,24 +62,6 @@ test('a plan gives each seat its id, category, kind and position', () => {
   assert.deepEqual(plan.categories, ['front', 'back']);
   assert.ok(plan.hasWheelchair);
   assert.deepEqual([...statusCodes('1b40')], [0, 1, 2, 3, 1, 0, 0, 0]);
-});
-
-test('an outline surrounds all seats of its block, and not what a curved block bends around', () => {
-  const arc = (radius) => Array.from({ length: 30 }, (_, i) => [Math.cos, Math.sin].map((f) => radius * f((i * Math.PI) / 29)));
-  const blocks = {
-    seat: [rowThrough('1', [[5, 55]])],
-    row: [rowThrough('1', [[0, 50], [10, 60], [20, 70]])],
-    box: [rowThrough('1', [[0, 50], [10, 50]]), rowThrough('2', [[0, 62], [10, 62]])],
-    curvedRow: [rowThrough('1', arc(100))],
-    horseshoe: [rowThrough('1', arc(100)), rowThrough('2', arc(112).reverse()), rowThrough('3', arc(124))],
-  };
-  for (const [name, rows] of Object.entries(blocks)) {
-    const plan = planOf(...rows);
-    const outline = outlineOf(plan.blocks[0]);
-    for (const { x, y } of plan.seats)
-      for (const [dx, dy] of [[4, 0], [-4, 0], [0, 4], [0, -4]]) assert.ok(isInside(outline, { x: x + dx, y: y + dy }), name);
-    assert.ok(!isInside(outline, { x: 0, y: 30 }), name);
-  }
 });
 
 test('zooming keeps the point under the finger, and the view stays within the hall', () => {

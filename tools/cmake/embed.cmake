@@ -126,5 +126,7 @@ configure_file("${CHART_JS}" "${sources}/node_modules/chart.js/index.js" COPYONL
 page(console console.html)
 file(RENAME "${FOLDER}/console.html" "${FOLDER}/admin-console.html")
 runbook()
+bundle(text buyer/tickets/offline_worker.js --format=iife)
+file(WRITE "${FOLDER}/offline.js" "${text}\n")
 bundle(text buyer/embed.js --format=iife)
 file(WRITE "${FOLDER}/embed.js" "${text}\n")

@@ -5,6 +5,7 @@ venue: Opera House
 include: imported/opera-house.yaml # the seats and their prices, imported from plan.json
 timeZone: Europe/Berlin
 sale: {closesAt: startsAt}
+cancelUntil: 48h
 
 ticketTypes:
   - {id: adult, name: Adult} # pays the category's price
@@ -12,6 +13,15 @@ ticketTypes:
 
 offSale:
   - {id: house, name: House seats, seats: [parquet-6-13..parquet-6-20]}
+
+organiser:
+  name: City Theatre
+  colour: "#8a1538"
+  email: tickets@theatre.example
+  terms: https://theatre.example/terms
+  privacy: https://theatre.example/privacy
+  legal: ["City Theatre gGmbH, Market Street 1, 10115 Berlin", VAT ID DE123456789]
+tax: 7
 
 tickets: true
 contact: required

@@ -15,6 +15,7 @@
 
 namespace sluice::actors {
 class card_keeper;
+class task_queue;
 } // namespace sluice::actors
 
 namespace sluice::delivery {
@@ -47,6 +48,7 @@ struct node_services {
   rpc::log_levels* log_levels = nullptr;
   rpc::erasures* erasures = nullptr;
   delivery::feed_port* feed = nullptr;
+  actors::task_queue* downloads = nullptr;         // null: files are written on the caller's thread
   actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
   payments::account_directory* accounts = nullptr; // null: only the default account, as a test account
 };

@@ -50,9 +50,12 @@ enum class planted : std::uint8_t {
   removes_at_once,    // an event ends before the rest of its entry (found by simulation)
   counts_supersteps,  // a removal or an erasure waits a fixed number of supersteps, which a long chain outlasts
   // tickets
-  admits_twice,          // a second scan of a ticket succeeds
-  keeps_returned_ticket, // the ticket of a seat that was refunded or exchanged stays valid
-  readmits_undone,       // a late copy of a scan that was undone checks the ticket in again
+  admits_twice,             // a second scan of a ticket succeeds
+  keeps_returned_ticket,    // the ticket of a seat that was refunded or exchanged stays valid
+  readmits_undone,          // a late copy of a scan that was undone checks the ticket in again
+  postponement_keeps_scans, // tickets stay checked in although their event is postponed
+  repeats_holder_message,   // a holder with several queue entries gets a message for each
+  rounds_refund_tax,        // each refund's tax is rounded by itself, so a full refund leaves some
   // best available and seats kept off sale
   best_ignores_claims,  // buyers of one entry are given the same seats
   best_crosses_aisle,   // seats on both sides of an aisle count as adjacent
@@ -220,6 +223,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(overlooks_moved), SLUICE_PLANTED(holds_withdrawn), SLUICE_PLANTED(sells_the_twin),
     SLUICE_PLANTED(charges_old_currency), SLUICE_PLANTED(grants_old_limit),
     SLUICE_PLANTED(admits_twice), SLUICE_PLANTED(keeps_returned_ticket), SLUICE_PLANTED(readmits_undone),
+    SLUICE_PLANTED(postponement_keeps_scans), SLUICE_PLANTED(repeats_holder_message), SLUICE_PLANTED(rounds_refund_tax),
     SLUICE_PLANTED(best_ignores_claims), SLUICE_PLANTED(best_crosses_aisle), SLUICE_PLANTED(file_withholds_again),
     SLUICE_PLANTED(rules_forget_pending),
     SLUICE_PLANTED(skips_route),

@@ -87,29 +87,10 @@ void area_cancellation::refund_late_owner(event_context& ctx, const refund_sourc
 }
 
 bool area_cancellation::walk_owners(event_context& ctx, const refund_sources& from) {
-  const auto& index = from.owners.index();
-  auto rows = index.is_complete ? owner_index::rows_per_step : unindexed_rows_per_step;
-  auto& walk = *walk_;
-  const auto& book = from.room.book();
   auto budget = from.sales.revenue() > 0 ? refund_capacity(from) : unpaid_sessions_per_step;
-  auto notify = [&](std::string user) {
-    ctx.send_to_session(std::move(user), areas_cancelled{walk.areas});
-    --budget;
-  };
-  for (; rows > 0 && budget > 0 && walk.done < book.last(); --rows) {
-    ++walk.done.value;
-    // Without the index, a person's last row stands for all.
-    if (index.is_complete ? index.holders.contains(walk.done) : book.find(book.user_of(walk.done)) == walk.done)
-      notify(std::string{book.user_of(walk.done)});
-  }
-  const auto& restored = from.owners.restored();
-  auto next = from.owners.restored_after(walk.after);
-  for (; rows > 0 && budget > 0 && next != restored.end(); --rows, ++next) {
-    walk.after = next->first;
-    if (next->first == next->second.reservation) // otherwise the entry of its hold
-      notify(next->second.owner());
-  }
-  return walk.done == book.last() && next == restored.end();
+  return from.owners.visit_holders(walk_->done, walk_->after, from.room.book(), budget, [&](std::string user) {
+    ctx.send_to_session(std::move(user), areas_cancelled{walk_->areas});
+  });
 }
 
 } // namespace sluice::domain

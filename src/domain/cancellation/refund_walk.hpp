@@ -18,8 +18,6 @@ constexpr milliseconds cancellation_step{100};
 
 /// How many sessions a step tells if they need no call to the provider.
 constexpr std::int64_t unpaid_sessions_per_step = 1'000;
-/// How many rows of the queue table a step reads without the index of owners.
-constexpr std::uint32_t unindexed_rows_per_step = 10'000;
 
 /// What a cancellation reads of its event.
 struct refund_sources {

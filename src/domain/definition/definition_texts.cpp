@@ -3,6 +3,7 @@
 #include "domain/definition/event_definition.hpp"
 #include "domain/definition/json_pointer.hpp"
 #include "domain/definition/sale_checks.hpp"
+#include "domain/definition/schedule_change.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
@@ -143,6 +144,13 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                             " " + d.currency + " is meant, write " + std::to_string(price * units) + " or \"" +
                             amount_text(price * units, d.currency) + "\""});
   }
+  if (d.tax.rate > 0 && d.tax.rate < 1'000)
+    doubts.push_back({"/tax", "is " + tax_rate_text(d.tax.rate) + " percent; if " + tax_rate_text(d.tax.rate * 100) +
+                                  " percent is meant, write " + tax_rate_text(d.tax.rate * 100)});
+  if (auto units = units_of(d.currency); d.fee.amount > 0 && d.fee.amount * 10 < units)
+    doubts.push_back({"/bookingFee", "is " + amount_text(d.fee.amount, d.currency) + " " + d.currency +
+                                         ", since whole numbers are minor units; write " +
+                                         amount_text(d.fee.amount * units, d.currency) + " if that is meant"});
   add_doubts_about_sale_settings(d, doubts);
   return doubts;
 }
@@ -175,6 +183,14 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
         {"/sale/opensAt",
          "is later than queue entries last: users who wait now lose their place before the sale opens. Set admission.waitingTtlSeconds to " +
              std::to_string((*after.sale_opens_at - now) / std::chrono::seconds{1} + 3'600) + " or more"});
+  schedule_change change{before.starts_at, after.starts_at};
+  change.set_venues(before.venue, after.venue);
+  if (level >= announcements_level && change.venue_moved() && after.notices != notice_languages::off)
+    doubts.push_back({"/venue", "has changed: all holders get a mail with the new venue"});
+  if (level >= announcements_level && after.tickets && change.readmits(now) &&
+      now + std::chrono::days{1} > before.starts_at)
+    doubts.push_back(
+        {"/startsAt", "is at least 3 hours later: all check-ins are undone, so that the tickets admit again"});
   // An empty deadline (never) compares as earlier than any time.
   if (after.cancel_until != before.cancel_until && after.cancel_deadline() < before.cancel_deadline())
     doubts.push_back({"/cancelUntil", "is stricter than before and also applies to existing reservations"});

@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/text/web_address.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/presentation_checks.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/privacy/retention.hpp"
 
@@ -65,7 +66,7 @@ void check_block(const event_definition& d, const section_definition& section, c
       const auto& seat = row.seats[s];
       auto seat_at = pointer_to(row_at + "/seats", s);
       if (c.printed) {
-        auto text = ticket_text(label_of(section), label_of(block), row.id, seat.number);
+        auto text = ticket_text(label_of(section), label_of(block), row.id, seat.number) + section.floor;
         if (auto [first, is_new] = seen.tickets.emplace(std::move(text), seat.id); !is_new)
           c.fail(seat_at + "/number", "is also that of '" + std::string{first->second} + "': tickets for it and '" +
                                           seat.id + "' would read the same, " + label_of(section) + ", " +
@@ -336,24 +337,6 @@ void check_identity(const event_definition& d, checker& c) {
         "needs `issuer` and `audience` beside `jwksUrl`, because the same keys sign tokens for the provider's other customers and applications");
 }
 
-void check_organiser(const organiser_look& o, checker& c) {
-  c.text("/organiser/name", o.name, 200);
-  bool is_colour = o.colour.size() == 7 && o.colour[0] == '#' &&
-                   o.colour.find_first_not_of("0123456789abcdef", 1) == std::string::npos;
-  if (!o.colour.empty() && !is_colour)
-    c.fail("/organiser/colour", "must be a colour such as \"#1a5fb4\", in quotes");
-  constexpr std::string_view kinds[] = {"png", "jpeg", "webp", "gif", "svg+xml"};
-  auto is_image = [&](std::string_view kind) {
-    return o.logo.starts_with("data:image/" + std::string{kind} + ";base64,");
-  };
-  if (o.logo.size() > logo_bytes_max * 4 / 3 + 100)
-    c.fail("/organiser/logo", "must be at most 64 KiB; a logo is shown 48 pixels high");
-  else if (!o.logo.empty() && std::none_of(std::begin(kinds), std::end(kinds), is_image))
-    c.fail("/organiser/logo",
-           "must be a PNG, JPEG, WebP, GIF or SVG image: the name of a file beside this one, which sluicectl "
-           "reads, or its bytes as data:image/png;base64,...");
-}
-
 } // namespace
 
 std::vector<definition_error> check(const event_definition& d, bool printed, std::uint32_t level) {
@@ -368,7 +351,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed, std
            "must not be longer than admission.waitingTtlSeconds: the first places would end before the sale opens");
   check_identity(d, c);
   c.text("/raffleValue", d.raffle_value, 200);
-  check_organiser(d.organiser, c);
+  check_presentation(d, c);
   check_lanes(d.lanes, c);
   check_origins(d.origins, c);
   check_limits(d.limits, c);
@@ -438,10 +421,6 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/origins/" + origin, "may call");
   for (const auto& limit : d.limits)
     put("/limits/" + key_of(limit), text_of(limit));
-  put("/organiser/name", d.organiser.name);
-  put("/organiser/colour", d.organiser.colour);
-  put("/organiser/logo",
-      d.organiser.logo.empty() ? std::string{} : "an image, " + hex_of(sha256(d.organiser.logo)).substr(0, 8));
   put("/startsAt", to_ms(d.starts_at));
   put("/timeZone", d.time_zone);
   if (d.sale_opens_at)
@@ -482,6 +461,7 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/areas/" + area.id + "/category", category(area.category));
   }
   flatten_sale_settings(d, flat);
+  flatten_presentation(d, flat);
   return flat;
 }
 

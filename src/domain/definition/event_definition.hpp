@@ -4,9 +4,11 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/billing/tax.hpp"
 #include "domain/definition/call_limit.hpp"
 #include "domain/definition/cancel_policy.hpp"
 #include "domain/definition/identity_provider.hpp"
+#include "domain/definition/plan_shape.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/definition/settings.hpp"
 #include "domain/definition/time_slot.hpp"
@@ -243,10 +245,12 @@ struct category_definition {
   bool waiting_list = false;
   bool lists_ticket_types = false; // only `ticket_types` are sold here, which may be none
   std::vector<std::string> ticket_types = {};
+  std::optional<tax_rule> tax = std::nullopt; // empty: the event's; since `billing_level`
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.name)(3, m.price);
-    f(80, m.limit_per_user)(81, m.eligible)(82, m.waiting_list)(83, m.lists_ticket_types)(84, m.ticket_types);
+    f(80, m.limit_per_user)(81, m.eligible)(82, m.waiting_list)(83, m.lists_ticket_types)(84, m.ticket_types)(240,
+                                                                                                              m.tax);
   }
 
   friend bool operator==(const category_definition&, const category_definition&) = default;
@@ -294,8 +298,9 @@ struct section_definition {
   std::string id;
   std::string name;
   std::vector<block_definition> blocks;
+  std::string floor = {}; // its name; since `places_level`
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.blocks); }
+  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.blocks)(240, m.floor); }
 
   friend bool operator==(const section_definition&, const section_definition&) = default;
 };
@@ -333,6 +338,22 @@ struct organiser_look {
 };
 
 constexpr std::size_t logo_bytes_max = 64 * 1024;
+
+/// Who sells, and how buyers reach them. Since `billing_level`.
+struct organiser_details {
+  std::string email;
+  std::string phone;
+  std::string website;
+  std::string terms;              // a URL
+  std::string privacy;            // likewise
+  std::vector<std::string> legal; // lines: registered name, address, tax number
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.email)(2, m.phone)(3, m.website)(4, m.terms)(5, m.privacy)(6, m.legal);
+  }
+
+  friend bool operator==(const organiser_details&, const organiser_details&) = default;
+};
 
 /// A line of its own for people with an access code.
 struct lane_definition {
@@ -387,6 +408,7 @@ struct event_definition {
   bool tickets = false;
   contact_policy contact = contact_policy::off;
   bool internal_tokens = false;
+  contact_policy buyer_name = contact_policy::off;
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -406,6 +428,12 @@ struct event_definition {
   std::optional<plan_point> focal_point; // absent: front centre
   series_link series;
   std::uint32_t retention_seconds = 0; // see privacy/retention.hpp; 0: people are kept
+  // Since feature level 6.
+  std::vector<plan_shape> shapes;
+  organiser_details seller;
+  tax_rule tax;
+  std::string tax_name; // empty: VAT
+  booking_fee fee;
 
   bool pays_externally() const { return payment == external_payment; }
 
@@ -527,6 +555,10 @@ inline constexpr setting<event_definition> event_table[] = {
                                              "sign, but a backend cannot verify them offline")
         .since(sale_settings_level)
         .omitted_by_default(),
+    choice<&event_definition::buyer_name>(36, "buyerName", contact_words,
+                                          "whether the checkout asks for the buyer's name, for tickets and receipts")
+        .since(billing_level)
+        .omitted_by_default(),
 };
 
 void event_definition::fields(auto& m, auto& f) {
@@ -541,6 +573,8 @@ void event_definition::fields(auto& m, auto& f) {
   f.unless(identity_provider{}, 73, m.provider);
   f(80, m.buyer_groups)(81, m.ticket_types)(82, m.groups)(83, m.off_sale)(84, m.focal_point);
   f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
+  f(240, m.shapes).unless(organiser_details{}, 241, m.seller).unless(tax_rule{}, 242, m.tax)(243, m.tax_name);
+  f.unless(booking_fee{}, 244, m.fee);
 }
 
 /// By lane, that of everybody without a code first.

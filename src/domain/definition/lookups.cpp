@@ -27,7 +27,7 @@ bool uses_routed_holds(const event_definition& d) {
     return a.limit_per_user != 0 || !a.slots.empty() || !a.eligible.empty() || a.cancelled;
   };
   auto group_has_rules = [](const area_group_definition& g) { return g.limit_per_user != 0; };
-  return !d.ticket_types.empty() || d.credits_per_user != 0 || has_waiting_lists(d) ||
+  return !d.ticket_types.empty() || d.credits_per_user != 0 || has_waiting_lists(d) || has_tax_or_fee(d) ||
          std::ranges::any_of(d.categories, category_has_rules) || std::ranges::any_of(d.areas, area_has_rules) ||
          std::ranges::any_of(d.groups, group_has_rules);
 }
@@ -44,6 +44,33 @@ std::uint32_t sale_settings_level_of(const event_definition& d) {
     return row.number >= first_sale_setting && row.get(d) != row.usual();
   };
   return is_new || std::ranges::any_of(event_table, is_new_setting) ? sale_settings_level : 1;
+}
+
+bool has_floors_or_shapes(const event_definition& d) {
+  return !d.shapes.empty() || std::ranges::any_of(d.sections, [](const auto& s) { return !s.floor.empty(); });
+}
+
+bool has_tax_or_fee(const event_definition& d) {
+  return d.fee.amount > 0 ||
+         std::ranges::any_of(d.categories, [&d](const auto& c) { return tax_in_category(d, c).rate > 0; });
+}
+
+bool has_billing_settings(const event_definition& d) {
+  return d.seller != organiser_details{} || d.tax != tax_rule{} || !d.tax_name.empty() || d.fee != booking_fee{} ||
+         std::ranges::any_of(d.categories, [](const auto& c) { return c.tax.has_value(); });
+}
+
+const tax_rule& tax_in_category(const event_definition& d, const category_definition& category) {
+  return category.tax ? *category.tax : d.tax;
+}
+
+price_breakdown breakdown_in(const event_definition& d, const category_definition& category) {
+  auto rate = tax_in_category(d, category).rate;
+  return {rate, d.fee.amount, d.fee.amount == 0 ? 0 : d.fee.tax ? d.fee.tax->rate : rate};
+}
+
+std::int64_t with_fee(const event_definition& d, std::int64_t price) {
+  return price > 0 ? price + d.fee.amount : 0;
 }
 
 buyer_group_mask mask_of(const event_definition& d, std::span<const std::string> groups) {

@@ -20,7 +20,8 @@ const Item* find_by_id(const std::vector<Item>& items, std::string_view id) {
   return found == items.end() ? nullptr : &*found;
 }
 
-/// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists or a cancelled area.
+/// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists, a cancelled area,
+/// tax or a fee.
 bool uses_routed_holds(const event_definition& definition);
 
 /// Whether any area or category has a waiting list.
@@ -28,6 +29,17 @@ bool has_waiting_lists(const event_definition& definition);
 
 /// `sale_settings_level` if the definition uses anything of sale_settings.hpp or `capacity: 0`, otherwise 1.
 std::uint32_t sale_settings_level_of(const event_definition& definition);
+
+bool has_floors_or_shapes(const event_definition& definition);
+bool has_tax_or_fee(const event_definition& definition);
+/// Those, or anything else that needs `billing_level` and is not in `event_table`.
+bool has_billing_settings(const event_definition& definition);
+
+const tax_rule& tax_in_category(const event_definition& definition, const category_definition& category);
+/// What the price of a ticket in this category includes, unless it is free.
+price_breakdown breakdown_in(const event_definition& definition, const category_definition& category);
+/// What a buyer pays for a ticket that has this price in the event file.
+std::int64_t with_fee(const event_definition& definition, std::int64_t price);
 
 /// The bits of these buyer groups. Unknown ids are ignored.
 buyer_group_mask mask_of(const event_definition& definition, std::span<const std::string> groups);

@@ -3,9 +3,11 @@
 #include "base/core/planted.hpp"
 #include "domain/definition/kept_places.hpp"
 #include "domain/definition/kept_seats.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/seating/off_sale.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -15,6 +17,19 @@ namespace sluice::domain {
 namespace {
 
 constexpr std::size_t categories_ever = 10'000;
+constexpr std::size_t tax_rates_ever = 30;
+
+std::vector<std::uint32_t> tax_rates_after(const placed_event* before, const event_definition& d) {
+  std::set<std::uint32_t> rates;
+  if (before != nullptr)
+    rates.insert(before->tax_rates.begin(), before->tax_rates.end());
+  for (const auto& category : d.categories) {
+    auto includes = breakdown_in(d, category);
+    rates.insert({includes.tax_rate, includes.fee_tax_rate});
+  }
+  rates.erase(0);
+  return {rates.begin(), rates.end()};
+}
 
 /// Old seats keep their index; new ones are appended; those no longer named are retired. `numbers`: of the categories.
 std::vector<placed_seat> place_seats(const std::vector<placed_seat>& before, const block_definition& block,
@@ -104,6 +119,10 @@ public:
     bool in_sale = taken_ ? taken_->any() : sold_anywhere();
     if (before_ && before_->definition.currency != definition.currency && in_sale)
       return error{errc::event_in_sale, "the currency cannot change once seats are held or sold"};
+    made_.tax_rates = tax_rates_after(before_, definition);
+    if (made_.tax_rates.size() > tax_rates_ever)
+      return error{errc::event_in_sale, "an event can have at most " + std::to_string(tax_rates_ever) +
+                                            " tax rates, including those of its earlier files"};
     made_.definition = definition;
     place_off_sale(before_, made_);
     return std::move(made_);

@@ -98,7 +98,7 @@ struct plan_point {
   friend bool operator==(const plan_point&, const plan_point&) = default;
 };
 
-/// Whether the checkout asks for an e-mail address.
+/// Whether the checkout asks for an e-mail address, or for a name.
 enum class contact_policy : std::uint8_t { off = 0, optional = 1, required = 2 };
 
 inline constexpr std::string_view contact_words[] = {"off", "optional", "required"};

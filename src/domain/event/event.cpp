@@ -16,7 +16,7 @@ event::event(event_number number, event_head head, waiting_room room)
       seats_{std::move(head.seats)}, routing_{std::move(head.routing)}, waitlists_{std::move(head.waitlists)},
       owners_{std::move(head.owners)}, sales_{head.sales}, payments_{head.payments}, ranking_{head.ranking},
       cancellation_{std::move(head.cancellation)}, cancelled_areas_{std::move(head.cancelled_areas)},
-      retention_{head.retention}, requests_{std::move(head.requests)} {}
+      messages_{std::move(head.messages)}, retention_{head.retention}, requests_{std::move(head.requests)} {}
 
 event_head_view event::head() const {
   return {.placement = placement_.state(),
@@ -37,6 +37,7 @@ event_head_view event::head() const {
           .cancellation = cancellation_.state(),
           .cancelled_areas = cancelled_areas_.state(),
           .retention = retention_.state(),
+          .messages = messages_.state(),
           .requests = requests_};
 }
 
@@ -98,7 +99,7 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
   auto refunds = for_refunds(now);
   for (auto due : {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
                    waitlists_.next_deadline(now.log, sale.phase), announcement_.next_deadline(),
-                   schedule_.next_deadline(definition(), now)})
+                   messages_.next_deadline(), schedule_.next_deadline(definition(), now)})
     if (due)
       next = next ? std::min(*next, *due) : due;
   return next;

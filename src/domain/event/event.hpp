@@ -1,6 +1,7 @@
 // One performance on sale. Its features are components that own their state; see the table in domain/README.md.
 #pragma once
 
+#include "domain/announcements/holder_messenger.hpp"
 #include "domain/cancellation/area_cancellation.hpp"
 #include "domain/cancellation/event_cancellation.hpp"
 #include "domain/catalogue/ranking_reporter.hpp"
@@ -54,6 +55,7 @@ struct basic_event_head {
   Part<event_cancellation::stored> cancellation;
   Part<area_cancellation::stored> cancelled_areas;
   Part<retention_tracker::stored> retention;
+  Part<holder_messenger::stored> messages;
   Part<request_memory> requests;
 };
 
@@ -181,6 +183,7 @@ private:
   ranking_reporter ranking_;
   event_cancellation cancellation_;
   area_cancellation cancelled_areas_;
+  holder_messenger messages_;
   retention_tracker retention_;
   request_memory requests_; // of operators
   // These three have no stored state.

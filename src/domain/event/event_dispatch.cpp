@@ -106,6 +106,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const check_ins_changed& t) { sales_.add(ctx, t); },
       [&](const count_received& t) { ranking_.acknowledge(t.sequence); },
       [&](const check_assignment& t) { owners_.resolve_assignment(ctx, t); },
+      [&](const message_holders& c) { messages_.on(ctx, c, cancellation_.is_cancelled()); },
       // Waiting lists
       [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book()); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
@@ -130,6 +131,7 @@ void event::on(event_context& ctx, const pulse&) {
   cancellation_.advance(ctx, for_refunds(ctx.now()));
   announcement_.advance(
       ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(), owners_});
+  messages_.advance(ctx, owners_, queue_.book(), schedule_announcement::people_per_step(current, room()));
   cancelled_areas_.advance(ctx, for_refunds(ctx.now()));
   waitlists_.advance(ctx, current, offer_screen(ctx));
 }
@@ -278,6 +280,7 @@ void event::remove(event_context& ctx, const std::string& by) {
   ranking_ = {};
   cancellation_ = {};
   cancelled_areas_ = {};
+  messages_ = {};
   retention_ = {};
   requests_ = {};
   board_.discard_changes();

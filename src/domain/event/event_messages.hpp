@@ -9,6 +9,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
+#include "domain/announcements/message_types.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/event/check_messages.hpp"
@@ -46,13 +47,13 @@ struct define_event {
   }
 
   std::uint32_t level() const {
-    if (after_restore)
-      return accounts_level;
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
     return std::max({is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
                      definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
+                     after_restore ? accounts_level : 1u, has_floors_or_shapes(definition) ? places_level : 1u,
+                     has_billing_settings(definition) ? billing_level : 1u,
                      definition.retention_seconds == 0 ? 1u : erasure_level,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
@@ -392,7 +393,7 @@ using event_message = large_variant<std::variant<
     note_warm_up, check_refund, cancel_event, cap_admission, route_hold, types_changed, check_restore, owner_changed,
     check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
     leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users, deferred_erasure,
-    session_released, note_retention, end_visits>>;
+    session_released, note_retention, end_visits, message_holders>>;
 
 /// The user's own ticket.
 struct ask_ticket {

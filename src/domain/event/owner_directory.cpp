@@ -7,6 +7,28 @@
 
 namespace sluice::domain {
 
+bool owner_directory::visit_holders(ticket_number& done, std::optional<reservation_id>& after, const ticket_book& book,
+                                    std::int64_t budget, const std::function<void(std::string)>& visit) const {
+  auto rows = index().is_complete ? owner_index::rows_per_step : unindexed_rows_per_step;
+  for (; rows > 0 && budget > 0 && done < book.last(); --rows) {
+    ++done.value;
+    // Without the index, a person's last row stands for all.
+    if (index().is_complete ? index().holders.contains(done) : book.find(book.user_of(done)) == done) {
+      visit(std::string{book.user_of(done)});
+      --budget;
+    }
+  }
+  auto next = restored_after(after);
+  for (; rows > 0 && budget > 0 && next != restored().end(); --rows, ++next) {
+    after = next->first;
+    if (next->first == next->second.reservation) { // otherwise the entry of its hold
+      visit(next->second.owner());
+      --budget;
+    }
+  }
+  return done == book.last() && next == restored().end();
+}
+
 reply owner_directory::owner_of(const reservation_id& id, const ticket_book& book) const {
   if (auto known = restored().find(id); known != restored().end())
     return owner_reply{known->second.owner()};

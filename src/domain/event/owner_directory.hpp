@@ -7,6 +7,7 @@
 #include "domain/privacy/alias.hpp"
 #include "domain/queue/ticket_book.hpp"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -54,6 +55,11 @@ public:
   restored_table::const_iterator restored_after(const std::optional<reservation_id>& last) const {
     return last ? restored().upper_bound(*last) : restored().begin();
   }
+
+  /// One step of a walk over all who may have a hold or a booking: first the rows of the queue table after `done`, then the
+  /// restored reservations after `after`. It visits at most `budget`, and may visit a user again. True: the walk is complete.
+  bool visit_holders(ticket_number& done, std::optional<reservation_id>& after, const ticket_book& book,
+                     std::int64_t budget, const std::function<void(std::string)>& visit) const;
 
   reply owner_of(const reservation_id& id, const ticket_book& book) const;
   /// The users who may have a reservation whose id names this queue entry.

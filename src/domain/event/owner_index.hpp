@@ -37,6 +37,9 @@ private:
   std::vector<std::uint64_t> words_;
 };
 
+/// How many rows of the queue table a step of a walk reads without the index.
+constexpr std::uint32_t unindexed_rows_per_step = 10'000;
+
 /// Has rows instead of names, so an erasure need not change it. Owners without a queue entry are in `owner_directory`.
 struct owner_index {
   /// A walk may test so many rows in one step.

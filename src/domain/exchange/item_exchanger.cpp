@@ -1,6 +1,7 @@
 #include "domain/exchange/item_exchanger.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/refund_ledger.hpp"
 
@@ -117,6 +118,7 @@ void item_exchanger::change_booking(items_exchanged change, const hold_spec& spe
   // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
   bool is_refunded = spec.terms.is_frozen && r->pays_out(change.source);
   refund.amount = is_refunded ? 0 : std::min(price_of(change.gave) - new_price, r->left());
+  refund.given_up = shares_given_up(change.gave, change.took);
   refund.source = change.source;
   refund.reason = change.reason;
   refund.by = change.by;

@@ -49,6 +49,7 @@ void checkout_handler::start(reservation_handle r, checkout_terms terms) {
   r->pay.checkout = checkout_progress{};
   r->pay.checkout->terms = std::move(terms);
   r->pay.checkout->began = ctx_.now.log;
+  r->pay.checkout->names_buyer = !r->contact.email.empty() && ctx_.now.level >= billing_level;
   if (r->pay.method == payment_method::external) {
     start_buyer_time(*r);
     ctx_.tell_event(charges_changed{.checkouts = 1, .begun = 1});

@@ -72,7 +72,7 @@ struct book_external {
     f.unless(buyer_contact{}, 160, m.contact);
   }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const { return contact.name.empty() ? accounts_level : billing_level; }
 };
 
 /// Command of the shop's server: the checkout ended without a payment. The hold goes on if it has time left.

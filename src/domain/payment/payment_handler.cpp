@@ -125,7 +125,8 @@ reservation_handle payment_handler::reserve(pending_pin& pin) {
   r.pay.card = std::move(c.card);
   r.pay.account = std::move(c.account);
   r.order_id = std::move(pin.order_id);
-  r.contact = {clipped(c.contact.email, email_bytes_max), c.contact.muted};
+  r.contact = {clipped(c.contact.email, email_bytes_max), c.contact.muted,
+               clipped(c.contact.name, guest_name_bytes_max)};
   if (ctx_.now.level >= payment_recovery_level)
     r.pay.hold = kept_hold{h.deadline, h.expires, std::move(h.extended_by), h.declined};
   return reservations_.add(ctx_, c.reservation, std::move(r));

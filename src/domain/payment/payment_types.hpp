@@ -191,13 +191,15 @@ struct refund_record {
   /// Part of its id, because a restored cluster uses numbers again: when it was made, or when the event or area was cancelled.
   /// Zero below feature level 6.
   wall_time stamp{};
-  wall_time replacement_stamp{}; // of `replaced_by`
+  wall_time replacement_stamp{};           // of `replaced_by`
+  std::vector<amount_share> given_up = {}; // of an exchange of items with tax or a fee: what it refunds
 
   bool is_owed() const { return state == refund_state::failed || state == refund_state::uncertain; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
     f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);
+    f(15, m.given_up);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;
@@ -227,10 +229,11 @@ struct payment_report {
   std::optional<std::int64_t> refunded = std::nullopt; // all pending and succeeded refunds together
   std::vector<refund_report> refunds = {};             // those that the answer names, not necessarily all
   dispute_state dispute{};
+  std::int64_t lost_to_disputes = 0; // what lost disputes have taken
 
   static void fields(auto& m, auto& f) {
     f.unless(provider_ref{}, 1, m.ref)(2, m.redirect_url)(3, m.amount)(4, m.currency)(5, m.mode)(6, m.refunded);
-    f(7, m.refunds)(8, m.dispute);
+    f(7, m.refunds)(8, m.dispute)(9, m.lost_to_disputes);
   }
 
   friend bool operator==(const payment_report&, const payment_report&) = default;
@@ -251,10 +254,11 @@ struct charge_details {
   std::int64_t paid = 0;            // the whole payment
   std::int64_t refunded_before = 0; // by the refunds that the session knows the provider has
   bool is_rest = false;             // refund whatever is left: less than the charge's amount if the provider has less
+  std::string email = {};           // of `open`: the buyer's, for the provider's page; since feature level 6
 
   static void fields(auto& m, auto& f) {
     f.unless(payment_account{}, 1, m.account).unless(provider_ref{}, 2, m.ref)(3, m.method)(4, m.generation)(5, m.hold);
-    f(6, m.created)(7, m.checkout)(8, m.refund_number)(9, m.paid)(10, m.refunded_before)(11, m.is_rest);
+    f(6, m.created)(7, m.checkout)(8, m.refund_number)(9, m.paid)(10, m.refunded_before)(11, m.is_rest)(12, m.email);
   }
 
   friend bool operator==(const charge_details&, const charge_details&) = default;

@@ -69,6 +69,8 @@ void call_provider(reservation_handle r, charge_step step) {
     call.parts = r->parts;
   if (ctx.now.level >= accounts_level)
     call.details = details_of(*r, step);
+  if (step == charge_step::open && r->pay.checkout->names_buyer)
+    call.details->email = r->contact.email;
   ctx.out.emplace_back(std::move(call));
 }
 

@@ -147,11 +147,14 @@ void update_refunds(reservation_handle r, const note_provider_change& c) {
     add_refund(r, made_at_provider(unexplained, refund_state::succeeded, {}), true);
 }
 
-void update_dispute(reservation_handle r, dispute_state reported) {
+void update_dispute(reservation_handle r, const payment_report& report) {
+  auto reported = report.dispute;
   bool has_appeals = r.context().now.level >= appeals_level;
   bool was_disputed = r->is_disputed();
   r->dispute = reported;
-  r.record_note(dispute_note(reported));
+  bool has_amount = reported == dispute_state::lost && r.context().now.level >= billing_level;
+  r.record_note(dispute_note(reported), {},
+                has_amount ? std::clamp<std::int64_t>(report.lost_to_disputes, 0, 2 * r->amount) : 0);
   bool is_money_back = was_disputed && !r->is_disputed() && has_appeals;
   for (auto& refund : r->refunds) {
     if (!has_appeals) { // with them, `advance_refunds` settles all that is owed
@@ -182,7 +185,7 @@ void apply_provider_change(reservation_handle r, const note_provider_change& c) 
   if (has_records)
     update_refunds(r, c);
   if ((has_records || (has_provider && r->is_cancelled_without_record())) && changes_dispute(*r, c))
-    update_dispute(r, c.report.dispute);
+    update_dispute(r, c.report);
   if (ctx.out.size() > effects_before)
     advance_refunds(r);
   r.respond();

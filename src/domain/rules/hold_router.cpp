@@ -151,7 +151,7 @@ std::variant<std::vector<bool>, refusal> hold_router::categories_for(const best_
 std::vector<priced_part> hold_router::price_sold(const std::vector<wanted_part>& parts) const {
   auto items = items_in(parts).value_or(std::vector<line_item>{});
   for (auto& item : items)
-    item.price = prices_.price_of_sold(rules_, item);
+    prices_.price_sold(rules_, item);
   return parts_of(std::move(items));
 }
 

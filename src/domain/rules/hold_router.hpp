@@ -47,6 +47,8 @@ public:
   /// Parts that were sold before a restore, at today's prices. The definition must have them.
   std::vector<priced_part> price_sold(const std::vector<wanted_part>& parts) const;
 
+  const price_list& prices() const { return prices_; }
+
   void note_granted(const route_hold& t, std::vector<line_item> items);
 
   /// Whether a hold was granted in this entry for a box office booking with this id.

@@ -46,6 +46,7 @@ std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<
       auto& moved = priced.emplace_back(item);
       moved.quantity = std::min(old.quantity, item.quantity);
       moved.price = old.price;
+      moved.includes = old.includes;
       old.quantity -= moved.quantity;
       item.quantity -= moved.quantity;
     }
@@ -168,7 +169,7 @@ std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, cons
 }
 
 std::vector<priced_part> hold_routing::price_restored(const event_context& ctx, const std::vector<wanted_part>& parts) {
-  if (!names_types(parts))
+  if (!names_types(parts) && !has_tax_or_fee(ctx.definition()))
     return {};
   router_.prepare(ctx.placement(), ctx.entry());
   return router_.price_sold(parts);
@@ -193,10 +194,16 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
   if (auto why = router_.decide(buyer, types_taken_, *items))
     return why;
   if (t.wish.terms.is_complimentary)
-    for (auto& item : *items)
+    for (auto& item : *items) {
       item.price = 0;
-  priced =
-      parts_of(t.wish.terms.is_booking ? at_paid_prices(std::move(*items), std::move(buyer.gives)) : std::move(*items));
+      item.includes = {};
+    }
+  if (t.wish.terms.is_booking) {
+    *items = at_paid_prices(std::move(*items), buyer.gives);
+    if (auto why = router_.prices().why_tax_differs(buyer.gives, *items))
+      return why;
+  }
+  priced = parts_of(std::move(*items));
   return std::nullopt;
 }
 

@@ -11,10 +11,11 @@ namespace {
 
 void add_places(priced_part& part, line_item& item) {
   part.quantity += item.quantity;
-  if (!part.places.empty() && part.places.back().type == item.type && part.places.back().price == item.price)
-    part.places.back().quantity += item.quantity;
+  auto* last = part.places.empty() ? nullptr : &part.places.back();
+  if (last != nullptr && last->type == item.type && last->price == item.price && last->includes == item.includes)
+    last->quantity += item.quantity;
   else
-    part.places.push_back({std::move(item.type), item.quantity, item.price});
+    part.places.push_back({std::move(item.type), item.quantity, item.price, item.includes});
 }
 
 } // namespace
@@ -23,9 +24,10 @@ std::vector<line_item> items_of(const std::vector<priced_part>& parts) {
   std::vector<line_item> items;
   for (const auto& part : parts) {
     for (const auto& seat : part.seats)
-      items.push_back({part.block, false, seat.seat, 1, seat.category, seat.type, seat.price});
+      items.push_back({part.block, false, seat.seat, 1, seat.category, seat.type, seat.price, seat.includes});
     for (const auto& places : part.places)
-      items.push_back({part.block, true, 0, places.quantity, part.category, places.type, places.price});
+      items.push_back(
+          {part.block, true, 0, places.quantity, part.category, places.type, places.price, places.includes});
     if (part.area && part.places.empty())
       items.push_back({part.block, true, 0, part.quantity, part.category, {}, part.price});
   }
@@ -45,10 +47,11 @@ std::vector<priced_part> parts_of(std::vector<line_item> items) {
     if (item.area)
       add_places(parts.back(), item);
     else
-      parts.back().seats.push_back({item.seat, item.category, item.price, std::move(item.type)});
+      parts.back().seats.push_back({item.seat, item.category, item.price, std::move(item.type), item.includes});
   }
   for (auto& part : parts)
-    if (part.places.size() == 1 && part.places.front().type.empty())
+    if (part.places.size() == 1 && part.places.front().type.empty() &&
+        part.places.front().includes == price_breakdown{})
       part.places.clear();
   return parts;
 }

@@ -29,7 +29,7 @@ public:
   std::optional<refusal> add(const line_item& item) {
     const auto& category = prices_.categories_.at(item.category);
     if (item.type.empty() && category.by_type.empty()) {
-      priced.emplace_back(item).price = category.own;
+      category.set_price(priced.emplace_back(item), category.own);
       return std::nullopt;
     }
     std::optional<refusal> why;
@@ -45,8 +45,10 @@ public:
       auto count = static_cast<std::uint32_t>(std::min<std::int64_t>(left, room_[t]));
       room_[t] -= count;
       left -= count;
-      if (count > 0)
-        priced.push_back({item.block, item.area, item.seat, count, item.category, type.id, *category.by_type[t]});
+      if (count > 0) {
+        priced.push_back({item.block, item.area, item.seat, count, item.category, type.id});
+        category.set_price(priced.back(), *category.by_type[t]);
+      }
       if (left > 0)
         why = refuse(errc::ticket_type_sold_out, " has too few tickets left", type, item);
     }
@@ -90,6 +92,7 @@ price_list::price_list(const placed_event& placed) {
     if (found == defined.end())
       continue;
     prices.own = found->second->price;
+    prices.includes = breakdown_in(placed.definition, *found->second);
     for (const auto& type : placed.definition.ticket_types)
       prices.by_type.push_back(price_of(type, *found->second));
     if (std::none_of(prices.by_type.begin(), prices.by_type.end(), [](const auto& price) { return price.has_value(); }))
@@ -109,12 +112,43 @@ std::optional<refusal> price_list::assign(const rule_set& rules, const buyer_pos
   return std::nullopt;
 }
 
-std::int64_t price_list::price_of_sold(const rule_set& rules, const line_item& item) const {
+void price_list::category_prices::set_price(line_item& item, std::int64_t listed) const {
+  item.includes = listed > 0 ? includes : price_breakdown{};
+  item.price = listed + item.includes.fee;
+}
+
+void price_list::price_sold(const rule_set& rules, line_item& item) const {
   const auto& category = categories_.at(item.category);
   for (std::size_t t = 0; t < category.by_type.size(); ++t)
     if (rules.types[t].id == item.type && category.by_type[t])
-      return *category.by_type[t];
-  return category.own;
+      return category.set_price(item, *category.by_type[t]);
+  category.set_price(item, category.own);
+}
+
+std::optional<refusal> price_list::why_tax_differs(const std::vector<line_item>& gives,
+                                                   const std::vector<line_item>& takes) const {
+  auto total = [](const std::vector<line_item>& items, auto counts) {
+    std::int64_t sum = 0;
+    for (const auto& item : items)
+      sum += counts(item) ? item.price * item.quantity : 0;
+    return sum;
+  };
+  auto always = [](const line_item&) { return true; };
+  if (total(takes, always) > total(gives, always))
+    return std::nullopt; // the session refuses a dearer booking
+  for (const auto& taken : takes) {
+    auto has_rate = [&taken](const line_item& item) { return item.includes.tax_rate == taken.includes.tax_rate; };
+    // The rate of the category counts too, since the event file may have changed it after the payment.
+    auto pays_for_it = [&](const line_item& given) {
+      return has_rate(given) || categories_.at(given.category).includes.tax_rate == taken.includes.tax_rate;
+    };
+    if (total(takes, has_rate) > total(gives, pays_for_it))
+      return refusal{
+          errc::not_exchangeable,
+          "the new items have another tax rate than the old ones; buy them separately, and return the old ones",
+          {}};
+  }
+  return std::nullopt;
 }
 
 } // namespace sluice::domain

@@ -1,4 +1,4 @@
-// What each ticket type costs in each category, and who gets which type.
+// What each ticket type costs in each category, with fee and tax, and who gets which type.
 #pragma once
 
 #include "domain/rules/rule_check.hpp"
@@ -23,13 +23,21 @@ public:
   std::optional<refusal> assign(const rule_set& rules, const buyer_position& buyer, const type_counts& taken,
                                 std::vector<line_item>& items) const;
 
-  /// The price of a ticket that is already sold: that of its type, or else that of its category.
-  std::int64_t price_of_sold(const rule_set& rules, const line_item& item) const;
+  /// Gives a ticket that is already sold the price of its type, or else that of its category.
+  void price_sold(const rule_set& rules, line_item& item) const;
+
+  /// A booking's tax is that of its payment, so an exchange must not bring in another rate.
+  std::optional<refusal> why_tax_differs(const std::vector<line_item>& gives,
+                                         const std::vector<line_item>& takes) const;
 
 private:
   struct category_prices {
     std::int64_t own = 0;
     std::vector<std::optional<std::int64_t>> by_type = {}; // as `rule_set::types`; empty: no type is sold here
+    price_breakdown includes = {};                         // of a ticket that is not free
+
+    /// `listed`: the price in the event file, which is without the fee.
+    void set_price(line_item& item, std::int64_t listed) const;
   };
 
   class assignment;

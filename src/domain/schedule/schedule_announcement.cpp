@@ -7,31 +7,58 @@
 
 namespace sluice::domain {
 
+namespace {
+
+/// As in "startsAt, venue".
+std::string moved_settings(const schedule_change& change) {
+  std::string names;
+  for (auto [has_moved, name] : {std::pair{change.start_moved(), "startsAt"},
+                                 {change.opening_moved(), "sale.opensAt"},
+                                 {change.venue_moved(), "venue"}})
+    if (has_moved)
+      names.append(names.empty() ? "" : ", ").append(name);
+  return names;
+}
+
+} // namespace
+
 void schedule_announcement::follow_definition(event_context& ctx, const event_definition& before, const std::string& by,
                                               ticket_number last_row) {
   const auto& d = ctx.definition();
   schedule_change change{before.starts_at, d.starts_at, before.sale_opens_at, d.sale_opens_at};
-  if (!ctx.is_active(queue_rules_level) || (!change.start_moved() && !change.opening_moved()))
+  bool is_current = ctx.is_active(announcements_level);
+  if (is_current)
+    change.set_venues(before.venue, d.venue);
+  auto moved = moved_settings(change);
+  if (!ctx.is_active(queue_rules_level) || moved.empty())
     return;
-  const char* moved = !change.opening_moved() ? "startsAt"
-                      : change.start_moved()  ? "startsAt, sale.opensAt"
-                                              : "sale.opensAt";
-  ctx.record_change("rescheduled", by, moved);
+  ctx.record_change("rescheduled", by, std::move(moved));
   auto is_ahead = [&](const std::optional<wall_time>& opens) { return opens && *opens > ctx.now().wall; };
-  bool concerns_queue = change.start_moved() || is_ahead(change.opens_before) || is_ahead(change.opens_at);
-  if (d.notices == notice_languages::off || (!concerns_queue && !walk_))
+  bool tells_buyers = change.start_moved() || change.venue_moved();
+  bool concerns_people = tells_buyers || is_ahead(change.opens_before) || is_ahead(change.opens_at);
+  auto readmits_until = is_current && d.tickets && change.readmits(ctx.now().wall) ? ctx.now().wall : wall_time{};
+  if (walk_)
+    readmits_until = std::max(readmits_until, walk_->readmits_until);
+  if ((d.notices == notice_languages::off && readmits_until == wall_time{}) || (!concerns_people && !walk_))
     return;
-  bool tells_buyers = change.start_moved();
   if (walk_) { // some people only know the schedule from before the unfinished announcement
     change.starts_before = walk_->change.starts_before;
     change.opens_before = walk_->change.opens_before;
+    if (const auto& first = walk_->change.venue_before; !first.empty())
+      change.set_venues(first == d.venue ? before.venue : first, d.venue);
     tells_buyers = tells_buyers || walk_->tells_buyers;
   }
-  walk_ = announcement_walk{change, tells_buyers, {}, last_row, std::nullopt, ctx.now().log + milliseconds{1}};
+  walk_ = announcement_walk{change,        tells_buyers, {}, last_row, std::nullopt, ctx.now().log + milliseconds{1},
+                            readmits_until};
+}
+
+std::uint32_t schedule_announcement::people_per_step(event_phase phase, const waiting_room& room) {
+  return is_admitting(phase) && room.present() > 0 ? 5 : 100;
 }
 
 void schedule_announcement::advance(event_context& ctx, const sources& from) {
-  if (from.is_cancelled || ctx.definition().notices == notice_languages::off)
+  bool is_silent = ctx.definition().notices == notice_languages::off;
+  if (from.is_cancelled || (is_silent && walk_ && walk_->readmits_until == wall_time{}))
     walk_.reset();
   if (!walk_ || ctx.now().log < walk_->due)
     return;
@@ -39,8 +66,7 @@ void schedule_announcement::advance(event_context& ctx, const sources& from) {
   walk.due = ctx.now().log + step_interval;
   const auto& book = from.room.book();
   auto rows = rows_per_step;
-  // Notices of turns share the feed with these, and are worthless if they wait behind a backlog.
-  std::uint32_t people = is_admitting(from.phase) && from.room.present() > 0 ? 5 : 100;
+  auto people = people_per_step(from.phase, from.room);
   for (; rows > 0 && people > 0 && walk.done < walk.last; --rows) {
     ++walk.done.value;
     auto user = book.user_of(walk.done);
@@ -61,7 +87,12 @@ void schedule_announcement::advance(event_context& ctx, const sources& from) {
     walk.after = next->first;
     const auto& [reservation, user] = next->second;
     if (next->first == reservation && !user.empty() && !book.find(user) && walk.tells_buyers) {
-      ctx.send_to_session(user, event_rescheduled{walk.change, {}, reservation});
+      tell_session(ctx, user, {}, reservation);
+      --people;
+    } else if (next->first == reservation && user.empty() && walk.readmits_until != wall_time{}) {
+      // Nobody can be told, but its tickets are scanned like any others.
+      ctx.send_to_session(next->second.owner(),
+                          event_rescheduled{walk.change, {}, reservation, walk.readmits_until, true});
       --people;
     }
   }
@@ -71,9 +102,15 @@ void schedule_announcement::advance(event_context& ctx, const sources& from) {
 
 void schedule_announcement::notify(event_context& ctx, std::string user, ticket_number live, bool has_bookings) const {
   if (walk_->tells_buyers && has_bookings) // only the session knows whether this user has one
-    ctx.send_to_session(std::move(user), event_rescheduled{walk_->change, live});
-  else if (live)
+    tell_session(ctx, std::move(user), live, std::nullopt);
+  else if (live && ctx.definition().notices != notice_languages::off)
     ctx.record(user_rescheduled{std::move(user), walk_->change, live});
+}
+
+void schedule_announcement::tell_session(event_context& ctx, std::string user, ticket_number live,
+                                         const std::optional<reservation_id>& of_booking) const {
+  ctx.send_to_session(std::move(user), event_rescheduled{walk_->change, live, of_booking, walk_->readmits_until,
+                                                         ctx.definition().notices == notice_languages::off});
 }
 
 } // namespace sluice::domain

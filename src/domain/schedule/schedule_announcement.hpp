@@ -1,4 +1,4 @@
-// Notifies an event's people of a new date or a new opening of the sale.
+// Notifies an event's people of a new date, a new venue, or a new opening of the sale.
 #pragma once
 
 #include "domain/event/event_context.hpp"
@@ -19,9 +19,10 @@ struct announcement_walk {
   ticket_number last;                  // of the queue table when the schedule changed
   std::optional<reservation_id> after; // the last restored reservation that was handled
   log_time due{};                      // of the next step
+  wall_time readmits_until{};          // check-ins up to this time are undone; since feature level 6
 
   static void fields(auto& m, auto& f) {
-    f(1, m.change)(2, m.tells_buyers)(3, m.done)(4, m.last)(5, m.after)(6, m.due);
+    f(1, m.change)(2, m.tells_buyers)(3, m.done)(4, m.last)(5, m.after)(6, m.due)(7, m.readmits_until);
   }
 
   friend bool operator==(const announcement_walk&, const announcement_walk&) = default;
@@ -44,6 +45,9 @@ public:
   static constexpr milliseconds step_interval{100};
   static constexpr std::uint32_t rows_per_step = 1'000;
 
+  /// Notices of turns share the feed with announcements, and are worthless if they wait behind a backlog.
+  static std::uint32_t people_per_step(event_phase phase, const waiting_room& room);
+
   schedule_announcement() = default;
 
   explicit schedule_announcement(const stored& state) : walk_{state} {}
@@ -60,6 +64,8 @@ public:
 private:
   /// `live` is the user's queue entry, or 0.
   void notify(event_context& ctx, std::string user, ticket_number live, bool has_bookings) const;
+  void tell_session(event_context& ctx, std::string user, ticket_number live,
+                    const std::optional<reservation_id>& of_booking) const;
 
   stored walk_;
 };

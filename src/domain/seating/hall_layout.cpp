@@ -1,5 +1,7 @@
 #include "domain/seating/hall_layout.hpp"
 
+#include "domain/seating/places.hpp"
+
 #include <algorithm>
 #include <limits>
 #include <span>
@@ -54,8 +56,19 @@ struct bounding_box {
 struct hall_row {
   const row_definition* written = nullptr;
   std::span<hall_seat> seats; // never empty
+  bool marks_aisles = false;
 
   bool has_positions() const { return !written->at.empty(); }
+
+  bool is_continued_by(const hall_row& next) const {
+    return written->id == next.written->id && has_positions() == next.has_positions() &&
+           seats.data() + seats.size() == next.seats.data();
+  }
+
+  void append(const hall_row& next) {
+    next.seats.front().starts_segment = written->seats.back().aisle_after;
+    *this = {next.written, {seats.data(), seats.size() + next.seats.size()}, marks_aisles || next.marks_aisles};
+  }
 
   /// From the first seat to the last, in seat sizes, if an aisle is as wide as a seat.
   std::int64_t span() const {
@@ -79,34 +92,43 @@ using hall_block = std::vector<hall_row>;
 
 class hall_builder {
 public:
-  explicit hall_builder(const placed_event& placed) {
+  hall_builder(const placed_event& placed, std::uint32_t level) {
+    const auto& d = placed.definition;
     list_seats(placed);
+    if (level >= places_level)
+      join_shards(d);
     measure_seats();
     bounding_box hall;
     std::vector<std::vector<const hall_block*>> unplaced(sections_.size());
-    std::vector<hall_block> covered; // each has the rows of a section that lies on top of an earlier one
-    for (std::size_t s = 0; s < sections_.size(); ++s) {
+    std::vector<std::pair<std::vector<std::size_t>, hall_block>> covered; // sections that lie on top of earlier ones
+    for (auto& layer : layers_of(d)) {
       hall_block rows;
-      for (const auto& block : sections_[s])
-        if (complete_positions(block))
-          rows.insert(rows.end(), block.begin(), block.end());
-        else
-          unplaced[s].push_back(&block);
+      for (auto s : layer)
+        for (const auto& block : sections_[s])
+          if (complete_positions(block))
+            rows.insert(rows.end(), block.begin(), block.end());
+          else
+            unplaced[s].push_back(&block);
       if (!occupy(rows))
-        covered.push_back(std::move(rows));
+        covered.emplace_back(std::move(layer), std::move(rows));
       else
         for (const auto& row : rows)
           hall.add(row.seats);
     }
-    for (const auto& rows : covered)
-      move_behind(rows, hall);
+    made_.shifts.resize(sections_.size());
+    for (const auto& [layer, rows] : covered)
+      for (auto by = move_behind(rows, hall); auto s : layer)
+        made_.shifts[s] = within_hall(by);
     auto centre = hall.empty() ? 0 : hall.centre();
     auto front = hall.empty() ? 0 : hall.back + block_gap();
     for (const auto& blocks : unplaced)
       front = place_section(blocks, centre, front);
     hall.add(made_.seats);
-    if (const auto& point = placed.definition.focal_point)
+    auto stage = std::ranges::find_if(d.shapes, &plan_shape::is_stage);
+    if (const auto& point = d.focal_point)
       made_.focal_point = {within_hall(point->x), within_hall(point->y)};
+    else if (stage != d.shapes.end())
+      made_.focal_point = stage->centre();
     else if (!hall.empty())
       made_.focal_point = {within_hall(hall.centre()), within_hall(hall.front - block_gap())};
     made_.seat_size = within_hall(size_);
@@ -146,10 +168,41 @@ private:
             made_.seats.push_back(seat);
           }
           if (!row.seats.empty())
-            rows.push_back({&row, std::span{made_.seats}.last(row.seats.size())});
+            rows.push_back({&row, std::span{made_.seats}.last(row.seats.size()),
+                            std::ranges::any_of(row.seats, &seat_definition::aisle_after)});
         }
       }
     }
+  }
+
+  /// Leaves one block for each place. A row that an import has cut in two becomes one.
+  void join_shards(const event_definition& d) {
+    for (std::size_t s = 0; s < sections_.size(); ++s) {
+      std::vector<hall_block> joined;
+      for (const auto& place : places_in(d, d.sections[s])) {
+        auto& rows = joined.emplace_back();
+        for (auto index : place.blocks)
+          for (const auto& row : sections_[s][index])
+            if (!rows.empty() && rows.back().is_continued_by(row))
+              rows.back().append(row);
+            else
+              rows.push_back(row);
+      }
+      sections_[s] = std::move(joined);
+    }
+  }
+
+  /// The sections that keep their positions together: those of one floor, or one that has none.
+  static std::vector<std::vector<std::size_t>> layers_of(const event_definition& d) {
+    std::vector<std::vector<std::size_t>> layers;
+    std::unordered_map<std::string_view, std::size_t> layer_of; // by floor; looked up only
+    for (std::size_t s = 0; s < d.sections.size(); ++s) {
+      const auto& floor = d.sections[s].floor;
+      auto layer = floor.empty() ? layers.size() : layer_of.try_emplace(floor, layers.size()).first->second;
+      layers.resize(std::max(layers.size(), layer + 1));
+      layers[layer].push_back(s);
+    }
+    return layers;
   }
 
   void measure_seats() {
@@ -167,9 +220,7 @@ private:
 
   /// A gap of more than 1.6 times the row's usual one is an aisle.
   void infer_aisles(const hall_row& row) const {
-    const auto& written = row.written->seats;
-    if (row.seats.size() < 2 ||
-        std::any_of(written.begin(), written.end(), [](const auto& s) { return s.aisle_after; }))
+    if (row.seats.size() < 2 || row.marks_aisles)
       return;
     auto gaps = row.gaps();
     auto usual = gaps.size() > 1 ? lower_median(gaps) : size_ * size_;
@@ -207,7 +258,8 @@ private:
     return true;
   }
 
-  void move_behind(const hall_block& rows, bounding_box& hall) const {
+  /// Returns the distance.
+  std::int64_t move_behind(const hall_block& rows, bounding_box& hall) const {
     bounding_box box;
     for (const auto& row : rows)
       box.add(row.seats);
@@ -217,6 +269,7 @@ private:
         seat.y = within_hall(seat.y + by);
       hall.add(row.seats);
     }
+    return by;
   }
 
   void place_row(const hall_row& row, std::int64_t centre, std::int64_t y) const {
@@ -280,8 +333,8 @@ private:
 
 } // namespace
 
-hall_layout lay_out(const placed_event& placed) {
-  return hall_builder{placed}.take();
+hall_layout lay_out(const placed_event& placed, std::uint32_t level) {
+  return hall_builder{placed, level}.take();
 }
 
 } // namespace sluice::domain

@@ -25,11 +25,13 @@ struct hall_seat {
 struct hall_layout {
   std::vector<hall_seat> seats; // in the order of the event file
   plan_point focal_point;
-  std::int32_t seat_size = 0; // the usual distance between neighbours
+  std::int32_t seat_size = 0;            // the usual distance between neighbours
+  std::vector<std::int32_t> shifts = {}; // by section: how far back it was moved, because it lay on top of another
 };
 
 /// Rows keep the positions of the event file. Blocks without positions stand side by side, section behind section.
 /// A row has the aisles that the file marks; without marks, it has one wherever its positions leave a wide gap.
-hall_layout lay_out(const placed_event& placed);
+/// From `places_level` on, the shards of a place count as one block.
+hall_layout lay_out(const placed_event& placed, std::uint32_t level = places_level);
 
 } // namespace sluice::domain

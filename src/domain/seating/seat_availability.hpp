@@ -44,7 +44,7 @@ public:
 
 private:
   seat_tracker::source source(const event_context& ctx, const sale_guard& guard) const {
-    return {ctx.placement(), state_.free, guard.stopped(), ctx.entry()};
+    return {ctx.placement(), state_.free, guard.stopped(), ctx.entry(), ctx.now().level};
   }
 
   stored state_;

@@ -33,7 +33,8 @@ bool seat_tracker::is_free(const source& from, seat_ref seat) {
 seat_finder& seat_tracker::finder(const source& from) {
   catch_up(from);
   if (!finder_) {
-    finder_.emplace(lay_out(*from.placed));
+    finder_.emplace(lay_out(*from.placed, from.level));
+    level_ = from.level;
     placed_ = from.placed;
     stopped_ = from.stopped;
     for (const auto& block : from.placed->blocks)
@@ -44,7 +45,7 @@ seat_finder& seat_tracker::finder(const source& from) {
 }
 
 void seat_tracker::catch_up(const source& from) {
-  if (finder_ && (placed_.lock() != from.placed || stopped_ != from.stopped))
+  if (finder_ && (placed_.lock() != from.placed || stopped_ != from.stopped || level_ != from.level))
     finder_.reset();
   if (std::exchange(entry_, from.entry) != from.entry)
     for (auto seat : std::exchange(claims_, {}))

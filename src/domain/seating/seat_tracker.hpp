@@ -41,6 +41,7 @@ public:
     const seat_bitmaps& free;
     const std::vector<block_number>& stopped; // ascending
     log_index entry;
+    std::uint32_t level;
   };
 
   /// To be called after the changes were applied to `from.free`.
@@ -52,14 +53,16 @@ public:
   seat_finder& finder(const source& from);
 
 private:
-  /// Drops the claims of earlier entries, and a finder that was made for another definition or other stopped blocks.
+  /// Drops the claims of earlier entries, and a finder that was made for another definition, feature level or
+  /// set of stopped blocks.
   void catch_up(const source& from);
   bool is_unclaimed(const source& from, seat_ref seat) const;
   void refresh(const source& from, seat_ref seat);
 
   std::optional<seat_finder> finder_;
-  std::weak_ptr<const placed_event> placed_; // these two: what `finder_` was made for
+  std::weak_ptr<const placed_event> placed_; // these three: what `finder_` was made for
   std::vector<block_number> stopped_;
+  std::uint32_t level_ = 0;
   std::set<seat_ref> claims_;
   log_index entry_ = 0; // of the claims
 };

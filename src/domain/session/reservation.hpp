@@ -53,12 +53,13 @@ struct checkout_progress {
   std::uint32_t checks = 0;
   bool return_rejected = false; // reported once, since anybody can send a wrong return
   std::string failure;          // the reservation's reason once the page is closed
+  bool names_buyer = false;     // the provider gets the address; fixed, since a repeated call must be the same
 
   bool is_open() const { return stage == checkout_stage::waiting || stage == checkout_stage::last_check; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.stage)(2, m.terms)(3, m.began)(4, m.redirect_url)(5, m.deadline)(6, m.pay_before)(7, m.half_time);
-    f(8, m.check_at)(9, m.checked_at)(10, m.checks)(11, m.return_rejected)(12, m.failure);
+    f(8, m.check_at)(9, m.checked_at)(10, m.checks)(11, m.return_rejected)(12, m.failure)(13, m.names_buyer);
   }
 
   friend bool operator==(const checkout_progress&, const checkout_progress&) = default;
@@ -148,6 +149,7 @@ struct reservation {
   std::optional<box_office_sale> box_office = std::nullopt;
   std::uint64_t booking_digest = 0;   // of its `book_at_box_office`, to recognise a repeat
   std::uint32_t refunds_reviewed = 0; // what a lost dispute withheld from this many refunds has been recorded as owed
+  wall_time confirmed{};              // zero below feature level 6
 
   std::uint32_t count() const;
 
@@ -187,7 +189,7 @@ struct reservation {
     f(10, m.changed);
     payment::fields(m.pay, f);
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
-    f(47, m.refunds_reviewed);
+    f(47, m.refunds_reviewed)(48, m.confirmed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
     f(215, m.box_office).fixed(216, m.booking_digest);
   }

@@ -52,6 +52,8 @@ void reservation_handle::move_to(reservation_state state) const {
   }
   if (state == reservation_state::failed)
     r.contact = {};
+  if (state == reservation_state::confirmed && r.confirmed == wall_time{} && ctx_->now.level >= billing_level)
+    r.confirmed = ctx_->now.wall;
   r.state = state;
   r.changed = ctx_->now.wall;
   ctx_->record(std::move(moved));
@@ -66,8 +68,8 @@ void reservation_handle::respond() const {
   ctx_->respond(describe_reservation(id(), *record_));
 }
 
-void reservation_handle::record_note(std::string what, std::string detail) const {
-  ctx_->record(payment_noted{id(), ctx_->user, std::move(what), std::move(detail), {}, record_->pay.ref});
+void reservation_handle::record_note(std::string what, std::string detail, std::int64_t amount) const {
+  ctx_->record(payment_noted{id(), ctx_->user, std::move(what), std::move(detail), {}, record_->pay.ref, amount});
 }
 
 void reservation_handle::record_contact() const {

@@ -38,7 +38,7 @@ public:
   /// Answers the current command with the reservation.
   void respond() const;
   /// Records an event of the payment in the feed.
-  void record_note(std::string what, std::string detail = {}) const;
+  void record_note(std::string what, std::string detail = {}, std::int64_t amount = 0) const;
   /// Records the contact address in the feed, if there is one.
   void record_contact() const;
 

@@ -139,6 +139,8 @@ private:
   void on(const book_at_box_office& c) { requests_.box_office.on(for_box_office(), c); }
   void on(const one_of<check_in_ticket, undo_check_in, send_tickets> auto& c) { tickets().on(c); }
   void on(const set_offer_contact& c) { state_.contact.on(ctx_, c); }
+  void on(const event_rescheduled& t) { announcement_inbox::on(ctx_, t, state_.reservations); }
+  void on(const deliver_message& t) { state_.announcements.on(ctx_, t, state_.reservations); }
   void on(const prepare_erasure&) { wake_partners(ctx_, state_); }
   void on(const release_session&) { release_state(ctx_, state_, !requests_.empty()); }
   void on(const adopt_session& t) { adopt_state(ctx_, state_, *t.state); }
@@ -224,15 +226,6 @@ private:
         cancel_booking(r, refund);
       charges().on_event_cancelled(r);
     });
-  }
-
-  void on(const event_rescheduled& t) {
-    user_rescheduled record{ctx_.user, t.change, t.ticket};
-    for (const auto& [id, r] : state_.reservations)
-      if (r.state == reservation_state::confirmed && !record.reservation)
-        record.reservation = id;
-    if (t.of_booking ? record.reservation == t.of_booking : record.ticket || record.reservation)
-      ctx_.record(std::move(record));
   }
 
   // ---- idempotency ----

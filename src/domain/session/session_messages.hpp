@@ -5,6 +5,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/announcements/message_types.hpp"
 #include "domain/box_office/box_office_messages.hpp"
 #include "domain/definition/schedule_change.hpp"
 #include "domain/exchange/exchange_messages.hpp"
@@ -210,7 +211,7 @@ struct pay_hold {
 
   std::uint32_t level() const {
     if (contact != buyer_contact{})
-      return tickets_level;
+      return contact.name.empty() ? tickets_level : billing_level;
     return method > payment_method::card || account != payment_account{} || checkout ? accounts_level : 1;
   }
 };
@@ -295,6 +296,8 @@ struct event_rescheduled {
   ticket_number ticket; // 0: none
   /// A user without a queue entry gets this tell once for each booking; only that of the first confirmed one counts.
   std::optional<reservation_id> of_booking = std::nullopt;
+  wall_time readmits_until{}; // check-ins up to this time are undone
+  bool is_silent = false;     // the event sends no notices
 };
 
 /// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.
@@ -325,7 +328,7 @@ using session_message = large_variant<std::variant<
     restore_checked, report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
     check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact, exchange_items,
     book_at_box_office, areas_cancelled, join_waiting_list, try_offer, withdraw_offer, watch_buyer, prepare_erasure,
-    release_session, adopt_session, rename_partners>>;
+    release_session, adopt_session, rename_partners, deliver_message>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

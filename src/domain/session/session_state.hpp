@@ -1,6 +1,7 @@
 // The components of a session that are stored. Each owns its fields of `SessionRecord`.
 #pragma once
 
+#include "domain/announcements/announcement_inbox.hpp"
 #include "domain/exchange/area_removals.hpp"
 #include "domain/exchange/exchange_history.hpp"
 #include "domain/idempotency/key_store.hpp"
@@ -31,6 +32,7 @@ struct session_state {
   contact_store contact;
   refusal_memory refusals;
   standing_reporter standing;
+  announcement_inbox announcements;
 
   bool empty() const {
     return !visit && holds.empty() && reservations.empty() && keys.empty() && limit.shares().empty() &&
@@ -54,6 +56,7 @@ struct session_state {
     contact_store::fields(m.contact, f);
     f.unless(refusal_memory{}, 240, m.refusals);
     standing_reporter::fields(m.standing, f);
+    announcement_inbox::fields(m.announcements, f);
   }
 
   bool operator==(const session_state&) const = default;

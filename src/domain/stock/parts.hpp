@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "domain/billing/tax.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -31,8 +32,11 @@ struct held_seat {
   std::uint32_t category = 0;
   std::int64_t price = 0;
   std::string type = {}; // id of its ticket type; empty: it has none
+  price_breakdown includes = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.seat)(2, m.category)(3, m.price)(100, m.type); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.seat)(2, m.category)(3, m.price)(100, m.type).unless(price_breakdown{}, 240, m.includes);
+  }
 
   friend bool operator==(const held_seat&, const held_seat&) = default;
 };
@@ -42,8 +46,11 @@ struct typed_places {
   std::string type;
   std::uint32_t quantity = 0;
   std::int64_t price = 0; // each
+  price_breakdown includes = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.type)(2, m.quantity)(3, m.price); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.type)(2, m.quantity)(3, m.price).unless(price_breakdown{}, 240, m.includes);
+  }
 
   friend bool operator==(const typed_places&, const typed_places&) = default;
 };
@@ -56,7 +63,7 @@ struct priced_part {
   std::uint32_t quantity = 0;
   std::uint32_t category = 0;
   std::int64_t price = 0;                // each, of an area; with `places`, that of the first
-  std::vector<typed_places> places = {}; // of an area with ticket types; they add up to `quantity`
+  std::vector<typed_places> places = {}; // of an area with ticket types, tax or a fee; they add up to `quantity`
 
   std::uint32_t count() const { return area ? quantity : static_cast<std::uint32_t>(seats.size()); }
 
@@ -76,6 +83,7 @@ struct line_item {
   std::uint32_t category = 0;
   std::string type = {};
   std::int64_t price = 0; // each
+  price_breakdown includes = {};
 
   friend bool operator==(const line_item&, const line_item&) = default;
 };

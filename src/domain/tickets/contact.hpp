@@ -12,7 +12,7 @@ constexpr std::size_t guest_name_bytes_max = 200;
 struct buyer_contact {
   std::string email;     // empty: none
   bool muted = false;    // its client had asked for too many mails: the address is kept, but gets none
-  std::string name = {}; // of a guest, as an operator gave it
+  std::string name = {}; // as the buyer or an operator gave it
 
   static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted)(215, m.name); }
 

@@ -85,7 +85,7 @@ reply list_tickets(const ask_tickets& q, const reservation_table& reservations) 
   tickets_reply found;
   for (const auto& [id, r] : reservations)
     if (q.reservation ? id == *q.reservation : was_confirmed(r))
-      found.bookings.push_back({describe_reservation(id, r), tickets_of(r), r.contact});
+      found.bookings.push_back({describe_reservation(id, r), tickets_of(r), r.contact, r.bought, r.confirmed});
   if (q.reservation && found.bookings.empty())
     return refusal{errc::reservation_unknown, {}, {}};
   return found;

@@ -41,6 +41,7 @@ struct written_head {
     f(140, h.seats.is_tracking)(141, h.seats.free);
     f(160, sales.checked_in);
     f(225, h.retention).unless(domain::owner_index{}, 240, h.owners.index);
+    f.unless(domain::holder_messenger::stored{}, 241, h.messages);
   }
 };
 

@@ -6,8 +6,10 @@
 #include "base/json/times.hpp"
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_seats.hpp"
+#include "formats/event_file/event_file_shapes.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "formats/event_file/seat_numbers.hpp"
 
@@ -109,8 +111,6 @@ public:
     if (const auto* provider = r.take("identityProvider", kind::object))
       read_identity_provider(*provider);
     read_text(r, "raffleValue", d_.raffle_value);
-    if (const auto* organiser = r.take("organiser"))
-      read_organiser(*organiser);
     if (const auto* lanes = r.take("lanes", kind::array))
       for (std::size_t i = 0; i < lanes->items.size(); ++i)
         read_lane(lanes->items[i], "/lanes/" + std::to_string(i));
@@ -154,9 +154,11 @@ public:
     read_cancel_policy(r);
     read_retention(r);
     read_payment(r);
+    read_billing(r, file, d_, prices_, errors_);
     read_categories(r);
     read_places(r);
     read_hall_settings(r, d_, errors_);
+    d_.shapes = read_shapes(r, errors_);
     read_sale_lists(r, d_, prices_, from_, errors_, doubts_);
     prices_.add_doubts(doubts_);
     read_settings(r);
@@ -313,26 +315,6 @@ private:
     r.finish();
   }
 
-  void read_organiser(const json::document& d) {
-    auto& o = d_.organiser;
-    if (d.is == kind::string) {
-      o.name = d.text;
-      return;
-    }
-    json::object_reader r{d, "/organiser", errors_};
-    read_text(r, "name", o.name);
-    read_text(r, "logo", o.logo);
-    read_text(r, "colour", o.colour);
-    if (std::string american; read_text(r, "color", american), !american.empty())
-      o.colour = american;
-    r.finish();
-    o.colour = ascii_lower_case(o.colour);
-    if (!o.colour.empty() && o.colour[0] != '#')
-      o.colour.insert(0, 1, '#');
-    if (o.colour.size() == 4) // as style sheets write it for short
-      o.colour = {'#', o.colour[1], o.colour[1], o.colour[2], o.colour[2], o.colour[3], o.colour[3]};
-  }
-
   void doubt(std::string pointer, std::string detail) { doubts_.push_back({std::move(pointer), std::move(detail)}); }
 
   /// Checks the length at once, since later checks repeat the name for every seat.
@@ -353,6 +335,7 @@ private:
       auto written = read_id_and_name(item, c.id, c.name);
       c.price = prices_.read(item, list->items[i], "price");
       read_category_rules(item, c);
+      c.tax = read_tax(item, errors_);
       item.finish();
       category_of_.emplace(c.id, static_cast<std::uint32_t>(i));
       category_of_.emplace(written, static_cast<std::uint32_t>(i));
@@ -393,6 +376,7 @@ private:
         domain::section_definition section;
         json::object_reader item{list->items[i], here, errors_};
         read_ticket_name(item, section.id, section.name);
+        read_text(item, "floor", section.floor);
         if (const auto* blocks = item.take("blocks", kind::array, true))
           for (std::size_t b = 0; b < blocks->items.size(); ++b)
             section.blocks.push_back(read_block(blocks->items[b], here + "/blocks/" + std::to_string(b)));

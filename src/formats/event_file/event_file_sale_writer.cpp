@@ -1,6 +1,8 @@
 #include "formats/event_file/event_file_sale_writer.hpp"
 
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_rules.hpp"
+#include "formats/event_file/event_file_shapes.hpp"
 
 namespace sluice::event_file {
 
@@ -73,6 +75,7 @@ void write_category_rules(json::json_writer& w, const domain::category_definitio
   write_texts(w, "ticketTypes", category.ticket_types);
   if (category.lists_ticket_types && category.ticket_types.empty())
     w.key("ticketTypes").raw("[]");
+  write_tax(w, category.tax);
 }
 
 void write_area_rules(json::json_writer& w, const domain::area_definition& area) {
@@ -135,6 +138,7 @@ void write_sale_lists(json::json_writer& w, const domain::event_definition& d, a
   write_off_sale(w, d);
   if (d.focal_point)
     w.key("focalPoint").begin_array().integer(d.focal_point->x).integer(d.focal_point->y).end_array();
+  write_shapes(w, d.shapes);
 }
 
 } // namespace sluice::event_file

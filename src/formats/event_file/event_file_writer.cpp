@@ -2,6 +2,7 @@
 #include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 
 #include <span>
@@ -60,7 +61,10 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   }
   w.end_array().key("sections").begin_array();
   for (const auto& section : d.sections) {
-    w.begin_object().field("id", section.id).field("name", section.name).key("blocks").begin_array();
+    w.begin_object().field("id", section.id).field("name", section.name);
+    if (!section.floor.empty())
+      w.field("floor", section.floor);
+    w.key("blocks").begin_array();
     for (const auto& block : section.blocks) {
       w.begin_object().field("id", block.id).field("name", block.name).key("rows").begin_array();
       for (const auto& row : block.rows) {
@@ -146,13 +150,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     }
     w.end_array();
   }
-  if (const auto& o = d.organiser; o != domain::organiser_look{}) {
-    w.key("organiser").begin_object();
-    for (auto [name, value] : {std::pair{"name", &o.name}, {"logo", &o.logo}, {"colour", &o.colour}})
-      if (!value->empty())
-        w.field(name, *value);
-    w.end_object();
-  }
+  write_billing(w, d);
   w.end_object();
   return text;
 }

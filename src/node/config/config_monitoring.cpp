@@ -2,6 +2,7 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "node/config/config_options.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <CLI/CLI.hpp>

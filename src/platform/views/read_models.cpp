@@ -55,7 +55,9 @@ std::shared_ptr<const plan_view> plan_view::summary() const {
   for (auto& group : d.buyer_groups)
     drop(group.codes);
   drop(d.organiser.logo);
+  drop(d.shapes);
   auto made = std::make_shared<plan_view>(std::move(placed));
+  made->place_names_ = place_names_;
   made->gone_ = gone_;
   made->capacity_ = capacity_;
   made->has_rules_ = has_rules_;

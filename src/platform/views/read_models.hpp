@@ -5,6 +5,7 @@
 #include "base/core/time/clock_source.hpp"
 #include "base/net/unchecked_passes.hpp"
 #include "domain/publications.hpp"
+#include "domain/seating/places.hpp"
 #include "platform/views/ban_list.hpp"
 #include "platform/views/event_activity.hpp"
 #include "platform/views/leader_liveness.hpp"
@@ -72,6 +73,9 @@ public:
   /// The block `number`, which must exist: see `has`.
   const domain::placed_block& block(block_number number) const { return placed_->blocks.at(number.value - 1); }
 
+  /// What people call the area, or the place that the block belongs to. It must exist: see `has`.
+  const std::string& place_name(block_number number) const { return place_names_.at(number.value - 1); }
+
   /// The limits for such a call, the narrowest first.
   std::span<const domain::call_limit> limits_of(domain::limited_call call) const {
     return limits_[static_cast<std::size_t>(call)];
@@ -97,6 +101,7 @@ private:
   mutable std::shared_ptr<const hall_view> hall_;
   seat_finder seats_{*placed_};
   std::unordered_map<std::string_view, const domain::placed_block*> places_;
+  std::vector<std::string> place_names_ = domain::place_names(*placed_);
   std::vector<std::uint32_t> gone_;                           // by block: retired seats that nobody owns
   std::vector<std::optional<std::uint32_t>> sole_categories_; // by block
   std::array<std::vector<domain::call_limit>, std::size(domain::limited_call_words)> limits_;

@@ -5,6 +5,7 @@
 #include "base/net/response.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/version/version.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/receiver_client.hpp"
 #include "services/delivery/webhook.hpp"
 
@@ -77,8 +78,8 @@ void alert_sender::send_request(net::http_request request, const callback& done)
 
 void alert_sender::send_mail(const destination& to, const message& m, const callback& done) {
   auto route = delivery::route_to(to.url, outbound_);
-  delivery::notice content;
-  content.user = to.recipient;
+  delivery::mail_message content;
+  content.to = to.recipient;
   content.subject = m.subject;
   content.text = m.text;
   net::mail_request mail;

@@ -1,7 +1,7 @@
 #include "services/delivery/delivery_policy.hpp"
 
 #include "platform/views/json/fact_view.hpp"
-#include "services/delivery/webhook.hpp"
+#include "services/delivery/mail_message.hpp"
 
 #include <algorithm>
 

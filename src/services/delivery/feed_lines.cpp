@@ -106,6 +106,8 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   line.number = f.event;
   if (what && names.plan)
     line.for_customer = notice_of(*what, names.plan->placed(), links_);
+  if (line.for_customer)
+    line.placed = {names.plan, &names.plan->placed()};
   if (what) {
     describe_recipient(line, f.event, *what);
     line.has_lost_notice = !names.plan && has_notice(*what);

@@ -6,6 +6,7 @@
 #include "services/delivery/notice.hpp"
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,9 +44,10 @@ struct feed_line {
   std::optional<turn_id> turn = {}; // that the record announces or ends
   wall_time claim_before{};         // of an announced turn
   bool is_turn_end = false;
-  bool has_lost_notice = false;             // this kind of record has a notice, but its event is deleted
-  event_number number = {};                 // of `event`
-  std::optional<wall_time> offer_ends = {}; // of an offer from a waiting list
+  bool has_lost_notice = false;                            // this kind of record has a notice, but its event is deleted
+  event_number number = {};                                // of `event`
+  std::optional<wall_time> offer_ends = {};                // of an offer from a waiting list
+  std::shared_ptr<const domain::placed_event> placed = {}; // from which `for_customer` was made
 };
 
 struct feed_batch {

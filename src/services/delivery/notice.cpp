@@ -2,9 +2,13 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "domain/seating/places.hpp"
+#include "formats/tickets/document_words.hpp"
 
 #include <algorithm>
 
@@ -21,12 +25,14 @@ struct notice_wording {
   notice_phrase called, confirmed, failed, timed_out, abandoned, refunded, cancelled;
   notice_phrase refunded_by_hand, amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
   notice_phrase event_cancelled, event_refunded, event_unbooked;
-  notice_phrase postponed, brought_forward, rescheduled, sale_postponed, sale_rescheduled;
-  notice_phrase resent, exchanged, offered, area_cancelled, area_refunded;
+  notice_phrase postponed, brought_forward, rescheduled, relocated, sale_postponed, sale_rescheduled;
+  notice_phrase resent, exchanged, offered, area_cancelled, area_refunded, message;
   std::string_view booking_link, tickets_link, offer_link, accept_before;
-  std::string_view booking_stays, place_stays, previous_start, sale_opens;
+  std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
+      sale_opens;
   std::string_view event, begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking;
   std::string (*seat)(const domain::placed_seat&);
+  domain::notice_languages language;
 };
 
 constexpr notice_wording in_english{
@@ -55,10 +61,10 @@ constexpr notice_wording in_english{
                         "The tickets below are cancelled. Your other tickets stay valid."},
     .refund_failed =
         {"Your refund did not go through",
-         "The refund below did not go through. The money is still owed to you: please contact the organiser with your reservation number."},
+         "The refund below did not go through. The money is still owed to you: please contact the organiser with your booking number."},
     .cancelled_unrefunded =
         {"Your refund did not go through",
-         "Your booking is cancelled, but the refund did not go through. The money is still owed to you: please contact the organiser with your reservation number."},
+         "Your booking is cancelled, but the refund did not go through. The money is still owed to you: please contact the organiser with your booking number."},
     .event_cancelled = {"The event is cancelled",
                         "We are sorry: the event is cancelled, and your tickets are no longer valid."},
     .event_refunded =
@@ -71,6 +77,7 @@ constexpr notice_wording in_english{
     .brought_forward = {"The event starts earlier",
                         "The event starts earlier than announced. The new date and time are below."},
     .rescheduled = {"The schedule has changed", "The schedule has changed. The current date and time are below."},
+    .relocated = {"The venue has changed", "The event takes place at another venue. The new one is below."},
     .sale_postponed = {"The ticket sale is postponed", "The ticket sale is postponed. The new opening time is below."},
     .sale_rescheduled = {"The ticket sale's opening has changed", "The opening time of the ticket sale has changed."},
     .resent = {"Your booking", "Here is your booking again."},
@@ -86,13 +93,18 @@ constexpr notice_wording in_english{
     .area_refunded =
         {"Part of the event is cancelled",
          "We are sorry: the part of the event below is cancelled, and your tickets for it are no longer valid. The amount below is being refunded. Your bank may take a few days to show the money."},
+    .message = {},
     .booking_link = "Your booking",
     .tickets_link = "Booking and tickets",
     .offer_link = "Your offer",
     .accept_before = "Accept before",
     .booking_stays = "Your booking stays valid.",
     .place_stays = "You keep your position in line.",
+    .admitted_again = "Tickets that were already scanned admit you again.",
+    .stays_checked_in =
+        "Tickets that were already scanned stay checked in; if you have left, ask the staff at the door.",
     .previous_start = "Previously",
+    .previous_venue = "Previous venue",
     .sale_opens = "Sale opens",
     .event = "Event",
     .begins = "Begins",
@@ -103,8 +115,9 @@ constexpr notice_wording in_english{
     .cancelled_items = "Cancelled tickets",
     .amount = "Amount",
     .refund = "Refund",
-    .booking = "Reservation number",
-    .seat = [](const domain::placed_seat& s) { return "row " + s.row + ", seat " + s.number; }};
+    .booking = "Booking number",
+    .seat = tickets::seat_in_english,
+    .language = domain::notice_languages::english};
 
 constexpr notice_wording in_korean{
     .called = {"입장하실 차례입니다", "입장하실 차례입니다. 대기하시던 페이지로 돌아가 주세요."},
@@ -143,6 +156,7 @@ constexpr notice_wording in_korean{
     .postponed = {"행사가 연기되었습니다", "행사가 연기되었습니다. 변경된 일시를 확인해 주세요."},
     .brought_forward = {"행사 일정이 앞당겨졌습니다", "행사 일정이 앞당겨졌습니다. 변경된 일시를 확인해 주세요."},
     .rescheduled = {"일정이 변경되었습니다", "일정이 변경되었습니다. 아래 일시를 확인해 주세요."},
+    .relocated = {"행사 장소가 변경되었습니다", "행사 장소가 변경되었습니다. 변경된 장소를 확인해 주세요."},
     .sale_postponed = {"예매 오픈이 연기되었습니다", "예매 오픈이 연기되었습니다. 변경된 오픈 일시를 확인해 주세요."},
     .sale_rescheduled = {"예매 오픈 일정이 변경되었습니다", "예매 오픈 일정이 변경되었습니다."},
     .resent = {"예매 내역 안내", "예매 내역을 다시 보내 드립니다."},
@@ -155,13 +169,17 @@ constexpr notice_wording in_korean{
     .area_refunded =
         {"행사 일부가 취소되었습니다",
          "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다. 아래 금액이 환불되며, 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
+    .message = {},
     .booking_link = "예매 내역",
     .tickets_link = "예매 내역 및 티켓",
     .offer_link = "배정 내역",
     .accept_before = "예매 기한",
     .booking_stays = "기존 예매는 그대로 유효합니다.",
     .place_stays = "대기 순서는 그대로 유지됩니다.",
+    .admitted_again = "이미 입장 처리된 티켓으로도 다시 입장하실 수 있습니다.",
+    .stays_checked_in = "이미 입장 처리된 티켓은 입장 상태가 유지됩니다. 재입장은 입구의 직원에게 문의해 주세요.",
     .previous_start = "변경 전 일시",
+    .previous_venue = "변경 전 장소",
     .sale_opens = "예매 오픈",
     .event = "행사",
     .begins = "일시",
@@ -173,9 +191,8 @@ constexpr notice_wording in_korean{
     .amount = "금액",
     .refund = "환불 금액",
     .booking = "예매 번호",
-    .seat = [](const domain::placed_seat& s) {
-      return s.row + (s.row.ends_with("열") ? " " : "열 ") + s.number + "번";
-    }};
+    .seat = tickets::seat_in_korean,
+    .language = domain::notice_languages::korean};
 
 /// What a record tells a buyer, in no language yet. Points into the record.
 struct notice_content {
@@ -192,6 +209,9 @@ struct notice_content {
   notice_cause cause = notice_cause::organiser;
   bool is_from_box_office = false;
   bool is_refunded_by_hand = false;
+  const domain::holder_messaged* message = nullptr;
+  bool has_tickets = false;
+  std::optional<std::uint32_t> receipt = std::nullopt;
 };
 
 notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
@@ -210,6 +230,8 @@ notice_content content_of(const domain::reservation_moved& f) {
   told.is_from_box_office = f.box_office.has_value();
   if (f.state == state::confirmed) {
     told.phrase = &notice_wording::confirmed;
+    told.has_tickets = true;
+    told.receipt = 0;
     told.cause = f.box_office ? notice_cause::organiser : f.amount > 0 ? notice_cause::payment : notice_cause::buyer;
   } else if (f.state == state::failed) {
     told.is_booked = false;
@@ -223,6 +245,7 @@ notice_content content_of(const domain::reservation_moved& f) {
     if (refund && refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)
       return {};
     told.amount = refund ? refund->amount : f.amount;
+    told.receipt = refund ? std::optional{refund->number} : std::nullopt;
     told.cause = cause_of(refund ? refund->source : domain::refund_source::buyer, told.amount);
     told.phrase = told.amount > 0 ? &notice_wording::refunded : &notice_wording::cancelled;
   }
@@ -235,6 +258,7 @@ notice_content content_of(const domain::refund_moved& f) {
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
   told.is_from_box_office = f.is_by_hand;
+  told.receipt = r.number;
   if (f.is_new && r.source == domain::refund_source::event && !r.parts.empty()) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
@@ -253,8 +277,11 @@ notice_content content_of(const domain::user_rescheduled& f) {
   notice_content told{&notice_wording::rescheduled, f.user};
   told.moved = &f;
   told.reservation = f.reservation ? &*f.reservation : nullptr;
+  told.has_tickets = f.reservation.has_value();
   if (c.start_moved())
     told.phrase = c.starts_at > c.starts_before ? &notice_wording::postponed : &notice_wording::brought_forward;
+  else if (c.venue_moved())
+    told.phrase = &notice_wording::relocated;
   else if (c.opening_moved() && f.ticket)
     told.phrase = c.opens_at > c.opens_before ? &notice_wording::sale_postponed : &notice_wording::sale_rescheduled;
   return told;
@@ -263,6 +290,14 @@ notice_content content_of(const domain::user_rescheduled& f) {
 notice_content content_of(const domain::tickets_requested& f) {
   notice_content told{&notice_wording::resent, f.user, &f.reservation, {}, f.parts};
   told.cause = f.by.empty() ? notice_cause::buyer : notice_cause::organiser;
+  told.has_tickets = true;
+  told.receipt = 0;
+  return told;
+}
+
+notice_content content_of(const domain::holder_messaged& f) {
+  notice_content told{&notice_wording::message, f.user, &f.reservation};
+  told.message = &f;
   return told;
 }
 
@@ -271,6 +306,7 @@ notice_content content_of(const domain::items_exchanged& f) {
     return {};
   notice_content told{&notice_wording::exchanged, f.user, &*f.reservation, {}, f.parts};
   told.cause = cause_of(f.source, 0);
+  told.has_tickets = true;
   return told;
 }
 
@@ -290,13 +326,16 @@ notice_content content_of(const Fact&) {
 std::string tickets_text(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                          const notice_wording& words) {
   std::string text;
+  std::pair<block_number, std::string> place; // of the item before
   for (const auto& item : domain::items_of({parts.begin(), parts.end()})) {
     if (!item.block || item.block.value > event.blocks.size())
       continue;
     const auto& block = event.blocks[item.block.value - 1];
     if (!item.area && item.seat >= block.seats.size())
       continue;
-    text.append(text.empty() ? "" : "; ").append(block.name.empty() ? block.id : block.name);
+    if (place.first != item.block)
+      place = {item.block, domain::place_name(event, block)};
+    text.append(text.empty() ? "" : "; ").append(place.second);
     text.append(item.area ? " × " + std::to_string(item.quantity) : ", " + words.seat(block.seats[item.seat]));
     if (const auto* type = domain::find_by_id(event.definition.ticket_types, item.type))
       text.append(" (").append(type->name.empty() ? type->id : type->name).append(")");
@@ -323,14 +362,40 @@ std::string link_of(const notice_content& told, const domain::event_definition& 
   return has_links && told.reservation != nullptr && told.is_booked ? links.booking(*told.reservation) : std::string{};
 }
 
+/// The fee and the taxes in a payment, each with its label.
+std::vector<std::pair<std::string, std::int64_t>> included_amounts(const notice_content& told,
+                                                                   const tickets::document_words& words) {
+  auto label = [&words](const std::string& name) { return words("Including " + name, "포함된 " + name); };
+  auto payment = domain::statement_of({told.parts.begin(), told.parts.end()}, told.amount, {}).payment;
+  std::vector<std::pair<std::string, std::int64_t>> amounts;
+  if (payment.fees() > 0)
+    amounts.emplace_back(
+        label(words.definition().fee.name.empty() ? words("booking fee", "예매 수수료") : words.fee_name()),
+        payment.fees());
+  for (const auto& [rate, tax] : payment.taxes)
+    if (rate > 0)
+      amounts.emplace_back(label(words.tax_name() + " " + domain::tax_rate_text(rate) + " %"), tax);
+  return amounts;
+}
+
 void add_language(notice& to, const notice_content& told, const domain::placed_event& event, const std::string& link,
                   const notice_wording& words) {
   const auto& d = event.definition;
   const auto& phrase = words.*told.phrase;
-  to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
-  to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
-  if (told.moved != nullptr)
-    to.text.append(" ").append(told.moved->reservation ? words.booking_stays : words.place_stays);
+  if (told.message == nullptr) {
+    to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
+    to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
+  } else if (to.subject.empty()) { // the operator's words, once
+    to.subject = told.message->subject;
+    to.text = told.message->text;
+  } else {
+    to.text.pop_back();
+  }
+  if (const auto* moved = told.moved) {
+    to.text.append(" ").append(moved->reservation ? words.booking_stays : words.place_stays);
+    if (moved->is_readmitted || moved->is_checked_in)
+      to.text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
+  }
   if (told.is_refunded_by_hand)
     to.text.append(" ").append(words.refunded_by_hand.text);
   to.text.append("\n\n");
@@ -345,8 +410,9 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     const auto& change = moved->change;
     line(words.begins, when(change.starts_at));
     line(words.previous_start, change.start_moved() ? when(change.starts_before) : "");
+    line(words.previous_venue, change.venue_before);
     line(words.sale_opens, moved->ticket && change.opens_at ? when(*change.opens_at) : "");
-    line(words.booking, moved->reservation ? to_text(*moved->reservation) : "");
+    line(words.booking, moved->reservation ? domain::booking_number_of(*moved->reservation) : "");
     return line(d.tickets ? words.tickets_link : words.booking_link, link);
   }
   if (told.phrase == &notice_wording::offered) {
@@ -362,8 +428,11 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   auto cancelled = has_area ? words.cancelled_items : words.cancelled_seats;
   line(told.is_refund ? cancelled : has_area ? words.items : words.seats, tickets_text(told.parts, event, words));
   if (told.amount > 0)
-    line(told.is_refund ? words.refund : words.amount, domain::amount_text(told.amount, currency) + " " + currency);
-  line(words.booking, to_text(*told.reservation));
+    line(told.is_refund ? words.refund : words.amount, tickets::money_text(told.amount, currency));
+  if (told.phrase == &notice_wording::confirmed && told.amount > 0)
+    for (const auto& [label, amount] : included_amounts(told, {event, words.language}))
+      line(label, tickets::money_text(amount, currency));
+  line(words.booking, domain::booking_number_of(*told.reservation));
   line(d.tickets ? words.tickets_link : words.booking_link, link);
 }
 
@@ -390,6 +459,18 @@ notice_content addressed_content_of(const domain::fact& f) {
 }
 
 } // namespace
+
+std::string signature_of(const tickets::document_words& words) {
+  const auto& d = words.definition();
+  std::vector lines{d.organiser.name, words.contact()};
+  lines.insert(lines.end(), d.seller.legal.begin(), d.seller.legal.end());
+  if (!d.seller.terms.empty())
+    lines.push_back(words("Terms", "이용약관") + ": " + d.seller.terms);
+  if (!d.seller.privacy.empty())
+    lines.push_back(words("Privacy", "개인정보 처리방침") + ": " + d.seller.privacy);
+  auto text = tickets::joined_texts(lines, "\n");
+  return text.empty() ? text : "\n" + text + "\n";
+}
 
 bool has_notice(const domain::fact& f) {
   return addressed_content_of(f).phrase != nullptr;
@@ -419,8 +500,12 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
     made.reservation = *told.reservation;
   // An operator can give a booking an address even if the checkout asks for none.
   made.asks_contact = told.phrase == &notice_wording::resent || told.is_from_box_office ||
+                      (told.reservation != nullptr && (told.moved != nullptr || told.message != nullptr)) ||
                       (d.contact != domain::contact_policy::off &&
                        (told.phrase == &notice_wording::offered || (told.reservation != nullptr && told.is_booked)));
+  made.has_tickets = told.has_tickets && d.tickets;
+  if (told.amount > 0 || told.phrase == &notice_wording::resent)
+    made.receipt = domain::has_billing_settings(d) ? told.receipt : std::nullopt;
   made.user = told.user;
   made.is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
   if (d.notices != domain::notice_languages::english)
@@ -428,8 +513,7 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   if (d.notices != domain::notice_languages::korean)
     add_language(made, told, event, link, in_english);
   made.subject += ": " + d.name;
-  if (!d.organiser.name.empty())
-    made.text += "\n" + d.organiser.name + "\n";
+  made.text += signature_of({event, d.notices});
   return made;
 }
 

@@ -3,6 +3,7 @@
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
+#include "formats/tickets/document_words.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -24,6 +25,9 @@ struct notice {
   bool asks_contact = false;
   std::optional<reservation_id> reservation = std::nullopt;
   notice_cause cause = notice_cause::organiser;
+  // What a mail encloses, as it is when the mail is sent.
+  bool has_tickets = false;
+  std::optional<std::uint32_t> receipt = std::nullopt; // the number of a refund; 0: the payment's
 };
 
 struct notice_links {
@@ -37,6 +41,9 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
 
 /// The seats and places in the language of the event's notices, as in "Stalls, row A, seat 1 (Child); Parking × 1".
 std::string parts_text(std::span<const domain::priced_part> parts, const domain::placed_event& event);
+
+/// How every notice of the event ends: the organiser's name, contact, legal details and links. May be empty.
+std::string signature_of(const tickets::document_words& words);
 
 /// Whether the record has a notice in an event that sends notices.
 bool has_notice(const domain::fact& f);

@@ -3,7 +3,7 @@
 #include "base/json/document.hpp"
 #include "services/delivery/delivery_policy.hpp"
 #include "services/delivery/feed_text.hpp"
-#include "services/delivery/webhook.hpp"
+#include "services/delivery/mail_message.hpp"
 
 namespace sluice::delivery {
 
@@ -46,6 +46,19 @@ std::variant<feed_line, attempt> address_notice(feed_line line, bool is_mail, co
     line.json.insert(line.json.size() - 2, member);
   }
   return line;
+}
+
+std::optional<domain::booking_tickets> booking_in(const domain::reply& tickets) {
+  const auto* found = std::get_if<domain::tickets_reply>(&tickets);
+  return found == nullptr || found->bookings.empty() ? std::nullopt : std::optional{found->bookings.front()};
+}
+
+domain::reply contact_in(const domain::reply& tickets, const notice& what) {
+  const auto* why = std::get_if<domain::refusal>(&tickets);
+  if (why != nullptr && why->why != errc::reservation_unknown) // an erasure or an assignment may have moved it
+    return tickets;
+  auto booked = what.asks_contact ? booking_in(tickets) : std::nullopt;
+  return domain::contact_reply{booked ? booked->contact : domain::buyer_contact{}};
 }
 
 } // namespace sluice::delivery

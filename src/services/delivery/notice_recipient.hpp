@@ -18,4 +18,9 @@ bool needs_contact(const feed_line& line, const domain::consumer_terms& terms);
 std::variant<feed_line, attempt> address_notice(feed_line line, bool is_mail, const domain::reply& contact,
                                                 mail_budget& budget, host_time now);
 
+/// The booking in the answer to `ask_tickets`.
+std::optional<domain::booking_tickets> booking_in(const domain::reply& tickets);
+/// That answer as `address_notice` takes it.
+domain::reply contact_in(const domain::reply& tickets, const notice& what);
+
 } // namespace sluice::delivery

@@ -7,6 +7,8 @@
 #include "domain/privacy/free_text.hpp"
 #include "platform/version/version.hpp"
 #include "services/delivery/feed_text.hpp"
+#include "services/delivery/mail_message.hpp"
+#include "services/delivery/notice_mail.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <algorithm>
@@ -50,14 +52,18 @@ net::http_request signed_request(const domain::consumer_terms& terms, const rece
   return r;
 }
 
-net::mail_request notice_mail(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                              const feed_line& line, bool is_allowed_host) {
+net::mail_request mail_request_for(const domain::consumer_terms& terms, const receiver_secrets& secrets,
+                                   const feed_line& line, const mail_message* mail, bool is_allowed_host) {
   net::mail_request m;
   m.login = secrets.current;
   m.needs_tls = !m.login.empty() || !is_allowed_host;
   m.from = terms.sender;
   m.to = line.for_customer->user;
-  m.text = mail_text(*line.for_customer, terms.sender, terms.sender_name, fact_text(line.id), net::http_date());
+  const auto& notice = *line.for_customer;
+  auto content = mail != nullptr ? *mail
+                 : line.placed   ? mail_of(notice, *line.placed)
+                                 : mail_message{notice.user, notice.subject, notice.text};
+  m.text = mail_text(content, terms.sender, terms.sender_name, fact_text(line.id), net::http_date());
   return m;
 }
 
@@ -112,7 +118,7 @@ receiver_client::receiver_client(outbound_settings settings)
     : settings_{std::move(settings)}, client_{4 * requests_max, receiver_connections_kept} {}
 
 void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
-                           std::uint64_t group, const callback& done) {
+                           std::uint64_t group, const callback& done, const mail_message* mail) {
   auto route = route_to(terms.url, settings_);
   auto routed = [&](auto request) {
     request.url = terms.url;
@@ -125,9 +131,10 @@ void receiver_client::send(const domain::consumer_terms& terms, const receiver_s
     return request;
   };
   auto finish = [done, host = route.host](const auto& response) { done(attempt_of(response, host)); };
-  bool has_begun = terms.is_mail()
-                       ? client_.send_mail(routed(notice_mail(terms, secrets, line, !route.may_connect)), finish)
-                       : client_.send(routed(signed_request(terms, secrets, line)), finish);
+  bool has_begun =
+      terms.is_mail()
+          ? client_.send_mail(routed(mail_request_for(terms, secrets, line, mail, !route.may_connect)), finish)
+          : client_.send(routed(signed_request(terms, secrets, line)), finish);
   if (!has_begun)
     done({attempt_status::failed, "this node has too many deliveries in progress"});
 }

@@ -5,6 +5,7 @@
 #include "domain/catalogue/consumers_messages.hpp"
 #include "services/delivery/attempt.hpp"
 #include "services/delivery/feed_port.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/receiver_address.hpp"
 
 namespace sluice::delivery {
@@ -28,9 +29,10 @@ public:
 
   explicit receiver_client(outbound_settings settings);
 
-  /// Never blocks. Calls `done` once, on any thread, unless the client stops.
+  /// Never blocks. Calls `done` once, on any thread, unless the client stops. `mail`: what a mail server gets for the line;
+  /// null: its notice without enclosures.
   void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
-            std::uint64_t group, const callback& done);
+            std::uint64_t group, const callback& done, const mail_message* mail = nullptr);
 
   void cancel(std::uint64_t group) { client_.cancel(group); }
 

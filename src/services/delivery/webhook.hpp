@@ -1,7 +1,7 @@
-// What goes out to receivers: requests by the Standard Webhooks convention, and mail.
+// What goes out to receivers: requests by the Standard Webhooks convention.
 #pragma once
 
-#include "services/delivery/notice.hpp"
+#include "base/core/time/time.hpp"
 
 #include <optional>
 #include <string>
@@ -17,11 +17,5 @@ std::optional<std::string> webhook_key(std::string_view secret);
 /// The header lines that name, date and sign one try, with a signature for each key.
 std::vector<std::string> webhook_fields(const std::vector<std::string>& keys, const std::string& id, wall_time now,
                                         const std::string& body);
-
-/// A plain address in ASCII, which can stand in a header as it is.
-bool is_mail_address(std::string_view text);
-/// RFC 5322. The fact's id makes the Message-ID, so that a mail that is sent twice is known as the same.
-std::string mail_text(const notice& what, const std::string& sender, const std::string& sender_name,
-                      const std::string& id, std::string_view date);
 
 } // namespace sluice::delivery

@@ -1,6 +1,7 @@
 #include "services/delivery/webhook_dispatcher.hpp"
 
 #include "actors/exceptions.hpp"
+#include "actors/thread_pool.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
@@ -8,6 +9,7 @@
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "services/delivery/feed_text.hpp"
+#include "services/delivery/notice_mail.hpp"
 #include "services/delivery/notice_recipient.hpp"
 #include "services/delivery/receiver_client.hpp"
 #include "services/delivery/webhook_sender.hpp"
@@ -181,7 +183,9 @@ private:
       ++hosted.cancellations;
     }
     for (const auto& order : actions.sends)
-      if (needs_contact(*order.line, hosted.machine.terms()))
+      if (hosted.machine.terms().is_mail() && order.line->placed && has_enclosures(*order.line->for_customer))
+        send_with_enclosures(sender, hosted, order);
+      else if (needs_contact(*order.line, hosted.machine.terms()))
         send_to_contact(sender, hosted, order);
       else
         send_line(sender, hosted, order.number, *order.line);
@@ -191,11 +195,12 @@ private:
       logging::info("webhook.skipped webhook={} record={} reason=\"{}\"", hosted.name, skipped.fact, skipped.reason);
   }
 
-  void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const feed_line& line) {
+  void send_line(std::uint64_t sender, const hosted_sender& hosted, std::uint64_t number, const feed_line& line,
+                 const mail_message* mail = nullptr) {
     client_->send(hosted.machine.terms(), hosted.secrets, line, sender,
-                  answer_to<attempt>(sender, [number](auto& s, const auto& at, const attempt& a) {
-                    s.machine.on_sent(at, number, a);
-                  }));
+                  answer_to<attempt>(sender, [number](auto& s, const auto& at,
+                                                      const attempt& a) { s.machine.on_sent(at, number, a); }),
+                  mail);
   }
 
   /// Asks for each attempt, so that a corrected address counts for retries, too.
@@ -214,6 +219,40 @@ private:
     parts_.commands->post(entity_ref::of_session(order.line->number, notice.user),
                           domain::ask_contact{notice.reservation},
                           answer_to<const domain::reply&>(sender, std::move(on_contact)));
+  }
+
+  /// Reads the booking for each attempt, so that a late mail has the tickets that are valid then.
+  void send_with_enclosures(std::uint64_t sender, const hosted_sender& hosted, const send_order& order) {
+    auto on_booking = [this, sender, order, cancellations = hosted.cancellations](
+                          hosted_sender& s, const sender_time& at, const domain::reply& reply) {
+      if (s.cancellations != cancellations)
+        return;
+      auto addressed =
+          address_notice(*order.line, true, contact_in(reply, *order.line->for_customer), s.budget, at.steady);
+      if (auto* line = std::get_if<feed_line>(&addressed))
+        write_mail(sender, s, at, order.number, std::move(*line), booking_in(reply));
+      else
+        s.machine.on_sent(at, order.number, std::get<attempt>(addressed));
+    };
+    const auto& notice = *order.line->for_customer;
+    parts_.commands->post(entity_ref::of_session(order.line->number, notice.user),
+                          domain::ask_tickets{notice.reservation},
+                          answer_to<const domain::reply&>(sender, std::move(on_booking)));
+  }
+
+  void write_mail(std::uint64_t sender, hosted_sender& hosted, const sender_time& now, std::uint64_t number,
+                  feed_line addressed, std::optional<domain::booking_tickets> booked) {
+    auto line = std::make_shared<const feed_line>(std::move(addressed));
+    auto send = answer_to<mail_message>(sender, [this, sender, number, line, cancellations = hosted.cancellations](
+                                                    hosted_sender& s, const sender_time&, const mail_message& mail) {
+      if (s.cancellations == cancellations)
+        send_line(sender, s, number, *line, &mail);
+    });
+    mail_enclosures enclosed{std::move(booked), catalogue_->ticket_secret, parts_.public_url};
+    if (!parts_.mail_writer->run([line, send, enclosed = std::move(enclosed)] {
+          send(mail_of(*line->for_customer, *line->placed, enclosed));
+        }))
+      hosted.machine.on_sent(now, number, {attempt_status::postponed, "this node is writing too many mails"});
   }
 
   void call_entity(std::uint64_t sender, const sender_actions& actions) {

@@ -11,6 +11,10 @@
 #include <memory>
 #include <set>
 
+namespace sluice::actors {
+class task_queue;
+} // namespace sluice::actors
+
 namespace sluice::rpc {
 class command_port;
 } // namespace sluice::rpc
@@ -27,6 +31,8 @@ public:
     const views::read_models* models = nullptr;
     std::string seal_key;
     outbound_settings outbound;
+    actors::task_queue* mail_writer = nullptr; // for mail with tickets or receipts
+    std::string public_url;
   };
 
   explicit webhook_dispatcher(const parts& p);

@@ -176,6 +176,7 @@ void account_client::read_disputes(provider_answer payment, std::function<void(p
     auto found = std::ranges::find_if(
         page.payments, [&](const auto& p) { return p.report.ref.payment == payment.report.ref.payment; });
     payment.report.dispute = found == page.payments.end() ? domain::dispute_state::none : found->report.dispute;
+    payment.report.lost_to_disputes = found == page.payments.end() ? 0 : found->report.lost_to_disputes;
     done(std::move(payment));
   });
 }

@@ -10,8 +10,10 @@ void merge_report(domain::payment_report& to, const domain::payment_report& from
     to.ref.checkout = from.ref.checkout;
   if (!from.ref.payment.empty())
     to.ref.payment = from.ref.payment;
-  if (from.dispute != domain::dispute_state::none)
+  if (from.dispute != domain::dispute_state::none) {
     to.dispute = from.dispute;
+    to.lost_to_disputes = from.lost_to_disputes;
+  }
   if (!takes_amounts)
     return;
   to.amount = from.amount;

@@ -1,6 +1,7 @@
 #include "services/reports/booking_history.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/billing/apportion.hpp"
 
 #include <algorithm>
 
@@ -10,33 +11,11 @@ namespace {
 
 using amounts = std::map<product, std::int64_t>;
 using item_list = std::vector<domain::line_item>;
+using domain::apportion;
+using domain::sum_of;
 
 product product_of(const domain::line_item& item) {
   return {item.category, item.type};
-}
-
-std::int64_t sum_of(const amounts& all) {
-  std::int64_t sum = 0;
-  for (const auto& [of, amount] : all)
-    sum += amount;
-  return sum;
-}
-
-/// Whole shares in proportion to the weights, which add up to `amount`. None exceeds its weight unless `amount` exceeds
-/// their sum.
-amounts apportion(std::int64_t amount, amounts weights) {
-  __extension__ using wide = __int128;
-  auto total = sum_of(weights);
-  if (total == 0)
-    return {};
-  std::int64_t weighed = 0;
-  std::int64_t given = 0;
-  for (auto& [of, share] : weights) {
-    weighed += share;
-    share = static_cast<std::int64_t>(wide{amount} * weighed / total) - given;
-    given += share;
-  }
-  return weights;
 }
 
 amounts prices_in(const item_list& items) {
@@ -132,8 +111,10 @@ void booking_history::on(wall_time at, const domain::reservation_moved& m) {
     on(at, whole);
     has_implied_refund_ = true;
   }
-  if (has_implied_refund_)
-    refunds_.front().state = state;
+  if (!has_implied_refund_)
+    return;
+  refunds_.front().state = state;
+  payouts_.follow_refund(at, refunds_.front(), false);
 }
 
 void booking_history::confirm(wall_time at, const domain::reservation_moved& m) {
@@ -159,6 +140,7 @@ void booking_history::on(wall_time at, const domain::refund_moved& m) {
   else
     *known = m.refund;
   has_implied_refund_ = false;
+  payouts_.follow_refund(at, m.refund, !m.by.empty());
   if (!m.is_new)
     return;
   auto returned = m.cancels ? items_ : domain::items_of(m.refund.parts);
@@ -201,7 +183,8 @@ void booking_history::on(wall_time at, const domain::ticket_scanned& m) {
     ticket->used = m.undone ? std::nullopt : std::optional{domain::check_in{m.scan_id, m.by, at}};
 }
 
-void booking_history::on(wall_time, const domain::payment_noted& m) {
+void booking_history::on(wall_time at, const domain::payment_noted& m) {
+  payouts_.follow_dispute(at, m);
   if (m.what == "assigned")
     booking_.user = m.user;
   else if (m.what.starts_with("dispute"))

@@ -3,6 +3,7 @@
 
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
+#include "services/reports/payout_log.hpp"
 
 #include <cstdint>
 #include <map>
@@ -68,6 +69,8 @@ public:
   /// Oldest first. A cancellation from before feature level 5 has one too.
   const std::vector<domain::refund_record>& refunds() const { return refunds_; }
 
+  const payout_log& payouts() const { return payouts_; }
+
   /// What it has now; nothing once it is cancelled.
   const std::vector<domain::line_item>& items() const { return items_; }
 
@@ -99,6 +102,7 @@ private:
   std::vector<domain::line_item> items_;
   domain::ticket_ledger tickets_;
   std::vector<domain::refund_record> refunds_;
+  payout_log payouts_;
   std::vector<movement> movements_;
   amounts revenue_;  // never below 0
   amounts given_up_; // what the last exchange left for its refund

@@ -40,6 +40,10 @@ bool looks_like_value(std::string_view text) {
     return text.size() > digits_shown || (text.size() > 1 && text.front() == '0');
   if (text.find_first_of(decimal_digits) == std::string_view::npos)
     return text == "true" || text == "false" || text == "wahr" || text == "falsch";
+  // No date has three digits in its first two parts, as a booking number does.
+  if (text.size() >= 11 && text[3] == '-' && text[7] == '-' && text.find_first_not_of(decimal_digits) == 3 &&
+      text.find_first_not_of(decimal_digits, 4) == 7)
+    return false;
   for (auto at = text.find_first_not_of(number_marks); at != std::string_view::npos;) {
     auto end = std::min(text.find_first_of(number_marks, at), text.size());
     if (!belongs_to_value(text.substr(at, end - at), text.substr(0, at)))

@@ -2,8 +2,11 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
+#include "domain/seating/places.hpp"
 #include "domain/session/reservation.hpp"
+#include "services/reports/ledger.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -185,6 +188,53 @@ page refunds_page(const booking_source& bookings, const event_names& names, cons
   return made;
 }
 
+// ---- ledger ---------------------------------------------------------------------------------------------------------
+
+row ledger_row(const booking_history& h, const ledger_line& line, const event_names& names, const report_query& query) {
+  const auto& b = h.booking();
+  auto by_rate = line.amount.gross_by_rate();
+  auto taxes = line.amount.taxes;
+  row made{{names.time(line.at), std::string{line.kind}, domain::booking_number_of(b.reservation), line.receipt,
+            std::string{line.payment}, b.currency, line.amount.gross(), line.amount.gross() - line.amount.tax(),
+            line.amount.tax(), by_rate[0]}};
+  for (auto rate : query.tax_rates)
+    made.cells.insert(made.cells.end(), {by_rate[rate], taxes[rate]});
+  auto account = domain::is_paid_outside(b.method) || line.payment == "other" ? ""
+                 : b.account.name.empty()                                     ? "default"
+                                                                              : b.account.name;
+  std::string note = b.account.mode == domain::account_mode::test ? "test" : b.restored ? "reconstructed" : "";
+  made.cells.insert(made.cells.end(), {line.amount.fees(), names.id(), names.starts(), std::move(account),
+                                       line.provider_id, to_text(b.reservation), b.order_id, std::move(note)});
+  return made;
+}
+
+result<page> ledger_page(const booking_source& bookings, const event_names& names, const report_query& query,
+                         const list_position& from, std::size_t count) {
+  if (!std::ranges::includes(query.tax_rates, names.placed().tax_rates))
+    return error{errc::node_not_ready, "the event has a tax rate that this node does not know yet; try again"};
+  auto is_in_period = [&](wall_time at) {
+    if (query.from.empty() && query.until.empty())
+      return true;
+    auto day = json::local_date(at, names.placed().definition.time_zone);
+    return day >= query.from && (query.until.empty() || day <= query.until);
+  };
+  page made;
+  bookings.each(from.place.booking, [&](std::uint64_t number, const booking_history& h) {
+    auto lines = ledger_of(h);
+    for (auto nth = number == from.place.booking ? from.nth : 0; nth < lines.size(); ++nth) {
+      if (!is_in_period(lines[nth].at))
+        continue;
+      if (made.rows.size() == count) {
+        made.next = cursor_at({{{}, 0, number}, nth});
+        return false;
+      }
+      made.rows.push_back(ledger_row(h, lines[nth], names, query));
+    }
+    return true;
+  });
+  return made;
+}
+
 // ---- attendees ------------------------------------------------------------------------------------------------------
 
 class attendee_list {
@@ -195,6 +245,7 @@ public:
   /// Call it for blocks in ascending order.
   void add_block(const domain::placed_block& block) {
     constexpr std::size_t batch_size = 256;
+    place_ = domain::place_name(names_.placed(), block);
     for (auto first = std::max(from_.place, booked_place{block.number}); made.next.empty(); ++first.booking) {
       auto batch = bookings_.places(first, batch_size);
       for (const auto& place : batch)
@@ -236,8 +287,8 @@ private:
     auto item = std::ranges::find_if(h.items(), [&](const domain::line_item& i) {
       return i.block == block.number && i.seat == ticket.key.seat && i.type == ticket.ticket_type;
     });
-    row r{{names_.id(), names_.starts(), block.id, block.name.empty() ? block.id : block.name, seat.row, seat.number,
-           seat.id, item == h.items().end() ? std::string{} : names_.category(item->category),
+    row r{{names_.id(), names_.starts(), block.id, place_, seat.row, seat.number, seat.id,
+           item == h.items().end() ? std::string{} : names_.category(item->category),
            names_.ticket_type(ticket.ticket_type)}};
     add_buyer(r, h);
     r.cells.insert(r.cells.end(),
@@ -250,6 +301,7 @@ private:
   const event_names& names_;
   list_position from_;
   std::size_t count_;
+  std::string place_; // of the current block
   // The booking that was read last, since its seats are mostly side by side.
   std::uint64_t booking_ = 0;
   std::optional<booking_history> history_;
@@ -269,9 +321,12 @@ result<page> event_report(const booking_source& bookings, const domain::placed_e
   count = std::min(count, rows_max);
   if (query.kind == report_kind::refunds)
     return refunds_page(bookings, names, *from, count);
+  if (query.kind == report_kind::ledger)
+    return ledger_page(bookings, names, query, *from, count);
   attendee_list list{bookings, names, *from, count};
+  auto wanted = domain::blocks_named(event, query.area);
   for (const auto& block : event.blocks)
-    if (block.number >= from->place.block && (query.area.empty() || query.area == block.id))
+    if (block.number >= from->place.block && (query.area.empty() || std::ranges::binary_search(wanted, block.number)))
       list.add_block(block);
   return std::move(list.made);
 }

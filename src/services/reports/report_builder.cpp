@@ -1,5 +1,8 @@
 #include "services/reports/report_builder.hpp"
 
+#include "base/core/text/text_id.hpp"
+#include "domain/billing/booking_number.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -56,6 +59,10 @@ std::optional<error> report_builder::take(std::string_view encoded) {
       made_.rows.push_back(std::move(r));
   if (groups_.size() > rows_max)
     return too_many_sales_rows();
+  if (!taken->next.empty() && limit_ > rows_max && made_.rows.size() < limit_) {
+    cursor_ = std::move(taken->next);
+    return std::nullopt;
+  }
   if (!taken->next.empty())
     made_.next = cursor_prefix(events_[date_]) + taken->next;
   ++date_;
@@ -83,6 +90,19 @@ report report_builder::finish() && {
     made_.rows.push_back(std::move(r));
   std::ranges::stable_sort(made_.rows, {}, &row::order);
   return std::move(made_);
+}
+
+void add_booking_numbers(report& r) {
+  if (r.kind != report_kind::refunds && r.kind != report_kind::attendees)
+    return;
+  auto id_at =
+      static_cast<std::size_t>(std::ranges::find(r.columns, "reservationId", &column::key) - r.columns.begin());
+  r.columns.push_back(booking_number_column());
+  for (auto& line : r.rows) {
+    const auto* text = std::get_if<std::string>(&line.cells[id_at]);
+    auto id = text != nullptr ? reservation_id_from(*text) : std::nullopt;
+    line.cells.emplace_back(id ? domain::booking_number_of(*id) : std::string{});
+  }
 }
 
 } // namespace sluice::reports

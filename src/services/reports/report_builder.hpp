@@ -26,7 +26,7 @@ public:
     std::size_t count = 0;
   };
 
-  /// `events` in the order of their rows. `after` and `limit` select a page of a list.
+  /// `events` in the order of their rows. `after` and `limit` select a page of a list; above `rows_max`, it joins several.
   static result<report_builder> begin(const report_query& query, std::vector<event_number> events,
                                       std::string_view after, std::size_t limit);
 
@@ -47,5 +47,8 @@ private:
   std::string cursor_;                      // within that event
   std::map<std::vector<cell>, row> groups_; // of sales, by the cells before the figures
 };
+
+/// Gives refunds and attendees a last column, so that released columns keep their places and leaders of any version can answer.
+void add_booking_numbers(report& r);
 
 } // namespace sluice::reports

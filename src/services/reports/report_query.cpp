@@ -1,5 +1,8 @@
 #include "services/reports/report_query.hpp"
 
+#include "base/json/times.hpp"
+#include "domain/billing/tax.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -8,7 +11,7 @@ namespace sluice::reports {
 namespace {
 
 // In the order of their enumerations.
-constexpr std::array<std::string_view, 3> report_words{"sales", "refunds", "attendees"};
+constexpr std::array<std::string_view, 4> report_words{"sales", "refunds", "attendees", "ledger"};
 constexpr std::array<std::string_view, 7> dimension_words{"day",        "hour",    "minute", "category",
                                                           "ticketType", "payment", "event"};
 
@@ -16,21 +19,22 @@ namespace heading {
 
 using enum column_type;
 
-constexpr column event{"event", text, "Event", "행사"};
-constexpr column starts_at{"startsAt", time, "Starts", "행사 일시"};
-constexpr column category{"category", text, "Category ID", "등급 ID"};
-constexpr column category_name{"categoryName", text, "Category", "등급"};
-constexpr column ticket_type{"ticketType", text, "Ticket type ID", "권종 ID"};
-constexpr column ticket_type_name{"ticketTypeName", text, "Ticket type", "권종"};
-constexpr column payment{"payment", text, "Payment", "결제 수단"};
-constexpr column currency{"currency", text, "Currency", "통화"};
-constexpr column name{"name", text, "Name", "이름"};
-constexpr column email{"email", text, "E-mail", "이메일"};
-constexpr column user{"userId", text, "User ID", "사용자 ID"};
-constexpr column reservation{"reservationId", text, "Reservation", "예매 번호"};
-constexpr column order{"orderId", text, "Order", "주문 번호"};
+const column event{"event", text, "Event", "행사"};
+const column starts_at{"startsAt", time, "Starts", "행사 일시"};
+const column category{"category", text, "Category ID", "등급 ID"};
+const column category_name{"categoryName", text, "Category", "등급"};
+const column ticket_type{"ticketType", text, "Ticket type ID", "권종 ID"};
+const column ticket_type_name{"ticketTypeName", text, "Ticket type", "권종"};
+const column payment{"payment", text, "Payment", "결제 수단"};
+const column currency{"currency", text, "Currency", "통화"};
+const column name{"name", text, "Name", "이름"};
+const column email{"email", text, "E-mail", "이메일"};
+const column user{"userId", text, "User ID", "사용자 ID"};
+const column reservation{"reservationId", text, "Reservation", "예매 ID"};
+const column booking_number{"bookingNumber", text, "Booking number", "예매 번호"};
+const column order{"orderId", text, "Order", "주문 번호"};
 
-constexpr std::array figures{
+const std::array figures{
     currency,
     column{"sold", count, "Sold", "판매 수량"},
     column{"returned", count, "Returned", "취소 수량"},
@@ -43,7 +47,7 @@ constexpr std::array figures{
     column{"disputed", money, "Disputed", "분쟁 금액"},
 };
 
-constexpr std::array refunds{
+const std::array refunds{
     event,
     column{"refundId", text, "Refund", "환불 번호"},
     column{"refundedAt", time, "Refunded at", "환불 일시"},
@@ -63,7 +67,7 @@ constexpr std::array refunds{
     order,
 };
 
-constexpr std::array attendees{
+const std::array attendees{
     event,
     starts_at,
     column{"area", text, "Area ID", "구역 ID"},
@@ -83,6 +87,33 @@ constexpr std::array attendees{
     column{"checkedIn", boolean, "Checked in", "입장 여부"},
     column{"checkedInAt", time, "Checked in at", "입장 일시"},
 };
+
+std::vector<column> of_ledger(const std::vector<std::uint32_t>& rates) {
+  std::vector<column> all{{"at", time, "Time", "거래 일시"},
+                          {"kind", text, "Kind", "구분"},
+                          booking_number,
+                          {"receipt", text, "Receipt", "영수증 번호"},
+                          payment,
+                          currency,
+                          {"amount", money, "Amount", "금액"},
+                          {"net", money, "Net", "공급가액"},
+                          {"tax", money, "Tax", "세액"},
+                          {"untaxed", money, "Tax-free amount", "비과세 금액"}};
+  for (auto rate : rates) {
+    auto percent = domain::tax_rate_text(rate);
+    all.push_back({"amountAt" + percent, money, "Amount at " + percent + " %", "금액 (" + percent + "%)"});
+    all.push_back({"taxAt" + percent, money, "Tax at " + percent + " %", "세액 (" + percent + "%)"});
+  }
+  all.insert(all.end(), {{"bookingFee", money, "Of which fees", "예매 수수료"},
+                         event,
+                         starts_at,
+                         {"account", text, "Account", "결제 계정"},
+                         {"providerId", text, "Provider ID", "결제 대행사 거래 ID"},
+                         reservation,
+                         order,
+                         {"note", text, "Note", "비고"}});
+  return all;
+}
 
 std::vector<column> of(dimension d) {
   switch (d) {
@@ -106,6 +137,24 @@ std::vector<column> of(dimension d) {
 
 } // namespace heading
 
+result<report_query> with_ledger_options(report_query query, std::string_view options) {
+  auto next = [&options] {
+    auto word = options.substr(0, options.find(','));
+    options.remove_prefix(std::min(word.size() + 1, options.size()));
+    return std::string{word};
+  };
+  query.from = next();
+  query.until = next();
+  for (const auto& day : {query.from, query.until})
+    if (!day.empty() && json::local_date(json::time_from(day + "T00:00", "UTC").value_or(wall_time{}), "UTC") != day)
+      return error{errc::bad_value, "from and until must be days such as 2030-06-21"};
+  if (!query.until.empty() && query.until < query.from)
+    return error{errc::bad_value, "until must not be before from"};
+  while (!options.empty())
+    query.tax_rates.push_back(domain::tax_rate_from(next()).value_or(0));
+  return query;
+}
+
 } // namespace
 
 std::string_view word_of(report_kind kind) {
@@ -115,8 +164,10 @@ std::string_view word_of(report_kind kind) {
 result<report_query> read_query(std::string_view report, std::string_view by, std::string_view area) {
   const auto* named = std::ranges::find(report_words, report);
   if (named == report_words.end())
-    return error{errc::bad_value, "the report must be sales, refunds or attendees"};
+    return error{errc::bad_value, "the report must be sales, refunds, attendees or ledger"};
   report_query query{static_cast<report_kind>(named - report_words.begin()), {}, std::string{area}};
+  if (query.kind == report_kind::ledger)
+    return with_ledger_options(std::move(query), by);
   if (query.kind != report_kind::sales)
     return query;
   by = by.empty() ? dimension_words.front() : by;
@@ -134,7 +185,16 @@ result<report_query> read_query(std::string_view report, std::string_view by, st
   return query;
 }
 
+std::string ledger_options(const report_query& query) {
+  auto text = query.from + ',' + query.until;
+  for (auto rate : query.tax_rates)
+    text.append(",").append(domain::tax_rate_text(rate));
+  return text;
+}
+
 std::vector<column> columns_of(const report_query& query) {
+  if (query.kind == report_kind::ledger)
+    return heading::of_ledger(query.tax_rates);
   if (query.kind == report_kind::refunds)
     return {heading::refunds.begin(), heading::refunds.end()};
   if (query.kind == report_kind::attendees)
@@ -145,6 +205,10 @@ std::vector<column> columns_of(const report_query& query) {
       all.push_back(c);
   all.insert(all.end(), heading::figures.begin(), heading::figures.end());
   return all;
+}
+
+column booking_number_column() {
+  return heading::booking_number;
 }
 
 std::size_t currency_column(const std::vector<column>& columns) {

@@ -5,7 +5,7 @@
 
 namespace sluice::reports {
 
-enum class report_kind : std::uint8_t { sales, refunds, attendees };
+enum class report_kind : std::uint8_t { sales, refunds, attendees, ledger };
 
 /// What sales can be grouped by.
 enum class dimension : std::uint8_t { day, hour, minute, category, ticket_type, payment, event };
@@ -16,16 +16,25 @@ constexpr std::size_t rows_max = 10'000;
 struct report_query {
   report_kind kind{};
   std::vector<dimension> by = {}; // of sales
-  std::string area = {};          // of attendees: the id of an area or a block; empty: all
+  std::string area = {};          // of attendees: see `domain::blocks_named`; empty: all
+  // Of the ledger:
+  std::string from = {}; // its first and last local day, as "2030-06-21"; empty: no limit
+  std::string until = {};
+  std::vector<std::uint32_t> tax_rates = {}; // above 0, ascending; each has its columns
 };
 
 std::string_view word_of(report_kind kind);
 
-/// `by` is a list with commas, such as "category,ticketType". Empty, it means by day.
+/// `by` is a list with commas, such as "category,ticketType". Empty, it means by day. That of a ledger is `ledger_options`.
 result<report_query> read_query(std::string_view report, std::string_view by, std::string_view area);
+
+/// The ledger's days and rates as one text, for the way to the events' leaders.
+std::string ledger_options(const report_query& query);
 
 /// In a sales report, `currency` is the last column before the figures.
 std::vector<column> columns_of(const report_query& query);
+
+column booking_number_column();
 
 /// The index of the column `currency`, or the number of columns if there is none.
 std::size_t currency_column(const std::vector<column>& columns);

@@ -21,10 +21,10 @@ enum class column_type : std::uint8_t {
 };
 
 struct column {
-  std::string_view key;
+  std::string key;
   column_type type{};
-  std::string_view english;
-  std::string_view korean;
+  std::string english;
+  std::string korean;
 };
 
 /// The empty text stands for no value, in a column of any type.

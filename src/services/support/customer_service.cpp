@@ -28,7 +28,9 @@ std::vector<rpc::seat_ref> seats_called(const views::plan_view& plan, const std:
   };
   std::vector<rpc::seat_ref> found;
   for (const auto& block : plan.placed().blocks) {
-    auto prefix = (block.name.empty() ? block.id : block.name) + '-';
+    auto prefix = plan.place_name(block.number) + '-';
+    if (!wanted.starts_with(ascii_lower_case(prefix)))
+      prefix = (block.name.empty() ? block.id : block.name) + '-';
     bool has_prefix = wanted.starts_with(ascii_lower_case(prefix));
     for (seat_index i = 0; i < block.seats.size(); ++i)
       if (const auto& seat = block.seats[i];

@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -30,7 +31,8 @@ void write_match(json::json_writer& w, const rpc::customer_match& match, const d
         .field("timeZone", event->time_zone);
   w.field("matchedBy", match.matched_by);
   if (match.reservation)
-    w.field("reservationId", to_text(*match.reservation));
+    w.field("reservationId", to_text(*match.reservation))
+        .field("bookingNumber", domain::booking_number_of(*match.reservation));
   w.field("at", json::to_text(match.at)).end_object();
 }
 
@@ -42,7 +44,7 @@ struct history_writer {
     w.begin_object();
     if (plan != nullptr && plan->has(item.block)) {
       const auto& block = plan->block(item.block);
-      w.field(block.area ? "area" : "block", block.id).field("name", block.name.empty() ? block.id : block.name);
+      w.field(block.area ? "area" : "block", block.id).field("name", plan->place_name(item.block));
       if (!item.area && item.seat < block.seats.size()) {
         const auto& seat = block.seats[item.seat];
         w.field("seat", seat.id).field("row", seat.row).field("number", seat.number);
@@ -129,6 +131,7 @@ struct history_writer {
   void reservation(const reconciliation::booking& b, const customer_contact* contact) const {
     const auto& r = b.last;
     w.begin_object().field("reservationId", to_text(r.reservation)).field("state", word_of(r.state));
+    w.field("bookingNumber", domain::booking_number_of(r.reservation));
     write_text(w, "reason", r.reason);
     items("items", r.parts, true);
     w.field("amount", r.amount);

@@ -1,6 +1,7 @@
 #include "services/support/partition_search.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "platform/views/json/fact_view.hpp"
@@ -127,6 +128,10 @@ rpc::partition_matches partition_search::find(const rpc::partition_query& query,
   if (auto id = reservation_named_by(query.text))
     if (auto indexed = find_reservation(keys, *id))
       lookup.by_reservation(*indexed, "reservationId");
+  if (auto number = domain::read_booking_number(query.text))
+    for (const auto& indexed : find_by_queue_entry(keys, number->entry))
+      if (domain::booking_number_of(indexed.id) == number->text)
+        lookup.by_reservation(indexed, "bookingNumber");
   if (auto code = tickets::read_short_code(query.text); code && !ticket_secret.empty()) {
     tickets::ticket_signer signer{ticket_secret};
     for (const auto& indexed : find_by_queue_entry(keys, code->entry))

@@ -104,6 +104,17 @@ void edit_sale_settings(dice& d, event_definition& definition) {
   }
 }
 
+/// Uses what needs feature level 6.
+void edit_billing(dice& d, event_definition& definition) {
+  auto rate = [&d] { return domain::tax_rule{d.one_of({0U, 1U, 7'000U, 100'000U})}; };
+  definition.tax = rate();
+  definition.categories[d.below(2)].tax = d.chance(50) ? std::optional{rate()} : std::nullopt;
+  definition.fee = {d.one_of<std::int64_t>({0, 1, 150, 1'000'000'000'000})};
+  definition.venue = d.name("Hall ", 2);
+  definition.starts_at += std::chrono::hours{4 * d.below(2)};
+  definition.sections.front().floor = d.one_of({"", "Upstairs"});
+}
+
 std::optional<wall_time> random_time(dice& d, const entry_time& now) {
   if (d.chance(40))
     return std::nullopt;
@@ -113,6 +124,8 @@ std::optional<wall_time> random_time(dice& d, const entry_time& now) {
 } // namespace
 
 void edit_definition(dice& d, const entry_time& now, event_definition& definition) {
+  if (now.level >= domain::billing_level && d.chance(12))
+    return edit_billing(d, definition);
   if (now.level >= domain::sale_settings_level && d.chance(40))
     return edit_sale_settings(d, definition);
   switch (d.below(12)) {

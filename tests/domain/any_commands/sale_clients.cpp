@@ -450,6 +450,9 @@ void sale_clients::operate() {
   case 9:
     if (dice_.chance(15))
       to_event(cancel_event{"illness", "admin", new_request_id()});
+    else
+      to_event(message_holders{"Doors", "They open at seven.", dice_.one_of({"", "hall", "a0", "b1"}), "admin",
+                               new_request_id()});
     return;
   default:
     auto action = dice_.chance(50) ? event_action::open : static_cast<event_action>(1 + dice_.below(8));

@@ -58,7 +58,7 @@ def routes_with(node, texts, **values):
             for parameter in re.findall(r"{(\w+)}", path):
                 made = [m.replace("{" + parameter + "}", value) for m in made for value in values.get(parameter, ())]
             targets += made
-    answers = {target: node.client(node.key).get(target).body.decode() for target in targets}
+    answers = {target: node.client(node.key).get(target).body.decode(errors="replace") for target in targets}
     answers["feed"] = json.dumps(facts(node))
     for text in texts:
         answers["search"] = answers.get("search", "") + json.dumps(node.admin("POST", "/customers/search", {"query": text, "thorough": True}))

@@ -96,7 +96,7 @@ class Reports(Office):
             rows = self.saved("sales", "show", "--by", by)
             self.assertEqual(sum(int(row["Tickets"]) for row in rows), stats["sold"])
             self.assertEqual(sum(decimal.Decimal(row["Revenue"]) for row in rows) * 100, stats["revenue"])
-        self.assertIn("name the file *.csv", self.ctl("report", "refunds", "show", "-o", "refunds.xlsx", exits=2))
+        self.assertIn("name the file *.csv", self.ctl("report", "refunds", "show", "-o", "refunds.xls", exits=2))
         [refund] = self.saved("refunds", "show", "--separator", "semicolon", "--lang", "ko", delimiter=";")
         self.assertEqual((refund["금액"], refund["사유"], refund["사용자 ID"]), ("19,95", "'=cmd|\"x\", y;z", "'007"))
         self.assertEqual([(row["Name"], row["Order"]) for row in self.saved("attendees", "show", "--area", "floor")], [("'-Lee, Ann", "'1-2")] * 3)

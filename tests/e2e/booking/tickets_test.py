@@ -29,7 +29,7 @@ class Tickets(Case):
         return self.sink.mail[count - 1]
 
     def open_link(self, mail):
-        reservation, key = re.search(r"https://tickets\.example/#/tickets/(\w+)/(\w+)", mail.get_content()).groups()
+        reservation, key = re.search(r"https://tickets\.example/#/tickets/(\w+)/(\w+)", mail.get_body("plain").get_content()).groups()
         answer = self.node.client().get(f"/api/v1/reservations/{reservation}/tickets", key)
         self.assertEqual(answer.status, 200, answer)
         return answer.json["tickets"]

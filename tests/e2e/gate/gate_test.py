@@ -420,7 +420,7 @@ class Gate(Case):
         wanted = "/basket?item=7&lang=ko&event=other"
         for visitor in self.each():
             here = "/line/?" + urllib.parse.urlsplit(visitor.open(wanted).headers["Location"]).query
-            for label in ("<span>Wait in line without JavaScript", "한국어"):
+            for label in ("<span>Continue without JavaScript", "한국어"):
                 link = re.search(f'href="([^"]*)">{label}', visitor.open(here).body.decode())[1]
                 here = urllib.parse.urljoin(here, html.unescape(link))
             joined = visitor.open(here, "POST", b"")

@@ -66,7 +66,7 @@ class Restores(BackupCase):
         old.admin("POST", "/webhooks", {"name": "mail", "url": sink.url, "sender": "box@tickets.example"})
         viewer = old.admin("POST", "/keys", {"name": "viewer", "role": "viewer"})["key"]
         reservation = book(Customer(old, "show").enter(), "ann@example.org", "A-1-1", "A-1-2", "A-1-3")
-        link = re.search(r"/#/tickets/\w+/(\w+)", wait_for(lambda: sink.mail, 30)[0].get_content())[1]
+        link = re.search(r"/#/tickets/\w+/(\w+)", wait_for(lambda: sink.mail, 30)[0].get_body("plain").get_content())[1]
         used, unused, _ = old.client().get(f"/api/v1/reservations/{reservation}/tickets", link).json["tickets"]
         self.assertEqual(old.ctl("checkin", "scan", "show", used["qr"]).returncode, 0)
         self.assertEqual(old.ctl("refund", "create", reservation, "--seat", "A-1-3", "--reason", "ill", "--yes").returncode, 0)

@@ -254,8 +254,17 @@ class HowTo(Case):
     def tickets(self):
         self.write("login.txt", "user:password\n")
         self.page.run("Set up")
-        self.page.values |= {"DOOR_KEY": api_key(self.page.run("Check tickets at the door")),
+        self.write("message.txt", "The south entrance is closed.\n")
+        self.apply_concert(notices="en")
+        self.page.values |= {"hamlet-2030-04-02": "concert", "balcony": "B", "DOOR_KEY": api_key(self.page.run("Check tickets at the door")),
                              "7KQ4M-XD2HC": self.short_code(self.book("B-A-1"))}
+
+    def tax_and_receipts(self):
+        self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\nareas: [{id: parking, category: parking, capacity: 9}]\n"
+                   + self.page.example("Say who sells") + self.page.example("Tax and a booking fee"))
+        self.sh("sluicectl event apply -f hamlet.yaml")
+        reservation = self.page.values["RESERVATION"] = self.book({"area": "parking"}, event="hamlet", name="Ann").reservation_id
+        self.sh(f"sluicectl refund create {reservation} --reason test --yes --wait 30")
 
     def waiting_lists(self):
         self.node.put_event(definition("spring", areas=[{"id": "lab", "category": "seat", "capacity": 1, "waitingList": True}]))

@@ -12,7 +12,7 @@ checkers::checkers(scene& run, const sim_provider& provider)
     : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
       money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
       limits{run, asked, lines, chairs, stock}, standby{run, lines, stock, limits}, joins{run, lines},
-      sales{run, asked, lines, stock}, erased{run}, refusals{run}, run_{run} {
+      sales{run, asked, lines, stock}, erased{run}, refusals{run}, accounts{run, lines, provider}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
   lines.may_be_sold_out = [this](event_number event) {
     return stock.sold_out(event, sales.lists.reserved_max(event), sales.lists.offered(event));
@@ -159,6 +159,8 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
     } else {
       if (const auto* exchanged = std::get_if<domain::items_exchanged>(&rest.front()))
         exchanges.on(*exchanged);
+      if (const auto* refund = std::get_if<domain::refund_moved>(&rest.front()))
+        exchanges.on(*refund);
       tell(at, event, rest.front());
       rest = rest.subspan(1);
     }
@@ -193,6 +195,7 @@ void checkers::tell(const entry_stamp& at, event_number event, const domain::fac
   lines.begin_entry(at, event);
   std::visit([&](const auto& f) { tell_models(at, event, f); }, fact);
   sales.on(at, event, fact);
+  accounts.on(at, fact);
 }
 
 void checkers::published(const entry_stamps& stamps, const std::vector<partition::publication_out>& all,

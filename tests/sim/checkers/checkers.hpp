@@ -1,6 +1,7 @@
 // All checkers of a run, and the facts on their way to them.
 #pragma once
 
+#include "sim/checkers/check_accounts.hpp"
 #include "sim/checkers/check_answers.hpp"
 #include "sim/checkers/check_chairs.hpp"
 #include "sim/checkers/check_cluster.hpp"
@@ -48,6 +49,7 @@ public:
   sales_checkers sales;
   erased_people erased;
   refusal_checker refusals;
+  accounts_checker accounts;
   /// For readers of the feed; may be null. Each record comes once.
   std::function<void(partition_id, const partition::feed_out&)> on_record;
   /// For the reconciler, as the models learn of them; may be null.

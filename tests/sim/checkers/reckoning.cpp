@@ -130,6 +130,7 @@ void reckoning::everything_ended() {
         checkers_.sales.at_the_end(event, shown->second);
     }
   checkers_.money.at_the_end();
+  checkers_.accounts.at_the_end();
   check_partitions();
   check_catalogue();
   check_ranking();

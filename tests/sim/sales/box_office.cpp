@@ -23,6 +23,10 @@ void box_office::act(const show& chosen, const domain::placed_event& plan) {
     cancel_area(chosen, plan);
   else if (choice < 36)
     send(plan.number, domain::leave_waiting_list{{}, {static_cast<std::uint32_t>(dice_.spread(1, 20))}, "operator"});
+  else if (choice < 44 && run_.level() >= domain::announcements_level)
+    send(plan.number,
+         domain::message_holders{"Doors", "They open at seven.", dice_.coin() ? "" : dice_.one_of(plan.blocks).id,
+                                 "operator", fresh_key()});
   else
     exchange(plan);
 }

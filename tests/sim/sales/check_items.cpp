@@ -80,6 +80,8 @@ void item_checker::check_prices(const entry_stamp& at, event_number event, const
       if (category == nullptr || rules.is_retired(i)) // it stays with its owner against the definition
         return beyond({i}, a.gave).empty() || (category != nullptr && rules.price(*category, i.type).has_value());
       auto price = rules.price(*category, i.type);
+      if (price > 0)
+        *price += rules.definition().fee.amount;
       auto was_paid = [&](const item& old) {
         return a.reservation && old.category == i.category && old.type == i.type && old.price == i.price;
       };

@@ -112,6 +112,16 @@ void ticket_checker::on(const entry_stamp& at, event_number event, const domain:
   t->used_by = f.scan_id;
 }
 
+void ticket_checker::on(const entry_stamp& at, event_number, const domain::user_rescheduled& f) {
+  auto known = f.reservation ? bookings_.find(*f.reservation) : bookings_.end();
+  if (known == bookings_.end() || at.level < domain::announcements_level)
+    return;
+  run_.counts[deed::check_in_reset] += f.is_readmitted ? 1 : 0;
+  if (!f.is_checked_in &&
+      std::ranges::any_of(known->second, [](const ticket& t) { return t.is_valid && !t.used_by.empty(); }))
+    fail(at, known->first, "its holder is told that it admits them, but it is checked in");
+}
+
 void ticket_checker::compare(const entry_stamp& at, const domain::board_update& board) {
   if (board.checked_in != checked_in_[board.event])
     fail_at(run_, "tickets", at, board.event, "the board counts other check-ins than the feed");

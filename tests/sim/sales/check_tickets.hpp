@@ -13,6 +13,8 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void on(const entry_stamp& at, event_number event, const domain::ticket_scanned& f);
+  /// What the notice says about the door must be true.
+  void on(const entry_stamp& at, event_number event, const domain::user_rescheduled& f);
   void compare(const entry_stamp& at, const domain::board_update& board);
 
   void answered(const entry_stamp& at, const entity_ref& to, const domain::check_in_ticket& m,

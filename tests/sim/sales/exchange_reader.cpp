@@ -33,7 +33,16 @@ bool is_record(const domain::stock_moved& expected, const domain::fact& fact) {
 
 } // namespace
 
+void exchange_reader::on(const domain::refund_moved& f) {
+  for (const auto& part : f.refund.parts)
+    if (f.is_new && part.area)
+      returns_.push_back({f.reservation, part.block, part.quantity});
+}
+
 void exchange_reader::on(const domain::items_exchanged& f) {
+  for (auto& earlier : returns_)
+    if (earlier.reservation == f.reservation)
+      earlier.hold = f.hold;
   auto after = items_in(f.parts);
   std::map<block_number, part_replaced> changes;
   auto add = [&](const items& all, part_replaced::stock part_replaced::*side) {
@@ -54,6 +63,17 @@ void exchange_reader::on(const domain::items_exchanged& f) {
 }
 
 std::optional<part_replaced> exchange_reader::read(std::span<const domain::fact>& facts) {
+  if (const auto* f = std::get_if<domain::stock_moved>(&facts.front());
+      f != nullptr && f->move == domain::stock_move::returned) {
+    auto refund = std::ranges::find_if(returns_, [f](const returned_places& r) {
+      return r.block == f->block && r.quantity == f->quantity && r.hold.value_or(f->hold) == f->hold;
+    });
+    bool is_refund = refund != returns_.end() && refund->hold;
+    if (refund != returns_.end())
+      returns_.erase(refund);
+    if (is_refund)
+      return std::nullopt;
+  }
   for (auto change = expected_.begin(); change != expected_.end(); ++change) {
     auto records = records_for(*change);
     if (records.size() > facts.size() || !std::equal(records.begin(), records.end(), facts.begin(), is_record))

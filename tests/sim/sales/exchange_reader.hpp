@@ -33,12 +33,22 @@ struct part_replaced {
 class exchange_reader {
 public:
   void on(const domain::items_exchanged& f);
+  void on(const domain::refund_moved& f);
   /// If `facts` begins with an expected change, returns it and drops its records.
   std::optional<part_replaced> read(std::span<const domain::fact>& facts);
   void end_entry(scene& run, const entry_stamp& at) const;
 
 private:
+  /// Its record looks like that of an exchange which gives up the booking's other places.
+  struct returned_places {
+    reservation_id reservation;
+    block_number block;
+    std::uint32_t quantity = 0;
+    std::optional<hold_id> hold = {}; // known once the booking is exchanged too
+  };
+
   std::vector<part_replaced> expected_;
+  std::vector<returned_places> returns_; // whose records are yet to come
 };
 
 } // namespace sluice::simulation

@@ -1,6 +1,7 @@
 #include "sim/sales/sale_definitions.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace sluice::simulation {
 
@@ -31,6 +32,8 @@ void sale_definitions::change(domain::event_definition& d) {
   if (!is_active())
     return;
   vary(d, 5);
+  if (run_.level() >= domain::announcements_level && billing_.below(3) == 0)
+    move_event(d);
   if (d.areas.empty() || (d.areas.size() < 5 && one_in(8)))
     add_small_area(d);
   auto& area = dice_.one_of(d.areas);
@@ -53,6 +56,28 @@ void sale_definitions::vary(domain::event_definition& d, std::uint64_t odds) {
     d.tickets = dice_.coin();
     d.contact = static_cast<domain::contact_policy>(dice_.below(3));
   }
+  if (run_.level() >= domain::billing_level && billing_.below(odds) == 0)
+    draw_billing(d);
+}
+
+void sale_definitions::draw_billing(domain::event_definition& d) {
+  constexpr std::array<std::uint32_t, 4> rates{0, 7'000, 8'875, 19'000};
+  auto own_rate = [&] {
+    return billing_.below(4) == 0 ? std::optional{domain::tax_rule{billing_.one_of(rates)}} : std::nullopt;
+  };
+  d.tax = {billing_.one_of(rates)};
+  for (auto& category : d.categories)
+    category.tax = own_rate();
+  d.fee = {};
+  if (billing_.coin() && !d.pays_externally())
+    d.fee = {billing_.between(1, 199), {}, own_rate()};
+}
+
+void sale_definitions::move_event(domain::event_definition& d) {
+  if (billing_.coin())
+    d.venue = d.venue == "Hall" ? "Church" : "Hall";
+  else
+    d.starts_at += std::chrono::hours{billing_.between(2, 6)};
 }
 
 /// Sells out at once, so that people wait for it.

@@ -13,7 +13,7 @@ const std::vector<domain::buyer_group_definition>& simulated_buyer_groups();
 /// Does nothing in other scenarios, nor below feature level 5.
 class sale_definitions {
 public:
-  sale_definitions(const scene& run, std::uint64_t seed) : run_{run}, dice_{seed} {}
+  sale_definitions(const scene& run, std::uint64_t seed) : run_{run}, dice_{seed}, billing_{mix(seed)} {}
 
   /// Of a new event. One in three gets its settings only later, so that visits are older than they are.
   void begin(domain::event_definition& d);
@@ -30,6 +30,8 @@ private:
   void draw_eligibility(domain::event_definition& d);
   void draw_waiting_lists(domain::event_definition& d);
   void draw_seats(domain::event_definition& d);
+  void draw_billing(domain::event_definition& d);
+  void move_event(domain::event_definition& d);
   std::vector<std::string> some_groups(const domain::event_definition& d);
 
   bool one_in(std::uint64_t odds) { return dice_.below(odds) == 0; }
@@ -40,6 +42,7 @@ private:
 
   const scene& run_;
   chance dice_;
+  chance billing_; // for the settings of feature level 6
   std::uint32_t areas_made_ = 0;
 };
 

@@ -114,6 +114,8 @@ std::string sale_words(const test::any_message& m) {
     return (x->off_sale ? "withhold " : "release ") + x->group + listed_words(x->seats);
   if (const auto* x = m.get_if<domain::cancel_area>())
     return "cancel_area " + x->area;
+  if (const auto* x = m.get_if<domain::message_holders>())
+    return "message_holders " + x->place;
   if (const auto* x = m.get_if<domain::check_in_ticket>())
     return "check_in" + scan_words(*x);
   if (const auto* x = m.get_if<domain::undo_check_in>())

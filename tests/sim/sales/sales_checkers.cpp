@@ -21,6 +21,7 @@ void sales_checkers::on(const entry_stamp& at, event_number event, const domain:
         tell(seating, f);
         tell(lists, f);
         tell(tickets, f);
+        tell(messages, f);
       },
       fact);
 }
@@ -34,6 +35,7 @@ void sales_checkers::end_entry(const entry_stamp& at, event_number event) {
   purchases.end_entry(at, event, acquired);
   seating.end_entry(at, event, acquired);
   lists.end_entry(at, event, acquired);
+  messages.end_entry(at, event);
 }
 
 void sales_checkers::compare(const entry_stamp& at, const domain::board_update& board) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/sales/check_items.hpp"
+#include "sim/sales/check_messages.hpp"
 #include "sim/sales/check_seating.hpp"
 #include "sim/sales/check_tickets.hpp"
 #include "sim/sales/check_waiting_lists.hpp"
@@ -15,15 +16,16 @@ namespace sluice::simulation {
 class sales_checkers {
 public:
   sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock)
-      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model}, purchases{run, asked, model,
-                                                                                             seating},
-        lists{run, asked, lines, stock, model, seating}, tickets{run}, run_{run}, lines_{lines}, stock_{stock} {}
+      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model},
+        purchases{run, asked, model, seating}, lists{run, asked, lines, stock, model, seating}, tickets{run},
+        messages{run}, run_{run}, lines_{lines}, stock_{stock} {}
 
   sale_model model;
   seating_checker seating;
   item_checker purchases;
   waiting_list_checker lists;
   ticket_checker tickets;
+  message_checker messages;
 
   bool is_active() const { return run_.settings.kind == scenario::sales; }
 

@@ -96,6 +96,9 @@ checkout read_session(params& p, wall_time now, bool is_managed_by_default) {
   c.success_url = p.require("success_url").url("success_url");
   c.cancel_url = p.url("cancel_url");
   c.reference = p.text("client_reference_id", 200);
+  if (auto email = p.text("customer_email", 800);
+      p.has("customer_email") && email.find('.', email.find('@')) == std::string::npos)
+    reject({"Invalid email address: " + email, "email_invalid", "customer_email"});
   c.language = p.choice("locale", "ar auto bg cs da de el en en-GB es es-419 et fi fil fr fr-CA he hi-IN hr hu id it "
                                   "ja ko lt lv ms mt nb nl pl pt pt-BR ro ru sk sl sv th tr vi zh zh-HK zh-TW");
   c.metadata = p.metadata();
@@ -114,7 +117,7 @@ checkout read_session(params& p, wall_time now, bool is_managed_by_default) {
             "payment_method_types"});
   p.finish("after_expiration allow_promotion_codes automatic_tax billing_address_collection branding_settings "
            "consent_collection currency custom_fields custom_text customer customer_account customer_creation "
-           "customer_email customer_update discounts excluded_payment_method_types integration_identifier "
+           "customer_update discounts excluded_payment_method_types integration_identifier "
            "invoice_creation name_collection optional_items origin_context payment_method_collection "
            "payment_method_configuration payment_method_data payment_method_options permissions "
            "phone_number_collection redirect_on_completion return_url saved_payment_method_options setup_intent_data "

@@ -62,7 +62,8 @@ void print_event_history(const json::document& event) {
   for (const auto& r : list_in(event, "reservations"))
     put_line("  reservation " +
              printable(text_in(r, "reservationId") + "  " + text_in(r, "state") + "  " +
-                       money(number_in(r, "amount"), text_in(r, "currency")) + "  " + items_in_words(r, "items")));
+                       money(number_in(r, "amount"), text_in(r, "currency")) + "  " + items_in_words(r, "items") +
+                       "  booking number " + text_in(r, "bookingNumber")));
   for (const auto& entry : list_in(event, "history"))
     put_line("  " + local_time_in(entry, "at", zone) + "  " + printable(history_in_words(entry, zone)));
   if (flag_in(event, "truncated"))

@@ -160,6 +160,21 @@ std::string missing_tickets(const refund_arguments& a, const json::document& res
   return a.area.empty() || places >= a.quantity ? "" : printable(a.area) + " × " + std::to_string(a.quantity);
 }
 
+/// An imported seat's id need not say where it is.
+std::string printed_seats_in(const json::document& r) {
+  std::string text;
+  if (const auto* seats = r.find("seats"))
+    for (const auto& seat : seats->items)
+      if (auto place = text_in(seat, "place"); !place.empty())
+        text.append(text.empty() ? "" : "; ")
+            .append(place)
+            .append(", row ")
+            .append(text_in(seat, "row"))
+            .append(", seat ")
+            .append(text_in(seat, "number"));
+  return printable(text);
+}
+
 } // namespace
 
 void print_reservation(const json::document& r) {
@@ -170,6 +185,7 @@ void print_reservation(const json::document& r) {
       shown.add({label, value});
   };
   auto text = [&](const char* label, std::string_view name) { row(label, printable(text_in(r, name))); };
+  text("booking number", "bookingNumber");
   text("event", "event");
   text("user", "userId");
   text("state", "state");
@@ -178,6 +194,7 @@ void print_reservation(const json::document& r) {
                   : text_in(r, "userId").empty() ? "yes, and not assigned to a buyer"
                                                  : "yes");
   row("places", tickets_in(r));
+  row("on the tickets", printed_seats_in(r));
   row("amount", amount_in(r, "amount", r));
   for (const auto& [label, name] : {std::pair{"refunded", "refundedAmount"}, {"left to refund", "refundableAmount"}})
     row(label, r.find(name) != nullptr ? amount_in(r, name, r) : "");

@@ -19,6 +19,8 @@ struct report_arguments {
   std::string subject; // an event or a series
   std::string by;
   std::string area;
+  std::string from;
+  std::string until;
   std::string separator;
   std::string language;
   std::string output;
@@ -28,14 +30,15 @@ struct report_arguments {
 /// Reads a report page by page.
 class report_pages {
 public:
-  report_pages(const settings& s, const report_arguments& a, bool is_csv) : api_{s}, a_{a}, is_csv_{is_csv} {}
+  report_pages(const settings& s, const report_arguments& a, std::string format)
+      : api_{s}, a_{a}, format_{std::move(format)} {}
 
   /// Empty after the last one.
   std::optional<admin_api::answer> next() {
     if (is_done_)
       return std::nullopt;
     auto page = read();
-    after_ = is_csv_ ? page.fields["sluice-next"] : text_in(page.body, "next");
+    after_ = format_ == "json" ? text_in(page.body, "next") : page.fields["sluice-next"];
     is_done_ = after_.empty();
     return page;
   }
@@ -57,23 +60,26 @@ private:
 
   admin_api::answer get() {
     auto target = std::string{is_series_ ? "/admin/v1/series/" : "/admin/v1/events/"} + a_.subject + "/reports/" +
-                  a_.report + (is_csv_ ? "?format=csv" : "?format=json");
+                  a_.report + "?format=" + format_;
     auto add = [&target](const char* name, const std::string& value) {
       if (!value.empty())
         target.append("&").append(name).append("=").append(percent_encoded(value));
     };
     add("by", a_.by);
     add("area", a_.area);
+    add("from", a_.from);
+    add("until", a_.until);
     add("separator", a_.separator);
     add("lang", a_.language);
-    add("limit", a_.report == "sales" ? "" : "10000");
+    add("limit", a_.report == "sales" || format_ == "xlsx" ? "" : "10000");
     add("after", after_);
-    return is_csv_ ? api_.get_text(target, "reading the report") : api_.get(target, "reading the report", true);
+    return format_ == "json" ? api_.get(target, "reading the report", true)
+                             : api_.get_text(target, "reading the report");
   }
 
   admin_api api_;
   const report_arguments& a_;
-  bool is_csv_;
+  std::string format_;
   bool is_series_ = false;
   bool is_done_ = false;
   std::string after_;
@@ -87,13 +93,15 @@ struct shown_column {
 
 /// A terminal is narrow, so what files need for sorting and joining is left out.
 std::vector<shown_column> columns_to_show(const json::document& page, const report_arguments& a, bool is_series) {
-  constexpr std::array<std::string_view, 10> for_files{"category", "ticketType", "area",      "seat",       "startsAt",
-                                                       "orderId",  "bookedAt",   "checkedIn", "replacedBy", "by"};
+  constexpr std::array<std::string_view, 13> for_files{
+      "untaxed",  "account", "providerId", "category",  "ticketType", "area", "seat",
+      "startsAt", "orderId", "bookedAt",   "checkedIn", "replacedBy", "by"};
   std::vector<shown_column> shown;
   for (const auto& c : list_in(page, "columns")) {
     auto key = text_in(c, "key");
-    bool is_implied =
-        (key == "event" && !is_series && a.report != "sales") || (key == "reservationId" && a.report == "refunds");
+    bool is_implied = (key == "event" && !is_series && a.report != "sales") ||
+                      (key == "reservationId" && a.report != "attendees") || key.starts_with("amountAt") ||
+                      key.starts_with("taxAt");
     if (!is_implied && std::ranges::count(for_files, key) == 0)
       shown.push_back({key, text_in(c, "type"), text_in(c, "title")});
   }
@@ -118,7 +126,7 @@ std::vector<std::string> cells_to_show(const json::document& row, const std::vec
 }
 
 void print_report_table(const settings& s, const report_arguments& a) {
-  report_pages pages{s, a, false};
+  report_pages pages{s, a, "json"};
   auto page = pages.next();
   auto zone = text_in(page->body, "timeZone");
   auto columns = columns_to_show(page->body, a, pages.is_series());
@@ -137,7 +145,8 @@ void print_report_table(const settings& s, const report_arguments& a) {
     }
   }
   if (shown.size() == 0)
-    return put_line(a.subject + " has no " + a.report + (a.area.empty() ? "" : " in " + a.area));
+    return put_line(a.subject + " has no " + (a.report == "ledger" ? "payments" : a.report) +
+                    (a.area.empty() ? "" : " in " + a.area));
   shown.print();
   if (std::ranges::any_of(columns, [](const auto& c) { return c.type == "time" || c.type == "date"; }))
     say("Times are in " + printable(zone) + ".");
@@ -146,8 +155,13 @@ void print_report_table(const settings& s, const report_arguments& a) {
 void run_report(const settings& s, const report_arguments& a) {
   if (s.json && a.is_csv)
     throw failure{exit_code::usage, "give either --json or --csv"};
-  if (a.output.ends_with(".xlsx") || a.output.ends_with(".xls") || a.output.ends_with(".ods"))
-    throw failure{exit_code::usage, "a report is written as CSV, which spreadsheets open; name the file *.csv"};
+  if (a.output.ends_with(".xls") || a.output.ends_with(".ods"))
+    throw failure{exit_code::usage, "a report is written as CSV or as a workbook; name the file *.csv or *.xlsx"};
+  if (a.output.ends_with(".xlsx")) {
+    if (s.json || a.is_csv || !a.separator.empty())
+      throw failure{exit_code::usage, "--json, --csv and --separator are not for a workbook"};
+    return save_private_file(a.output, report_pages{s, a, "xlsx"}.next().value().text);
+  }
   bool is_csv = !s.json && (a.is_csv || !a.output.empty());
   if (!is_csv && !a.separator.empty())
     throw failure{exit_code::usage, "--separator is for CSV; add --csv or --output"};
@@ -156,7 +170,7 @@ void run_report(const settings& s, const report_arguments& a) {
   std::optional<new_private_file> file;
   if (!a.output.empty())
     file.emplace(a.output);
-  report_pages pages{s, a, is_csv};
+  report_pages pages{s, a, is_csv ? "csv" : "json"};
   while (auto page = pages.next()) {
     auto text = std::move(page->text) + (is_csv ? "" : "\n");
     if (file) {
@@ -180,7 +194,8 @@ void run_report(const settings& s, const report_arguments& a) {
 void add_report_command(CLI::App& app, const settings& common, std::function<void()>& run,
                         const CLI::Validator& is_id) {
   auto a = std::make_shared<report_arguments>();
-  auto* report = app.add_subcommand("report", "Report sales, refunds or attendees as a table, CSV or JSON");
+  auto* report =
+      app.add_subcommand("report", "Report sales, refunds, attendees or the ledger as a table, CSV, xlsx or JSON");
   report->require_subcommand(1);
   auto add_command = [&](const char* word, const char* what) {
     auto* made = report->add_subcommand(word, what);
@@ -193,7 +208,9 @@ void add_report_command(CLI::App& app, const settings& common, std::function<voi
         ->check(is_id)
         ->type_name("");
     made->add_flag("--csv", a->is_csv, "Print CSV with all columns");
-    made->add_option("-o,--output", a->output, "Write CSV to this new file (JSON with --json)")->type_name("FILE");
+    made->add_option("-o,--output", a->output,
+                     "Write to this new file: a workbook if it ends with .xlsx, JSON with --json, else CSV")
+        ->type_name("FILE");
     made->add_option("--separator", a->separator,
                      "For CSV: comma (default), or semicolon with decimal commas, as Excel expects in much of Europe")
         ->check(CLI::IsMember({"comma", "semicolon"}).description(""))
@@ -210,9 +227,11 @@ void add_report_command(CLI::App& app, const settings& common, std::function<voi
       ->type_name("");
   add_command("refunds", "Every refund, with its state and reason");
   add_command("attendees", "One row for each valid ticket, with its check-in")
-      ->add_option("--area", a->area, "Only this area or block, such as the class list of one course")
-      ->check(is_id)
+      ->add_option("--area", a->area, "Only this area, section, block or floor, such as the class list of one course")
       ->type_name("ID");
+  auto* ledger = add_command("ledger", "One line for each payment, refund and lost dispute, with its tax");
+  ledger->add_option("--from", a->from, "First day, in the event's time zone: 2030-06-01")->type_name("DAY");
+  ledger->add_option("--until", a->until, "Last day")->type_name("DAY");
 }
 
 } // namespace sluice::ctl

@@ -1,4 +1,4 @@
-// `sluicectl report`: sales, refunds and attendees of an event or a series.
+// `sluicectl report`: sales, refunds, attendees and the ledger of an event or a series.
 #pragma once
 
 #include "sluicectl/cli/admin_api.hpp"

@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cli/private_file.hpp"
 
 #include <memory>
 
@@ -15,6 +16,9 @@ struct ticket_arguments {
   std::string email;
   std::string code;
   std::string scan_id;
+  std::string output;
+  std::string language;
+  std::uint32_t refund = 0;
 };
 
 /// "Stalls, row A, seat 1 (Child)"
@@ -49,7 +53,9 @@ void list_tickets(const settings& s, const ticket_arguments& a) {
     shown.print();
   else
     put_line("no tickets: the reservation was never confirmed, or its event does not set `tickets: true`");
-  for (const char* name : {"email", "link"})
+  if (const auto* reservation = page.body.find("reservation"))
+    put_line("booking number: " + printable(text_in(*reservation, "bookingNumber")));
+  for (const char* name : {"name", "email", "link"})
     if (auto value = text_in(page.body, name); !value.empty())
       put_line(std::string{name} + ": " + printable(value));
 }
@@ -61,6 +67,11 @@ void resend_tickets(const settings& s, const ticket_arguments& a) {
   std::string result;
   json::json_writer{result}.begin_object().field("reservationId", a.subject).field("result", "queued").end_object();
   put_line(s.json ? result : "reservation " + a.subject + ": its mail is queued; see: sluicectl webhook list");
+}
+
+void save_document(const settings& s, const ticket_arguments& a, const std::string& path) {
+  auto language = a.language.empty() ? "" : (path.find('?') == std::string::npos ? "?lang=" : "&lang=") + a.language;
+  save_private_file(a.output, admin_api{s}.get_text("/admin/v1/reservations/" + a.subject + path + language).text);
 }
 
 void send_scan(const settings& s, const ticket_arguments& a, bool is_undo) {
@@ -88,13 +99,27 @@ void add_ticket_commands(CLI::App& app, const settings& common, std::function<vo
     return made;
   };
 
-  auto& booking = *app.add_subcommand("tickets", "Show a reservation's tickets, or send them again");
+  auto& booking =
+      *app.add_subcommand("tickets", "Show or print a reservation's tickets and receipts, or send them again");
   booking.require_subcommand(1);
   command(booking, "list", "List a reservation's tickets and check-ins, with its address and link", "reservation",
           list_tickets);
   command(booking, "resend", "Send a reservation's mail again", "reservation", resend_tickets)
       ->add_option("--email", given->email, "Send this and all later mail to this address")
       ->type_name("ADDRESS");
+  auto* print = command(booking, "print", "Save a reservation's valid tickets as PDF", "reservation",
+                        [](const settings& s, const ticket_arguments& a) { save_document(s, a, "/tickets/pdf"); });
+  auto* receipt = command(booking, "receipt", "Save the receipt for a reservation's payment or refund as PDF",
+                          "reservation", [](const settings& s, const ticket_arguments& a) {
+                            save_document(s, a, "/sales-receipt?refund=" + std::to_string(a.refund));
+                          });
+  receipt->add_option("--refund", given->refund, "Number of the refund (default: the payment)")->type_name("N");
+  for (auto* one : {print, receipt}) {
+    one->add_option("-o,--output", given->output, "New file to write")->required()->type_name("FILE");
+    one->add_option("--lang", given->language, "Language: en or ko (default: that of the event's mail)")
+        ->check(CLI::IsMember({"en", "ko"}).description(""))
+        ->type_name("");
+  }
 
   auto& door = *app.add_subcommand("checkin", "Check tickets in at the door");
   door.require_subcommand(1);

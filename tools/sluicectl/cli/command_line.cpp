@@ -8,6 +8,7 @@
 #include "sluicectl/bookings/booking_command.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/erase_commands.hpp"
+#include "sluicectl/bookings/message_command.hpp"
 #include "sluicectl/bookings/refund_options.hpp"
 #include "sluicectl/bookings/report_command.hpp"
 #include "sluicectl/bookings/ticket_commands.hpp"
@@ -167,14 +168,19 @@ void add_seat_import_options(CLI::App* plan, arguments& a) {
         {"--companion", &marks.companion,
          "The seats of this category are for companions of wheelchair users; repeatable"}})
     plan->add_option(option, *categories, what)->allow_extra_args(false)->type_name("CATEGORY");
-  if (plan->get_name() == "import-plan") // a seat list has no coordinates
+  plan->add_option("--picture", a.plan.picture, "Also write a picture of the hall to this SVG file")->type_name("FILE");
+  if (plan->get_name() == "import-plan") { // a seat list has no coordinates, and a column for sections
     plan->add_option("--focal-point", a.plan.focal_point,
                      "Point of the plan to which the best seats are nearest (default: the centre of a drawn stage)")
         ->type_name("X,Y");
-  plan->add_option("--block-seats", a.plan.options.block_seats, "Maximum number of seats per block")
+    plan->add_option("--section", a.plan.sections,
+                     "Give these rows a section of their own: 'Balcony=AA-AG,BA'; repeatable")
+        ->allow_extra_args(false)
+        ->type_name("NAME=ROWS");
+  }
+  plan->add_option("--block-seats", a.plan.options.block_seats)
       ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
-      ->type_name("N")
-      ->capture_default_str();
+      ->group(""); // hidden: only released scripts use it
 }
 
 void add_area_import_options(CLI::App* plan, arguments& a) {
@@ -218,19 +224,20 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
                    "Price of categories that have none: 19.50, or 1950 in minor units")
       ->type_name("AMOUNT");
   auto* ids_from = plan->add_option("--ids-from", a.plan.ids_from,
-                                    "Keep the ids and blocks of this event file (default: those of the event on the "
+                                    "Keep the ids of this event file (default: those of the event on the "
                                     "node, or else in the output file)")
                        ->type_name("FILE");
-  plan->add_flag("--new-ids", a.plan.new_ids, "Derive all ids and blocks anew, and ask no node")->excludes(ids_from);
+  plan->add_flag("--new-ids", a.plan.new_ids, "Derive all ids anew, and ask no node")->excludes(ids_from);
   if (kind == import_kind::seats)
     plan->add_flag("--verbatim", a.plan.verbatim,
                    "Take rows and seats as written, even if they look like ranges, dates or placeholders");
   if (kind != import_kind::plan) {
-    plan->add_option("--column", a.plan.columns,
-                     "Read a role from the column with this heading or number: 'price=Adult'; repeatable. Roles: " +
-                         (kind == import_kind::areas
-                              ? area_column_names()
-                              : "section, block, row, seat, category, price, accessibility, offSale, aisleAfter"))
+    plan->add_option(
+            "--column", a.plan.columns,
+            "Read a role from the column with this heading or number: 'price=Adult'; repeatable. Roles: " +
+                (kind == import_kind::areas
+                     ? area_column_names()
+                     : "floor, section, block, row, seat, category, price, accessibility, offSale, aisleAfter"))
         ->allow_extra_args(false)
         ->type_name("ROLE=HEADING");
     plan->add_option("--encoding", a.plan.encoding,
@@ -755,6 +762,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   add_booking_command(app, a.common, a.run, is_id, is_text);
   add_report_command(app, a.common, a.run, is_id);
   add_ticket_commands(app, a.common, a.run, is_id);
+  add_message_command(app, a.common, a.run, is_id);
   add_customer_commands(app, a.common, a.run, is_id, is_text);
   add_erase_commands(app, a.common, a.run, is_id, is_text);
   add_seat_commands(app, a.common, a.run, is_id);

@@ -68,7 +68,9 @@ struct plan_command {
   bool verbatim = false;
   std::string ids_from; // an event file; empty: look for the event on the node and in `output`
   bool new_ids = false;
-  std::string focal_point; // X,Y
+  std::string focal_point;           // X,Y
+  std::vector<std::string> sections; // NAME=ROWS
+  std::string picture;               // the file to write it to
   category_marks marks;
   area_rules rules;
   import_options options;

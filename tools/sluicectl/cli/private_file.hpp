@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sluicectl/cli/failure.hpp"
+#include "sluicectl/cli/output.hpp"
 
 #include <cerrno>
 #include <cstring>
@@ -55,5 +56,14 @@ private:
   int descriptor_;
   bool is_kept_ = false;
 };
+
+/// Writes a new private file, and says so.
+inline void save_private_file(const std::string& path, std::string_view bytes) {
+  new_private_file file{path};
+  if (!file.write(bytes))
+    throw failure{exit_code::refused, "cannot write " + path + ": " + std::strerror(errno)};
+  file.keep();
+  say("wrote " + printable(path));
+}
 
 } // namespace sluice::ctl

@@ -59,12 +59,18 @@ domain::event_definition with_settings_of(const domain::event_definition& earlie
     d.sections.clear();
     d.areas.clear();
     d.ticket_types.clear();
+    d.fee = {};
   }
   if (imported.areas.empty()) {
     keep_seat_marks(earlier, imported);
     d.sections = std::move(imported.sections);
     d.off_sale = std::move(imported.off_sale);
     d.focal_point = imported.focal_point;
+    if (!imported.shapes.empty())
+      d.shapes = std::move(imported.shapes);
+    std::erase_if(d.shapes, [&d](const domain::plan_shape& shape) {
+      return !shape.section.empty() && domain::find_by_id(d.sections, shape.section) == nullptr;
+    });
     for (auto& area : d.areas)
       keep_category(earlier, d, area.category);
     return d;

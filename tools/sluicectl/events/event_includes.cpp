@@ -43,13 +43,18 @@ void merge_in_one_currency(json::document& base, const json::document& overrides
   event_file::merge_event_file(base, overrides);
 }
 
+bool holds_amounts(const auto& field) {
+  return field.name == "price" || field.name == "prices" || field.name == "amount" ||
+         (field.name == "bookingFee" && field.value.fields.empty());
+}
+
 /// Whether any price is written as money (49.00) rather than in minor units (4900).
 bool writes_money(const json::document& d, bool is_price = false) {
   if (is_price && d.text.find_first_not_of("0123456789") != std::string::npos)
     return true;
   return std::ranges::any_of(d.items, [](const auto& item) { return writes_money(item); }) ||
          std::ranges::any_of(d.fields, [is_price](const auto& field) {
-           return writes_money(field.value, is_price || field.name == "price" || field.name == "prices");
+           return writes_money(field.value, is_price || holds_amounts(field));
          });
 }
 
@@ -62,7 +67,7 @@ void rewrite_as_money(json::document& d, const std::string& currency, bool is_pr
   for (auto& item : d.items)
     rewrite_as_money(item, currency);
   for (auto& field : d.fields)
-    rewrite_as_money(field.value, currency, is_price || field.name == "price" || field.name == "prices");
+    rewrite_as_money(field.value, currency, is_price || holds_amounts(field));
 }
 
 /// Why the file of this name cannot be included. Empty if nothing speaks against it.

@@ -1,10 +1,13 @@
 #include "sluicectl/events/event_summary.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/payment/restores.hpp"
+#include "domain/seating/places.hpp"
 #include "sluicectl/cli/output.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 
+#include <set>
 #include <vector>
 
 namespace sluice::ctl {
@@ -53,6 +56,17 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
   return lines;
 }
 
+/// What a buyer pays beyond the listed price, and the tax in it.
+std::string tax_summary(const domain::event_definition& d, const domain::category_definition& category) {
+  auto includes = domain::breakdown_in(d, category);
+  std::string text;
+  if (category.price > 0 && includes.tax_rate > 0)
+    text += " including " + domain::tax_rate_text(includes.tax_rate) + " % tax";
+  if (category.price > 0 && includes.fee > 0)
+    text += ", " + money(category.price + includes.fee, d.currency) + " with the booking fee";
+  return text;
+}
+
 } // namespace
 
 std::string summary_of(const domain::event_definition& d) {
@@ -73,14 +87,18 @@ std::string summary_of(const domain::event_definition& d) {
   std::vector<std::uint64_t> places(d.categories.size());
   std::vector<std::string> parts;
   for (const auto& section : d.sections)
-    for (const auto& block : section.blocks) {
-      for (const auto& row : block.rows)
-        for (const auto& seat : row.seats)
-          ++places.at(seat.category);
-      parts.push_back(
-          label_of(section) +
-          (section.blocks.size() == 1 && label_of(block) == label_of(section) ? "" : ", " + label_of(block)) + ": " +
-          count_text(block.seat_count(), " seat in ", " seats in ") + count_text(block.rows.size(), " row", " rows"));
+    for (const auto& place : domain::places_in(d, section)) {
+      std::size_t seats = 0;
+      std::set<std::string_view> rows;
+      for (auto index : place.blocks)
+        for (const auto& row : section.blocks[index].rows) {
+          rows.insert(row.id);
+          seats += row.seats.size();
+          for (const auto& seat : row.seats)
+            ++places.at(seat.category);
+        }
+      parts.push_back(place.name + ": " + count_text(seats, " seat in ", " seats in ") +
+                      count_text(rows.size(), " row", " rows"));
     }
   for (const auto& area : d.areas) {
     places.at(area.category) += area.capacity;
@@ -89,7 +107,8 @@ std::string summary_of(const domain::event_definition& d) {
   }
   for (std::size_t i = 0; i < d.categories.size() && i < parts_shown; ++i)
     line(d.categories[i].name + ", " + money(d.categories[i].price, d.currency) +
-         " (price: " + std::to_string(d.categories[i].price) + "): " + count_text(places[i], " place", " places"));
+         " (price: " + std::to_string(d.categories[i].price) + ")" + tax_summary(d, d.categories[i]) + ": " +
+         count_text(places[i], " place", " places"));
   for (std::size_t i = 0; i < parts.size() && i < parts_shown; ++i)
     line(parts[i]);
   if (auto most = std::max(parts.size(), d.categories.size()); most > parts_shown)

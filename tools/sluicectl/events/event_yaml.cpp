@@ -2,6 +2,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/events/event_text.hpp"
@@ -122,11 +123,10 @@ public:
     }
     if (!d_.raffle_value.empty())
       line(0, "raffleValue: " + scalar(d_.raffle_value));
-    if (const auto& o = d_.organiser; o != domain::organiser_look{}) {
-      line(0, "organiser:");
-      for (auto [name, text] : {std::pair{"name", &o.name}, {"colour", &o.colour}, {"logo", &o.logo}})
-        if (!text->empty())
-          line(1, std::string{name} + ": " + scalar(*text));
+    for (const auto& [name, value] : json_fields([this](auto& w) { event_file::write_billing(w, d_); })) {
+      line(0, name + ":");
+      for (const auto& field : value.fields)
+        line(1, field.name + ": " + flow(field.value));
     }
     if (!d_.origins.empty())
       line(0, "origins:");
@@ -222,6 +222,8 @@ private:
       line(1, "- id: " + scalar(section.id));
       if (section.name != section.id)
         line(2, "name: " + scalar(section.name));
+      if (!section.floor.empty())
+        line(2, "floor: " + scalar(section.floor));
       line(2, section.blocks.empty() ? "blocks: []" : "blocks:");
       for (const auto& block : section.blocks)
         write_block(block);

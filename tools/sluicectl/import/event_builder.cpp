@@ -50,6 +50,12 @@ seating spelled_as(seating seats, const domain::event_definition& earlier) {
   return seats;
 }
 
+/// Such as 5082ad2a-9bde-4642-b68a-64b1ace09b87, which some shops write as a category's name.
+bool is_uuid(std::string_view text) {
+  return text.size() == 36 && std::ranges::count(text, '-') == 4 &&
+         text.find_first_not_of("0123456789abcdefABCDEF-") == std::string_view::npos;
+}
+
 class event_builder {
 public:
   event_builder(const seating& seats, const import_options& options, const domain::event_definition& earlier)
@@ -61,6 +67,7 @@ public:
     d.focal_point = seating_.focal_point;
     add_categories();
     add_sections();
+    add_shapes();
     name_seats();
     for (std::size_t zone = 0; zone < seating_.zones.size(); ++zone)
       add_blocks(zone);
@@ -108,6 +115,8 @@ private:
     auto ids = assign_ids(requests, "category");
     auto unmatched = options_.prices;
     for (std::size_t i = 0; i < keys.size(); ++i) {
+      if (is_uuid(names[i]) && used.contains(keys[i]))
+        names[i] = "Category " + std::to_string(++made_.numbered_categories);
       auto price = price_of(keys[i], names[i], ids[i]);
       unmatched.erase(names[i]);
       unmatched.erase(ids[i]);
@@ -134,7 +143,12 @@ private:
     return listed != seating_.prices.end() ? std::optional{listed->second} : options_.default_price;
   }
 
-  /// A zone continues the earlier section of the same name. Among equal names, the id decides, and then the order.
+  bool has_floor(const std::string& floor) const {
+    return std::ranges::any_of(seating_.zones,
+                               [key = match_key(floor)](const auto& zone) { return match_key(zone.floor) == key; });
+  }
+
+  /// A zone continues the earlier section of the same name. Among equal names, the floor decides, then the id, and then the order.
   void add_sections() {
     std::multimap<std::string, const domain::section_definition*> unclaimed;
     for (const auto& section : earlier_.sections)
@@ -145,6 +159,10 @@ private:
       auto same = std::find_if(first, last, [&](const auto& entry) { return entry.second->id == zone.key; });
       if (same == last)
         same = first;
+      // Which of the equal names has the short id depends on the order of the file.
+      auto is_on_floor = [&](const auto& entry) { return match_key(entry.second->floor) == match_key(zone.floor); };
+      if (same != last && !is_on_floor(*same) && !same->second->floor.empty() && has_floor(same->second->floor))
+        same = std::find_if(first, last, is_on_floor);
       earlier_sections_.push_back(same == last ? nullptr : same->second);
       requests.push_back({zone.key, same == last ? std::string{} : same->second->id});
       if (same != last)
@@ -152,7 +170,18 @@ private:
     }
     auto ids = assign_ids(requests, "section");
     for (std::size_t i = 0; i < ids.size(); ++i)
-      made_.definition.sections.push_back({ids[i], cut_to(seating_.zones[i].name, event_name_bytes_max), {}});
+      made_.definition.sections.push_back(
+          {ids[i], cut_to(seating_.zones[i].name, event_name_bytes_max), {}, seating_.zones[i].floor});
+  }
+
+  void add_shapes() {
+    for (const auto& drawn : seating_.shapes) {
+      auto& shape = made_.definition.shapes.emplace_back(drawn.shape);
+      // The first section never moves.
+      auto zone = std::ranges::find(seating_.zones, drawn.zone, &seating_zone::key);
+      if (zone != seating_.zones.begin() && zone != seating_.zones.end())
+        shape.section = made_.definition.sections[static_cast<std::size_t>(zone - seating_.zones.begin())].id;
+    }
   }
 
   /// A seat continues the earlier one with its own id, if the file gives it one; else the one with its row and number.
@@ -247,7 +276,7 @@ private:
       return;
     f.section.blocks.emplace_back().name = before.name == place.section->name ? f.section.name : before.name;
     block_requests_.push_back({before.id, before.id});
-    bool names_its_rows = before.name.find(", row") != std::string::npos; // "Stalls, rows 1 to 20" is on tickets
+    bool names_its_rows = before.name.find(", row") != std::string::npos; // "Stalls, rows 1 to 20" is on older tickets
     f.room.push_back(names_its_rows ? 0 : most - std::min<std::size_t>(most, before.seat_count()));
   }
 

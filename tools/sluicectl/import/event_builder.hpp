@@ -1,5 +1,5 @@
-// Builds an event definition from a seating. Zones become sections, and their rows are grouped into blocks of limited
-// size, since a block is the unit of contention.
+// Builds an event definition from a seating. A zone becomes a section with one block; only one that is too large for
+// a block is cut into shards.
 #pragma once
 
 #include "domain/definition/event_definition.hpp"
@@ -23,7 +23,7 @@ struct import_options {
   std::string currency = "EUR";
   std::map<std::string, std::int64_t> prices; // by category name or id, in minor units; these override the seating's
   std::optional<std::int64_t> default_price;
-  std::size_t block_seats = 500;
+  std::size_t block_seats = domain::block_seats_max;
 };
 
 struct imported_event {
@@ -31,6 +31,7 @@ struct imported_event {
   std::vector<json::document_error> errors; // if there are any, the definition must not be used
   std::size_t renamed_seats = 0;            // seats whose id is not their key
   std::size_t kept_seats = 0;               // seats or areas that have their id from the earlier definition
+  std::size_t numbered_categories = 0;      // that have no name for people in the file
   std::vector<std::string> unused_categories;
   std::set<std::string> unpriced; // ids of categories without a price; the 0 in the definition is a placeholder
 };

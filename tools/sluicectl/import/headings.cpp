@@ -12,7 +12,7 @@ namespace sluice::ctl {
 namespace {
 
 constexpr std::array<std::string_view, column_role_count> role_names = {
-    "section", "block", "row", "seat", "category", "price", "accessibility", "offSale", "aisleAfter"};
+    "section", "block", "row", "seat", "category", "price", "accessibility", "offSale", "aisleAfter", "floor"};
 constexpr std::size_t title_rows_max = 200;
 
 /// How surely a heading names its role. The best column of a role is read.
@@ -37,7 +37,8 @@ constexpr heading_names known_headings[] = {
     {column_role::accessibility, fit::exact,
      "accessibility accessible wheelchair rollstuhl barrierefrei 휠체어 휠체어석"},
     {column_role::off_sale, fit::exact, "offsale notforsale blocked houseseat houseseats gesperrt 판매제외 보류석"},
-    {column_role::aisle_after, fit::exact, "aisleafter gangnach"}};
+    {column_role::aisle_after, fit::exact, "aisleafter gangnach"},
+    {column_role::floor, fit::exact, "floor etage stockwerk ebene planta"}};
 
 constexpr std::string_view heading_prefixes[] = {"",     "seat", "seating", "ticket",   "sitz",     "platz",
                                                  "좌석", "nde",  "node",    "numerode", "numerodu", "ndu"};

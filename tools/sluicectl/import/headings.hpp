@@ -22,10 +22,11 @@ enum class column_role : std::uint8_t {
   price,
   accessibility,
   off_sale,
-  aisle_after
+  aisle_after,
+  floor
 };
 
-constexpr std::size_t column_role_count = 9;
+constexpr std::size_t column_role_count = 10;
 
 std::string_view name_of(column_role role);
 std::optional<column_role> column_role_named(std::string_view name);

@@ -2,13 +2,18 @@
 #include "base/core/text/edited_text.hpp"
 #include "base/json/times.hpp"
 #include "domain/money.hpp"
+#include "formats/hall_map/hall_picture.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/events/earlier_event.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/hall_arrangement.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
+#include "sluicectl/import/row_order.hpp"
 #include "sluicectl/import/seat_file.hpp"
+#include "sluicectl/import/section_split.hpp"
+#include "sluicectl/import/stage.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <cerrno>
@@ -89,6 +94,8 @@ void read_import_options(plan_command& c) {
   o.time_zone = json::time_zone_named(o.time_zone);
   if (o.time_zone.empty())
     throw failure{exit_code::usage, "--time-zone must be an IANA name such as Europe/Berlin"};
+  if (!c.picture.empty() && !c.picture.ends_with(".svg"))
+    throw failure{exit_code::usage, "--picture writes SVG, which browsers show; name the file *.svg"};
   auto next_month =
       std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()) + std::chrono::days{30};
   auto at = json::time_from(c.starts_at.empty() ? json::local_date(next_month, o.time_zone) + "T19:00" : c.starts_at,
@@ -101,13 +108,11 @@ void read_import_options(plan_command& c) {
 
 /// Writes to a temporary file and renames it, so that a full disk or Ctrl-C leaves no incomplete file.
 void write_file(const std::string& path, const std::string& text) {
-  auto fail = [&](const std::string& what) {
-    throw failure{exit_code::refused, "cannot write " + what + ": " + std::strerror(errno)};
-  };
+  auto fail = [&] { throw failure{exit_code::refused, "cannot write " + path + ": " + std::strerror(errno)}; };
   auto temporary = path + ".new";
   int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
   if (fd < 0)
-    fail(temporary);
+    fail();
   std::size_t done = 0;
   while (done < text.size()) {
     auto wrote = ::write(fd, text.data() + done, text.size() - done);
@@ -118,13 +123,13 @@ void write_file(const std::string& path, const std::string& text) {
       ::close(fd);
       ::unlink(temporary.c_str());
       errno = why;
-      fail(temporary);
+      fail();
     }
     done += static_cast<std::size_t>(wrote);
   }
   ::close(fd);
   if (::rename(temporary.c_str(), path.c_str()) != 0)
-    fail(path);
+    fail();
 }
 
 json::document plan_in(const std::string& path) {
@@ -217,6 +222,9 @@ void put_import_json(const plan_command& c, const imported_event& made) {
   json::json_writer w{summary};
   w.begin_object().field("id", d.id).field("file", c.output).field("seats", d.capacity());
   w.field("sections", d.sections.size()).field("blocks", block_count(d)).field("renamedSeats", made.renamed_seats);
+  if (const auto& point = d.focal_point)
+    w.key("focalPoint").begin_array().integer(point->x).integer(point->y).end_array();
+  w.field("stageFound", std::ranges::any_of(d.shapes, &domain::plan_shape::is_stage));
   w.field("keptSeats", made.kept_seats).field("areas", d.areas.size()).key("categories").begin_array();
   for (const auto& category : d.categories) {
     w.begin_object().field("id", category.id).field("name", category.name);
@@ -228,10 +236,28 @@ void put_import_json(const plan_command& c, const imported_event& made) {
   put_line(summary);
 }
 
-void put_import_summary(const plan_command& c, const imported_event& made,
-                        const std::optional<earlier_event>& earlier) {
+/// Editors keep a seat's seat_guid, such as Stalls-A-7, when its row or number is changed. Empty: no id misleads.
+std::string misleading_ids_in(const domain::event_definition& d) {
+  std::int64_t fitting = 0;
+  std::int64_t others = 0;
+  std::string example;
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        for (const auto& seat : row.seats)
+          if ((seat.id + '-').find('-' + row.id + '-' + seat.number + '-') != std::string::npos)
+            ++fitting;
+          else if (seat.id.find('~') == std::string::npos && ++others == 1)
+            example = seat.id + " is row " + row.id + ", seat " + seat.number;
+  if (others == 0 || fitting <= others)
+    return {};
+  return grouped(others) + " seats have an id that suggests another seat: " + example +
+         "; in the console, choose seats by section and row";
+}
+
+void put_import_summary(const plan_command& c, const imported_event& made, const std::optional<earlier_event>& earlier,
+                        const std::string& stage) {
   const auto& d = made.definition;
-  auto blocks = block_count(d);
   std::string prices;
   for (const auto& category : d.categories)
     prices += (prices.empty() ? "" : ", ") + category.name + " " +
@@ -244,17 +270,25 @@ void put_import_summary(const plan_command& c, const imported_event& made,
   };
   bool has_seats = c.kind != import_kind::areas;
   std::string stock = has_seats ? "seats" : "areas";
-  tell(d.id + ": " + capacity +
-       (has_seats ? " seats in " + count(blocks, "block") + " of " + count(d.sections.size(), "section")
-                  : " places in " + count(d.areas.size(), "area")) +
-       (c.output == "-" ? "" : ", written to " + c.output));
+  tell(
+      d.id + ": " + capacity +
+      (has_seats ? " seats in " + count(d.sections.size(), "section") : " places in " + count(d.areas.size(), "area")) +
+      (c.output == "-" ? "" : ", written to " + c.output));
   if (!has_seats)
     tell("first area: " + d.areas.front().id + ", " + d.areas.front().name + area_rule_summary(d.areas.front()));
+  else
+    tell(stage + (c.picture.empty() ? "; --picture FILE.svg draws the hall" : "; check it in " + c.picture));
   for (const auto& line : rule_summary(d))
-    tell(line);
+    if (!line.starts_with("the best seats")) // `stage` has said it
+      tell(line);
   if (std::ranges::any_of(d.buyer_groups, [](const auto& group) { return group.codes.empty() && group.claim.empty(); }))
     tell("give each buyer group `codes`, or a `claim` with `values`, in this file or in one that includes it");
   tell("prices: " + prices + (d.currency == import_options{}.currency ? " (--currency names another currency)" : ""));
+  if (made.numbered_categories > 0)
+    tell("the plan has only ids for " + std::to_string(made.numbered_categories) +
+         " categories, so they are numbered; --price takes either, and buyers see the names in the file");
+  if (auto warning = misleading_ids_in(d); !warning.empty())
+    tell(warning);
   if (!made.unpriced.empty())
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");
@@ -263,8 +297,8 @@ void put_import_summary(const plan_command& c, const imported_event& made,
          ": it keeps that event's settings, and replaces its " + stock +
          ", prices and currency; for another event, give --id");
   if (made.kept_seats > 0)
-    tell((has_seats ? "ids and blocks kept from " : "ids kept from ") + earlier->source + ": " +
-         grouped(static_cast<std::int64_t>(made.kept_seats)) + " of the " + stock + " (--new-ids derives them anew)");
+    tell("ids kept from " + earlier->source + ": " + grouped(static_cast<std::int64_t>(made.kept_seats)) + " of the " +
+         stock + " (--new-ids derives them anew)");
   else if (made.renamed_seats > 0)
     tell(grouped(static_cast<std::int64_t>(made.renamed_seats)) +
          (c.kind == import_kind::seats ? " seats have ids made from their rows and numbers"
@@ -277,26 +311,87 @@ void put_import_summary(const plan_command& c, const imported_event& made,
          json::local_text(d.starts_at, d.time_zone));
 }
 
+struct built_import {
+  imported_event event;
+  std::string stage = {}; // for the operator: where the hall faces, and why
+};
+
 /// What an input file has, as a step that builds the event once its earlier version is known.
 struct import_source {
   std::string name;
   std::vector<std::string> notes;
   std::vector<json::document_error> errors;
-  std::function<imported_event(const domain::event_definition& earlier)> build;
+  std::function<built_import(const domain::event_definition& earlier)> build;
 };
 
+std::int64_t highest_price(const plan_command& c, const seating& seats) {
+  std::int64_t highest = 0;
+  for (const auto* prices : {&c.options.prices, &seats.prices})
+    for (const auto& [name, price] : *prices)
+      highest = std::max(highest, price);
+  return highest;
+}
+
+/// Keeps a category such as "Not available" off sale, unless it was given a price of its own.
+category_marks marks_for(const plan_command& c, seating& seats) {
+  auto marks = c.marks;
+  for (const auto& name : seats.categories) {
+    if (!names_off_sale(name) || c.options.prices.contains(name) || seats.prices.contains(name))
+      continue;
+    if (!c.options.default_price)
+      seats.prices[name] = highest_price(c, seats); // in case an operator releases a seat
+    if (std::ranges::count(marks.off_sale, match_key(name), match_key) > 0)
+      continue;
+    marks.off_sale.push_back(name);
+    seats.notes.push_back("the category '" + name +
+                          "' is kept off sale; to sell it, give it a --price in the first import");
+  }
+  return marks;
+}
+
+/// Settles the positions and the focal point, and says how.
+std::string orient_hall(const plan_command& c, seating& seats, const domain::event_definition& earlier) {
+  constexpr const char* fix = " (--focal-point X,Y names another point)";
+  if (arrange_hall(seats)) {
+    if (earlier.focal_point && !seats.focal_point)
+      seats.focal_point = front_of_first_rows(seats); // the earlier one was in other units
+    const auto& zone = seats.zones.front();
+    return "no positions and no stage in the file: the hall is drawn from its sections and rows, with " + zone.name +
+           ", row " + zone.rows[rows_from_front(zone.rows).front()].name + " at the front";
+  }
+  if (!c.focal_point.empty()) {
+    seats.focal_point = focal_point_from(c.focal_point);
+    return "the best seats are nearest to " + point_text(*seats.focal_point) + ", as --focal-point says";
+  }
+  for (const auto& [shape, zone] : seats.shapes)
+    if (shape.is_stage)
+      return "stage: '" + shape.label + "' at " + point_text(shape.centre()) + ", to which the best seats are nearest";
+  if (earlier.focal_point)
+    return "found no stage: the best seats stay nearest to " + point_text(*earlier.focal_point) + fix;
+  seats.focal_point = front_of_first_rows(seats);
+  return "found no stage: the best seats are nearest to " +
+         (seats.focal_point ? point_text(*seats.focal_point) + ", in front of the first rows" : "the top of the plan") +
+         fix;
+}
+
 import_source read_seat_source(const plan_command& c) {
-  auto columns = columns_from(c.columns, column_role_named,
-                              "section, block, row, seat, category, price, accessibility, offSale and aisleAfter");
+  auto columns =
+      columns_from(c.columns, column_role_named,
+                   "floor, section, block, row, seat, category, price, accessibility, offSale and aisleAfter");
   auto seats = c.kind == import_kind::seats
                    ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns, c.verbatim})
                    : read_pretix_plan(plan_in(c.plan));
-  if (seats.errors.empty())
-    mark_categories(seats, c.marks);
+  if (seats.errors.empty()) {
+    mark_categories(seats, marks_for(c, seats));
+    split_sections(seats, c.sections);
+  }
   if (!c.focal_point.empty())
-    seats.focal_point = focal_point_from(c.focal_point);
+    focal_point_from(c.focal_point); // a mistake shows before a node is asked
   import_source source{seats.name, seats.notes, seats.errors, {}};
-  source.build = [&c, seats = std::move(seats)](const auto& earlier) { return build_event(seats, c.options, earlier); };
+  source.build = [&c, seats = std::move(seats)](const auto& earlier) mutable {
+    auto stage = orient_hall(c, seats, earlier);
+    return built_import{build_event(seats, c.options, earlier), std::move(stage)};
+  };
   return source;
 }
 
@@ -305,7 +400,7 @@ import_source read_area_source(const plan_command& c) {
                              columns_from(c.columns, area_column_named, area_column_names()));
   import_source source{{}, list.notes, list.errors, {}};
   source.build = [&c, list = std::move(list)](const auto& earlier) {
-    return build_areas(list, c.options, c.rules, earlier);
+    return built_import{build_areas(list, c.options, c.rules, earlier)};
   };
   return source;
 }
@@ -328,7 +423,7 @@ void import_plan_file(const settings& s, plan_command c) {
   if (is_update)
     keep_description(c, earlier->definition, has_name);
   shown.show("importing …");
-  auto made = earlier ? source.build(earlier->definition) : source.build({});
+  auto [made, stage] = earlier ? source.build(earlier->definition) : source.build({});
   if (!made.errors.empty())
     refuse_import(c, made.errors);
   if (is_update)
@@ -341,6 +436,8 @@ void import_plan_file(const settings& s, plan_command c) {
   if (c.starts_at.empty())
     heading += "# startsAt was not given and is assumed: change it.\n";
   auto text = write_yaml(made.definition, heading, made.unpriced);
+  if (!c.picture.empty())
+    write_file(c.picture, hall_map::picture_of(made.definition));
   shown.clear();
   if (c.output == "-")
     put(text);
@@ -349,7 +446,7 @@ void import_plan_file(const settings& s, plan_command c) {
   if (s.json && c.output != "-")
     put_import_json(c, made);
   else
-    put_import_summary(c, made, earlier);
+    put_import_summary(c, made, earlier, stage);
 }
 
 } // namespace sluice::ctl

@@ -1,12 +1,15 @@
 #include "sluicectl/import/pretix_plan.hpp"
 
-#include "base/core/text/edited_text.hpp"
 #include "sluicectl/import/ids.hpp"
-#include "sluicectl/import/words.hpp"
+#include "sluicectl/import/pretix_fields.hpp"
+#include "sluicectl/import/pretix_shapes.hpp"
+#include "sluicectl/import/row_order.hpp"
+#include "sluicectl/import/stage.hpp"
 
+#include <algorithm>
 #include <cmath>
-#include <cstdlib>
 #include <set>
+#include <tuple>
 
 namespace sluice::ctl {
 
@@ -14,39 +17,11 @@ namespace {
 
 using json::document;
 using json::object_reader;
+using pretix::field_text;
+using pretix::items_in;
+using pretix::position_in;
 
 constexpr std::size_t plan_number_bytes_max = 64;
-
-struct plan_point {
-  double x = 0;
-  double y = 0;
-};
-
-/// 0 if there is no such number.
-double number_at(const document& d, std::string_view name) {
-  const auto* n = d.find(name);
-  return n == nullptr                       ? 0
-         : n->is == document::kind::integer ? static_cast<double>(n->integer)
-                                            : std::strtod(n->text.c_str(), nullptr);
-}
-
-/// Adds the `position` of `d` to that of its parent. Empty if either has none.
-std::optional<plan_point> position_in(const document& d, const std::optional<plan_point>& outer) {
-  const auto* found = d.find("position");
-  const auto* x = found != nullptr ? found->find("x") : nullptr;
-  const auto* y = found != nullptr ? found->find("y") : nullptr;
-  if (!outer || x == nullptr || y == nullptr)
-    return std::nullopt;
-  return plan_point{outer->x + number_at(*found, "x"), outer->y + number_at(*found, "y")};
-}
-
-/// A field as text, without complaints. Some exporters write integers where others write text.
-std::string field_text(const document& d, std::string_view name) {
-  const auto* found = d.find(name);
-  return found == nullptr                       ? std::string{}
-         : found->is == document::kind::integer ? std::to_string(found->integer)
-                                                : trimmed(found->text);
-}
 
 std::string read_plan_text(object_reader& r, const document& d, std::string_view name, bool required) {
   const auto* found = r.take(name);
@@ -60,31 +35,28 @@ std::string read_plan_text(object_reader& r, const document& d, std::string_view
   return {};
 }
 
-const std::vector<document>& items_in(const document& d, std::string_view name) {
-  static const std::vector<document> none;
-  const auto* found = d.find(name);
-  return found != nullptr ? found->items : none;
-}
-
-/// The centre of a drawn shape that is labelled as the stage. Empty for any other shape, and for one that is rotated.
-std::optional<domain::plan_point> stage_centre(const document& shape, const document& zone) {
-  const auto* label = shape.find("text");
-  auto text = label == nullptr                      ? std::string{}
-              : label->is == document::kind::object ? field_text(*label, "text")
-                                                    : label->text;
-  auto words = words_of(text);
-  auto at = position_in(shape, position_in(zone, plan_point{}));
-  if (words.size() != 1 ||
-      !is_listed(words.front(), "stage screen buhne buehne leinwand scene escenario 무대 스크린") || !at ||
-      shape.find("polygon") != nullptr || number_at(shape, "rotation") != 0)
-    return std::nullopt;
-  const auto& size =
-      shape.find("rectangle") != nullptr ? *shape.find("rectangle") : shape; // other shapes lie around their position
-  plan_point centre{at->x + number_at(size, "width") / 2, at->y + number_at(size, "height") / 2};
-  if (!(std::abs(centre.x) < 1'000'000 && std::abs(centre.y) < 1'000'000))
-    return std::nullopt;
-  return domain::plan_point{static_cast<std::int32_t>(std::lround(centre.x)),
-                            static_cast<std::int32_t>(std::lround(centre.y))};
+/// Editors keep the pieces of a row in the order in which they were drawn, but neighbours must follow each other.
+std::vector<std::size_t> pieces_in_order(const std::vector<document>& rows) {
+  std::map<std::string, std::size_t> first_of; // by row number
+  std::vector<std::tuple<std::size_t, std::string, std::size_t>>
+      pieces; // the row's first piece, the lowest seat, the index
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    std::string lowest;
+    for (const auto& seat : items_in(rows[i], "seats"))
+      if (auto number = field_text(seat, "seat_number"); lowest.empty() || is_counted_before(number, lowest))
+        lowest = std::move(number);
+    auto number = field_text(rows[i], "row_number");
+    pieces.emplace_back(number.empty() ? i : first_of.try_emplace(number, i).first->second, std::move(lowest), i);
+  }
+  std::ranges::stable_sort(pieces, [](const auto& a, const auto& b) {
+    return std::get<0>(a) != std::get<0>(b) ? std::get<0>(a) < std::get<0>(b)
+                                            : is_counted_before(std::get<1>(a), std::get<1>(b));
+  });
+  std::vector<std::size_t> order;
+  order.reserve(pieces.size());
+  for (const auto& piece : pieces)
+    order.push_back(std::get<2>(piece));
+  return order;
 }
 
 class plan_reader {
@@ -103,7 +75,11 @@ public:
         read_zone(zones->items[i], "/zones/" + std::to_string(i));
     if (made_.zones.empty() && made_.errors.empty())
       r.fail("zones", "contain no seat");
-    find_stage(plan);
+    if (made_.shapes.size() > domain::shapes_max) {
+      made_.shapes.resize(domain::shapes_max);
+      made_.notes.push_back("only its first " + std::to_string(domain::shapes_max) + " drawn shapes are kept");
+    }
+    find_stage(made_);
     if (told_by_place_ > 0)
       made_.notes.push_back(std::to_string(told_by_place_) +
                             " seats share their seat_guid with another seat, so their ids also contain their zone, row "
@@ -112,18 +88,6 @@ public:
   }
 
 private:
-  void find_stage(const document& plan) {
-    std::vector<domain::plan_point> stages;
-    for (const auto& zone : items_in(plan, "zones"))
-      for (const auto& shape : items_in(zone, "areas"))
-        if (auto centre = stage_centre(shape, zone))
-          stages.push_back(*centre);
-    if (stages.size() == 1)
-      made_.focal_point = stages.front();
-    else if (!stages.empty())
-      made_.notes.emplace_back("it has several stages; --focal-point X,Y says where the best seats are");
-  }
-
   void read_categories(object_reader& r) {
     const auto* list = r.take("categories", document::kind::array);
     for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i) {
@@ -143,11 +107,14 @@ private:
     auto name = read_plan_text(r, d, "name", false);
     auto id = read_plan_text(r, d, "zone_id", false);
     const auto* rows = r.take("rows", document::kind::array);
-    if (rows == nullptr)
-      return; // a drawing
     if (name.empty())
       name = id.empty() ? "zone-" + std::to_string(made_.zones.size() + 1) : id;
     seating_zone zone{id.empty() ? name : id, cut_to(name, 200), {}};
+    for (const auto& area : items_in(d, "areas"))
+      if (auto shape = pretix::read_shape(area, d))
+        made_.shapes.push_back({std::move(*shape), zone.key});
+    if (rows == nullptr)
+      return; // a drawing
     // Plans often draw the halves of a row beside an aisle as two rows with the same number: these are one row. Halves
     // with different labels are two rows, since both may have a seat 1.
     std::map<std::string, std::set<std::string>> labels_of;
@@ -156,7 +123,7 @@ private:
         labels_of[field_text(row, "row_number")].insert(std::move(label));
     std::map<std::string, std::size_t> row_of;
     seat_at_.clear();
-    for (std::size_t i = 0; i < rows->items.size(); ++i) {
+    for (auto i : pieces_in_order(rows->items)) {
       const auto& item = rows->items[i];
       auto row_at = here + "/rows/" + std::to_string(i);
       object_reader row{item, row_at, made_.errors};
@@ -172,7 +139,7 @@ private:
         auto index = row_of.try_emplace(number, zone.rows.size()).first->second;
         if (index == zone.rows.size())
           zone.rows.push_back({number, {}});
-        auto origin = position_in(item, position_in(d, plan_point{}));
+        auto origin = position_in(item, position_in(d, pretix::position{}));
         for (std::size_t s = 0; s < seats->items.size(); ++s)
           read_seat(seats->items[s], row_at + "/seats/" + std::to_string(s), origin, zone.name, zone.rows[index]);
       }
@@ -181,7 +148,7 @@ private:
       made_.zones.push_back(std::move(zone));
   }
 
-  void read_seat(const document& d, const std::string& here, const std::optional<plan_point>& origin,
+  void read_seat(const document& d, const std::string& here, const std::optional<pretix::position>& origin,
                  const std::string& zone, seating_row& row) {
     object_reader r{d, here, made_.errors};
     seating_seat seat;

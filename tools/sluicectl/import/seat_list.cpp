@@ -210,6 +210,8 @@ private:
   /// A merged cell is saved once, with empty cells below it. It ends with the block, and a price also with its category.
   void inherit(const list_line& own) {
     using enum column_role;
+    if (!own[floor].empty())
+      above_[floor] = own[floor];
     for (auto role : {section, block, row, category, price}) {
       if (own[role].empty() || own[role] == above_[role])
         continue;
@@ -318,9 +320,15 @@ private:
     auto zone_name = section.empty() ? block : block.empty() ? section : section + " " + block;
     if (zone_name.empty())
       zone_name = "Seats";
-    auto zone_index = zone_of_.try_emplace(match_key(zone_name), made_.zones.size()).first->second;
-    if (zone_index == made_.zones.size())
-      made_.zones.push_back({zone_name, zone_name, {}});
+    // The heading 층 is read as the section.
+    bool is_floor = !block.empty() && section.ends_with("층") && above_[column_role::floor].empty();
+    const auto& floor = is_floor ? section : above_[column_role::floor];
+    auto zone_index = zone_of_.try_emplace({match_key(zone_name), match_key(floor)}, made_.zones.size()).first->second;
+    if (zone_index == made_.zones.size()) {
+      bool is_repeated = !zone_names_.insert(match_key(zone_name)).second; // on another floor
+      made_.zones.push_back(
+          {is_repeated ? floor + " " + zone_name : zone_name, zone_name, {}, floor, block.empty() ? "" : section});
+    }
     auto& zone = made_.zones[zone_index];
     auto row_name = above_[column_role::row].empty() ? std::string{"1"} : above_[column_role::row];
     auto row_index = row_of_.try_emplace({zone_index, key_of(row_name)}, zone.rows.size()).first->second;
@@ -332,7 +340,7 @@ private:
         return fail(line, "repeats line " + std::to_string(before->second) + ": " + zone.name + ", row " + row.name +
                               ", seat " + seat +
                               "; delete one, or name the column that tells them apart with --column");
-      row.seats.push_back({zone.name + "-" + row.name + "-" + seat, seat, category, std::nullopt, marks.kind,
+      row.seats.push_back({zone.key + "-" + row.name + "-" + seat, seat, category, std::nullopt, marks.kind,
                            std::ranges::count(marks.aisle_after, seat) > 0, marks.off_sale});
     }
     if (zone_index != std::exchange(current_zone_, zone_index))
@@ -364,8 +372,9 @@ private:
   std::size_t current_zone_ = 0;
   bool has_rounded_ = false;
   std::map<std::string, category_entry> categories_;
-  std::set<std::pair<std::string, std::string>> reported_; // category and price
-  std::map<std::string, std::size_t> zone_of_;
+  std::set<std::pair<std::string, std::string>> reported_;             // category and price
+  std::map<std::pair<std::string, std::string>, std::size_t> zone_of_; // by name and floor
+  std::set<std::string> zone_names_;
   std::map<std::pair<std::size_t, std::string>, std::size_t> row_of_;
   std::map<std::tuple<std::size_t, std::size_t, std::string>, int> line_of_;
 };

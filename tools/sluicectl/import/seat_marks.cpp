@@ -23,6 +23,19 @@ struct category_mark {
   bool is_off_sale = false;
 };
 
+/// Gives `imported` these groups, and after them those of its own that they lack.
+void append_off_sale_to(std::vector<domain::off_sale_definition> groups, domain::event_definition& imported) {
+  std::vector<std::uint32_t> renumbered{0};
+  for (const auto& group : imported.off_sale) {
+    auto index = std::ranges::find(groups, group.id, &domain::off_sale_definition::id) - groups.begin();
+    if (index == std::ssize(groups))
+      groups.push_back(group);
+    renumbered.push_back(static_cast<std::uint32_t>(index + 1));
+  }
+  visit_seats(imported, [&renumbered](domain::seat_definition& seat) { seat.off_sale = renumbered.at(seat.off_sale); });
+  imported.off_sale = std::move(groups);
+}
+
 } // namespace
 
 std::optional<domain::seat_kind> seat_kind_named(std::string_view text) {
@@ -35,6 +48,15 @@ std::optional<domain::seat_kind> seat_kind_named(std::string_view text) {
   if (has("wheelchair rollstuhl rollstuhlplatz pmr 휠체어 휠체어석"))
     return domain::seat_kind::wheelchair;
   return std::nullopt;
+}
+
+bool names_off_sale(std::string_view category) {
+  std::string joined;
+  for (const auto& word : words_of(category))
+    joined += word;
+  return is_listed(joined,
+                   "notavailable unavailable notforsale notonsale nosale offsale blocked killed gesperrt "
+                   "nichtverfugbar nichtbuchbar keinverkauf indisponible nondisponible nodisponible 판매제외 판매불가");
 }
 
 void mark_categories(seating& seats, const category_marks& marks) {
@@ -78,7 +100,10 @@ void keep_seat_marks(const domain::event_definition& earlier, domain::event_defi
   visit_seats(earlier, [&before](const domain::seat_definition& seat) { before.emplace(seat.id, &seat); });
   bool has_kinds = false;
   bool has_aisles = false;
-  bool has_off_sale = !imported.off_sale.empty();
+  // A category that is off sale only because of its name adds to the earlier groups, and does not replace them.
+  bool has_off_sale = !std::ranges::all_of(imported.off_sale, names_off_sale, &domain::off_sale_definition::name);
+  if (!has_off_sale)
+    append_off_sale_to(earlier.off_sale, imported);
   visit_seats(imported, [&](const domain::seat_definition& seat) {
     has_kinds = has_kinds || seat.kind != domain::seat_kind::standard;
     has_aisles = has_aisles || seat.aisle_after;
@@ -89,10 +114,8 @@ void keep_seat_marks(const domain::event_definition& earlier, domain::event_defi
       return;
     seat.kind = has_kinds ? seat.kind : was->second->kind;
     seat.aisle_after = has_aisles ? seat.aisle_after : was->second->aisle_after;
-    seat.off_sale = has_off_sale ? seat.off_sale : was->second->off_sale;
+    seat.off_sale = has_off_sale || was->second->off_sale == 0 ? seat.off_sale : was->second->off_sale;
   });
-  if (!has_off_sale)
-    imported.off_sale = earlier.off_sale;
   if (!imported.focal_point)
     imported.focal_point = earlier.focal_point;
 }

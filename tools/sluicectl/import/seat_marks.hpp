@@ -22,6 +22,9 @@ struct category_marks {
   std::vector<std::string> companion;
 };
 
+/// Whether a category's name says that its seats are not sold: "Not available", "Gesperrt", "판매 제외".
+bool names_off_sale(std::string_view category);
+
 /// Marks the seats of these categories. An unknown category is an error of the seating; one that is not marked, but named
 /// as if it should be, gets a note.
 void mark_categories(seating& seats, const category_marks& marks);

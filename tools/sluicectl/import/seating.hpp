@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/sale_settings.hpp"
+#include "domain/definition/plan_shape.hpp"
 
 #include <cstdint>
 #include <map>
@@ -32,6 +32,13 @@ struct seating_zone {
   std::string key; // the section's id is derived from it
   std::string name;
   std::vector<seating_row> rows;
+  std::string floor{};
+  std::string tier{}; // the section of a seat list that has blocks too; its zones stand side by side
+};
+
+struct seating_shape {
+  domain::plan_shape shape; // without its section
+  std::string zone;         // the key of the zone that it was drawn with
 };
 
 struct seating {
@@ -40,6 +47,7 @@ struct seating {
   std::map<std::string, std::int64_t> prices; // by category, in minor units
   std::vector<seating_zone> zones;            // no zone or row is empty
   std::optional<domain::plan_point> focal_point;
+  std::vector<seating_shape> shapes;
   bool has_seat_ids = false;                // the keys of seats come from the file, not from rows and numbers
   std::vector<json::document_error> errors; // if there are any, the rest must not be used
   std::vector<std::string> notes;           // decisions that the user should know of

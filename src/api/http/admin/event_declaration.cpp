@@ -67,6 +67,13 @@ void adapt_to_level(declared_event& declared, std::uint32_t level) {
     doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
                                    "activate-feature 4)"});
   }
+  if (level < domain::places_level && domain::has_floors_or_shapes(definition)) {
+    definition.shapes.clear();
+    for (auto& section : definition.sections)
+      section.floor.clear();
+    doubts.push_back({"/sections", "have floors or shapes, which are kept from feature level 6 on (sluicectl cluster "
+                                   "activate-feature 6)"});
+  }
   if (level < domain::sale_settings_level && forget_seating_hints(definition))
     doubts.push_back({"/sections", "have aisles or a focal point, which are kept from feature level 5 on (sluicectl "
                                    "cluster activate-feature 5)"});
@@ -185,6 +192,9 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
     return false;
   auto& definition = declared.definition = std::move(command.definition);
   append_doubts(declared, domain::doubts_about(definition, b.clock().wall()));
+  if (const auto& logo = definition.organiser.logo;
+      definition.tickets && !logo.empty() && !logo.starts_with("data:image/png"))
+    declared.doubts.push_back({"/organiser/logo", "is not a PNG image, so printed tickets and receipts leave it out"});
   if (const auto* accounts = b.services().node.accounts)
     append_doubts(declared, payments::doubts_about_account(definition, *accounts));
   if (const auto* accounts = b.services().node.accounts;

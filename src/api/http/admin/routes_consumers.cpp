@@ -7,6 +7,7 @@
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "services/delivery/delivery_policy.hpp"
+#include "services/delivery/mail_message.hpp"
 #include "services/delivery/receiver_address.hpp"
 #include "services/delivery/webhook.hpp"
 

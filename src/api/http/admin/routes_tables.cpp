@@ -1,12 +1,17 @@
-// Admin routes for the reports on sales, refunds and attendees, of an event or of a series.
+// Admin routes for the reports on sales, refunds and attendees, and for the ledger, of an event or of a series.
+#include "api/http/downloads.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/seating/places.hpp"
 #include "services/reports/report_text.hpp"
+#include "services/reports/xlsx.hpp"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace sluice::http::routes {
@@ -21,6 +26,8 @@ struct table_request {
   std::string after;
   std::size_t limit = 0;
   bool is_csv = false;
+  bool is_xlsx = false;
+  bool has_booking_numbers = false;
   bool is_paged = false; // otherwise a CSV file must be whole, since nothing in it could say that it is not
   reports::text_options text;
   std::string subject; // the id of the event or series
@@ -36,36 +43,73 @@ result<bool> is_second_choice(const net::request& r, const char* name, std::stri
   return given && *given == second;
 }
 
-result<table_request> read_table_request(const net::request& r, report_kind kind) {
+result<table_request> read_table_request(const net::request& r, report_kind kind,
+                                         std::vector<std::uint32_t> tax_rates) {
   constexpr std::uint64_t json_rows = 1'000;
   table_request t;
   t.grouping = r.parameter("by").value_or("");
+  if (kind == report_kind::ledger) {
+    reports::report_query ledger{
+        kind, {}, {}, r.parameter("from").value_or(""), r.parameter("until").value_or(""), std::move(tax_rates)};
+    if ((ledger.from + ledger.until).find(',') != std::string::npos)
+      return error{errc::bad_value, "from and until must be days such as 2030-06-21"};
+    t.grouping = reports::ledger_options(ledger);
+  }
   t.after = r.parameter("after").value_or("");
   auto query = reports::read_query(word_of(kind), t.grouping, r.parameter("area").value_or(""));
   if (!query)
     return query.why();
-  auto is_csv = is_second_choice(r, "format", "json", "csv");
+  auto format = r.parameter("format").value_or("json");
+  if (format != "json" && format != "csv" && format != "xlsx")
+    return error{errc::bad_value, "format must be json, csv or xlsx"};
+  t.is_csv = format == "csv";
+  t.is_xlsx = format == "xlsx";
   auto is_korean = is_second_choice(r, "lang", "en", "ko");
   auto has_semicolons = is_second_choice(r, "separator", "comma", "semicolon");
-  for (const auto* choice : {&is_csv, &is_korean, &has_semicolons})
+  for (const auto* choice : {&is_korean, &has_semicolons})
     if (!*choice)
       return choice->why();
-  auto limit = query_number(r, "limit", *is_csv ? reports::rows_max : json_rows);
+  auto limit = query_number(r, "limit", t.is_csv ? reports::rows_max : json_rows);
   if (!limit)
     return limit.why();
   t.query = std::move(*query);
   t.limit = std::clamp<std::uint64_t>(*limit, 1, reports::rows_max);
-  t.is_csv = *is_csv;
   t.is_paged = r.parameter("limit").has_value();
+  if (t.is_xlsx && (t.is_paged || !t.after.empty()))
+    return error{errc::bad_value, "a workbook is always whole; leave out limit and after"};
+  if (t.is_xlsx)
+    t.limit = reports::xlsx_rows_max;
   t.text = {*is_korean, *has_semicolons ? ';' : ',', t.after.empty()};
   return t;
 }
 
-result<net::response> table_response(const table_request& t, const reports::report& made) {
+std::string file_stem(const table_request& t) {
+  bool has_area = !t.query.area.empty() && is_valid_name(t.query.area); // a floor's name can be anything
+  return t.subject + '-' + std::string{word_of(t.query.kind)} + (has_area ? "-" + t.query.area : "");
+}
+
+/// A response, or a workbook that is yet to be written.
+using table_answer = std::variant<net::response, download>;
+
+result<table_answer> workbook_answer(const table_request& t, reports::report made) {
+  if (!made.next.empty())
+    return error{errc::bad_value, "the report has more than " + std::to_string(reports::xlsx_rows_max) +
+                                      " rows, which is too much for a workbook; ask for CSV, or for a part of it"};
+  auto whole = std::make_shared<const reports::report>(std::move(made));
+  return table_answer{download{file_stem(t) + ".xlsx",
+                               "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                               [whole, options = t.text] { return reports::xlsx_of(*whole, options); }}};
+}
+
+result<table_answer> table_response(const table_request& t, reports::report made) {
+  if (t.has_booking_numbers)
+    reports::add_booking_numbers(made);
+  if (t.is_xlsx)
+    return workbook_answer(t, std::move(made));
   net::response r;
   if (!t.is_csv) {
     r.body = reports::json_of(made, t.time_zone, t.text);
-    return r;
+    return table_answer{std::move(r)};
   }
   if (!made.next.empty() && !t.is_paged)
     return error{errc::bad_value,
@@ -73,18 +117,17 @@ result<net::response> table_response(const table_request& t, const reports::repo
                      " rows; save it with `sluicectl report`, or read it in pages with limit and after"};
   r.content_type = "text/csv; charset=utf-8";
   r.body = reports::csv_of(made, t.text);
-  auto name = t.subject + '-' + std::string{word_of(t.query.kind)} + (t.query.area.empty() ? "" : "-") + t.query.area;
-  r.field("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
+  r.field("Content-Disposition", "attachment; filename=\"" + file_stem(t) + ".csv\"");
   if (!made.next.empty())
     r.field("Sluice-Next", made.next);
-  return r;
+  return table_answer{std::move(r)};
 }
 
 /// Asks the leaders one after the other. It runs on the threads of their answers, so a long list holds up no connection.
 class table_run : public std::enable_shared_from_this<table_run> {
 public:
   table_run(rpc::sale_reports& leaders, table_request request, reports::report_builder builder,
-            std::function<void(result<net::response>)> done)
+            std::function<void(result<table_answer>)> done)
       : leaders_{leaders}, request_{std::move(request)}, builder_{std::move(builder)}, done_{std::move(done)} {}
 
   void ask_next() {
@@ -110,28 +153,45 @@ private:
   rpc::sale_reports& leaders_;
   table_request request_;
   reports::report_builder builder_;
-  std::function<void(result<net::response>)> done_;
+  std::function<void(result<table_answer>)> done_;
 };
 
 /// An event that is still loading may have it.
 bool may_have_area(bridge& b, event_number number, const std::string& area) {
   auto event = b.services().models.find(number);
   auto plan = event ? event->summary() : nullptr;
-  return !plan || std::ranges::count(plan->placed().blocks, area, &domain::placed_block::id) > 0;
+  return !plan || !domain::blocks_named(plan->placed(), area).empty();
+}
+
+std::vector<std::uint32_t> tax_rates_of(bridge& b, const std::vector<event_number>& events) {
+  std::set<std::uint32_t> rates;
+  for (auto number : events)
+    if (auto event = b.services().models.find(number))
+      if (auto plan = event->summary())
+        rates.insert(plan->placed().tax_rates.begin(), plan->placed().tax_rates.end());
+  return {rates.begin(), rates.end()};
 }
 
 /// The lists name people, so each page that is read goes into the audit log and the node's log.
-void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, net::response r) {
+void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject,
+                  table_answer made) {
+  auto send = [&b, c, kept = std::make_shared<table_answer>(std::move(made))] {
+    if (auto* file = std::get_if<download>(kept.get()))
+      answer_download(b, c, std::move(*file));
+    else
+      b.answer(c, std::get<net::response>(std::move(*kept)));
+  };
   if (what.empty())
-    return b.answer(c, std::move(r));
+    return send();
   logging::info("report.read subject={} report=\"{}\" by={}", subject, what, c->key_name);
-  note(b, c, "report read", subject, what,
-       [&b, c, kept = std::make_shared<net::response>(std::move(r))] { b.answer(c, std::move(*kept)); });
+  note(b, c, "report read", subject, what, std::move(send));
 }
 
 bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
   if (kind == report_kind::sales)
     return has_only(b, c, {"by", "format", "separator", "lang"});
+  if (kind == report_kind::ledger)
+    return has_only(b, c, {"from", "until", "format", "separator", "lang", "limit", "after"});
   if (kind == report_kind::refunds)
     return has_only(b, c, {"format", "separator", "lang", "limit", "after"});
   return has_only(b, c, {"area", "format", "separator", "lang", "limit", "after"});
@@ -139,17 +199,20 @@ bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
 
 void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector<event_number>& events,
                const std::string& time_zone) {
-  if (!has_table_parameters(b, c, kind) || !b.is_active(c, domain::reports_level))
+  if (!has_table_parameters(b, c, kind) ||
+      !b.is_active(c, kind == report_kind::ledger ? domain::billing_level : domain::reports_level))
     return;
-  auto request = read_table_request(c->req, kind);
+  auto request = read_table_request(c->req, kind, tax_rates_of(b, events));
   if (!request)
     return b.fail(c, request.why());
+  request->has_booking_numbers = b.services().models.catalogue()->feature_level >= domain::billing_level;
   request->subject = c->parameters.front();
   request->time_zone = time_zone;
   const auto& area = request->query.area;
   auto has_area = [&](event_number event) { return may_have_area(b, event, area); };
-  if (!area.empty() && (!is_valid_name(area) || std::ranges::none_of(events, has_area)))
-    return b.fail(c, errc::block_unknown, "area must be the id of an area or a block of seats");
+  if (!area.empty() && (control_in(area) || std::ranges::none_of(events, has_area)))
+    return b.fail(c, errc::block_unknown,
+                  "area must be the id of an area, a section or a block of seats, or the name of a floor");
   auto builder = reports::report_builder::begin(request->query, events, request->after, request->limit);
   if (!builder)
     return b.fail(c, builder.why());
@@ -158,7 +221,7 @@ void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector
     audited.append(word_of(kind))
         .append(area.empty() ? "" : " of " + area)
         .append(request->after.empty() ? "" : ", a later page");
-  auto done = or_fail<net::response>(b, c, [&b, c, audited, subject = request->subject](net::response& r) {
+  auto done = or_fail<table_answer>(b, c, [&b, c, audited, subject = request->subject](table_answer& r) {
     answer_table(b, c, audited, subject, std::move(r));
   });
   std::make_shared<table_run>(*b.services().node.reports, std::move(*request), std::move(*builder), std::move(done))
@@ -217,6 +280,8 @@ std::vector<route> table_routes() {
       {get, "/admin/v1/events/{event}/reports/sales", none, viewer, report_on_event<sales>, an_event},
       {get, "/admin/v1/events/{event}/reports/refunds", none, operator_, report_on_event<refunds>, an_event},
       {get, "/admin/v1/events/{event}/reports/attendees", none, operator_, report_on_event<attendees>, an_event},
+      {get, "/admin/v1/events/{event}/reports/ledger", none, operator_, report_on_event<ledger>, an_event},
+      {get, "/admin/v1/series/{series}/reports/ledger", none, operator_, report_on_series<ledger>},
       {get, "/admin/v1/series/{series}/reports/sales", none, viewer, report_on_series<sales>},
       {get, "/admin/v1/series/{series}/reports/refunds", none, operator_, report_on_series<refunds>},
       {get, "/admin/v1/series/{series}/reports/attendees", none, operator_, report_on_series<attendees>},

@@ -1,7 +1,8 @@
 #include "api/http/public/contact_request.hpp"
 
 #include "base/core/text/edited_text.hpp"
-#include "services/delivery/webhook.hpp"
+#include "base/core/text/letters.hpp"
+#include "services/delivery/mail_message.hpp"
 
 #include <utility>
 
@@ -34,6 +35,17 @@ domain::buyer_contact read_contact(json::object_reader& r, const views::plan_vie
     return {read_email(r)};
   r.take("email");
   return {};
+}
+
+std::string read_buyer_name(json::object_reader& r, const views::plan_view& plan) {
+  std::string name;
+  r.read("name", name);
+  name = trimmed(name);
+  if (plan.definition().buyer_name == domain::contact_policy::off)
+    return {};
+  if (name.size() > domain::guest_name_bytes_max || control_in(name))
+    r.fail("name", "must be one line of at most " + std::to_string(domain::guest_name_bytes_max) + " bytes");
+  return name;
 }
 
 domain::buyer_contact counted_contact(bridge& b, const call_ptr& c, domain::buyer_contact contact) {

@@ -1,4 +1,4 @@
-// The `email` of a request, and the limit on how much mail one client can cause.
+// The `email` and `name` of a request, and the limit on how much mail one client can cause.
 #pragma once
 
 #include "api/http/routes.hpp"
@@ -14,6 +14,9 @@ std::string read_email(json::object_reader& r);
 
 /// The same for a checkout or a waiting list. An event with `contact: off` keeps no address.
 domain::buyer_contact read_contact(json::object_reader& r, const views::plan_view& plan);
+
+/// Reads `name`. An event with `buyerName: off` keeps none.
+std::string read_buyer_name(json::object_reader& r, const views::plan_view& plan);
 
 /// Counts a mail that costs its client nothing, and mutes the contact if that was one too many. The booking goes ahead either
 /// way, since many people can share a network address.

@@ -4,6 +4,7 @@
 #include "api/http/public/contact_request.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
 #include "services/payments/account_directory.hpp"
 
 #include <algorithm>
@@ -59,14 +60,13 @@ bool may_return_to(std::string_view url, std::string_view public_url, const doma
   return !origin.empty() && (is_same(public_url) || std::any_of(event.origins.begin(), event.origins.end(), is_same));
 }
 
-/// The event's name, cut between characters to what every provider accepts.
+/// "Hamlet, 2030-06-21 20:00", within what every provider accepts.
 std::string order_title(const domain::event_definition& event) {
   constexpr std::size_t bytes_max = 100;
-  const auto& name = event.name.empty() ? event.id : event.name;
-  auto end = std::min(name.size(), bytes_max);
-  while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xC0) == 0x80)
-    --end;
-  return name.substr(0, end);
+  constexpr std::size_t up_to_minutes = 16;
+  auto date = ", " + json::zoned_text(event.starts_at, event.time_zone).substr(0, up_to_minutes);
+  std::ranges::replace(date, 'T', ' ');
+  return domain::clipped(event.name.empty() ? event.id : event.name, bytes_max - date.size()) + date;
 }
 
 result<domain::checkout_terms> checkout_for(const payment_request& request, const std::string& public_url,
@@ -97,6 +97,7 @@ payment_request read_payment_request(const json::document& body, const views::pl
   r.read("method", method, true).read("card", p.card).read("token", p.token);
   r.read("returnUrl", p.return_url).read("language", p.language);
   p.contact = routes::read_contact(r, plan);
+  p.contact.name = routes::read_buyer_name(r, plan);
   if (method == "card") {
     p.method = domain::payment_method::card;
     check_card(r, p);
@@ -122,6 +123,8 @@ result<payment_terms> terms_of(const payment_request& request, const payments::a
                  "this event is paid in the organiser's shop, whose server books the hold; continue there"};
   if (event.contact == domain::contact_policy::required && request.contact.email.empty())
     return error{errc::missing_field, "this event needs the buyer's e-mail address as `email`"};
+  if (event.buyer_name == domain::contact_policy::required && request.contact.name.empty())
+    return error{errc::missing_field, "this event needs the buyer's name as `name`"};
   payment_terms terms;
   terms.account.name = event.payment;
   if (request.method == domain::payment_method::free)

@@ -1,5 +1,6 @@
 #include "api/http/public/plain_page.hpp"
 
+#include "base/core/text/markup.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
 
@@ -7,28 +8,6 @@
 #include <utility>
 
 namespace sluice::http::routes {
-
-std::string html_escaped(std::string_view text) {
-  std::string html;
-  for (char c : text)
-    switch (c) {
-    case '<':
-      html += "&lt;";
-      break;
-    case '>':
-      html += "&gt;";
-      break;
-    case '&':
-      html += "&amp;";
-      break;
-    case '"':
-      html += "&quot;";
-      break;
-    default:
-      html += c;
-    }
-  return html;
-}
 
 std::string root_for(const call& c) {
   std::string root;
@@ -78,11 +57,11 @@ plain_page& plain_page::add(std::string_view html) {
 }
 
 plain_page& plain_page::paragraph(std::string_view text) {
-  return add("<p>" + html_escaped(text) + "</p>");
+  return add("<p>" + markup_escaped(text) + "</p>");
 }
 
 plain_page& plain_page::fact(std::string_view name, std::string_view value) {
-  return add("<div><dt>" + html_escaped(name) + "</dt><dd>" + html_escaped(value) + "</dd></div>");
+  return add("<div><dt>" + markup_escaped(name) + "</dt><dd>" + markup_escaped(value) + "</dd></div>");
 }
 
 void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seconds, net::response r) const {
@@ -90,11 +69,11 @@ void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seco
   r.body = "<!doctype html><html lang=\"" + std::string{say("en", "ko")} +
            "\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
            "<meta name=\"color-scheme\" content=\"light dark\"><title>" +
-           html_escaped(title) + "</title>";
+           markup_escaped(title) + "</title>";
   for (const auto* sheet : {"base", "controls", "views"})
     r.body += "<link rel=\"stylesheet\" href=\"" + root_for(*call_) + "pages/" + sheet + ".css\">";
-  r.body += "</head><body><main id=\"main\"><div class=\"view view-plain\"><h1>" + html_escaped(title) +
-            "</h1><section class=\"card\">" + body_ + "</section></div></main>" + language_switch() + "</body></html>";
+  r.body += "</head><body><main id=\"main\"><div class=\"view view-plain\"><h1>" + markup_escaped(title) +
+            "</h1><section class=\"card\">" + body_ + "</section></div></main>" + footer() + "</body></html>";
   if (refresh_seconds > 0)
     r.field("Refresh", std::to_string(refresh_seconds));
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
@@ -104,12 +83,30 @@ void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seco
   b.answer(call_, std::move(r));
 }
 
-std::string plain_page::language_switch() const {
-  if (!has_language_switch_)
+std::string plain_page::footer() const {
+  auto html = organiser_html();
+  if (std::string other{say("ko", "en")}; has_language_switch_)
+    html += "<p><a lang=\"" + other + "\" href=\"" + net::link_query(call_->req.query, other) + "\">" +
+            std::string{say("한국어", "English")} + "</a></p>";
+  return html.empty() ? html : "<footer class=\"foot\">" + html + "</footer>";
+}
+
+std::string plain_page::organiser_html() const {
+  if (!call_->plan)
     return {};
-  std::string other{say("ko", "en")};
-  return "<footer class=\"foot\"><p><a lang=\"" + other + "\" href=\"" + net::link_query(call_->req.query, other) +
-         "\">" + std::string{say("한국어", "English")} + "</a></p></footer>";
+  const auto& event = call_->plan->definition();
+  const auto& seller = event.seller;
+  std::string html;
+  auto add_line = [&html](const std::string& text) { html += text.empty() ? "" : markup_escaped(text) + "<br>"; };
+  add_line(seller.legal.empty() ? event.organiser.name : "");
+  std::ranges::for_each(seller.legal, add_line);
+  add_line(seller.email);
+  add_line(seller.phone);
+  for (auto [url, text] : {std::pair{&seller.terms, say("Terms and conditions", "이용 약관")},
+                           {&seller.privacy, say("Privacy notice", "개인정보 처리방침")}})
+    if (!url->empty())
+      html.append("<a href=\"").append(markup_escaped(*url)).append("\">").append(text).append("</a><br>");
+  return html.empty() ? html : "<address>" + html + "</address>";
 }
 
 } // namespace sluice::http::routes

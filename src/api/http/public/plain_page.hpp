@@ -8,8 +8,6 @@
 
 namespace sluice::http::routes {
 
-std::string html_escaped(std::string_view text);
-
 /// The relative path from the call's page to the node's root. A proxy may have put the pages into a folder of another site.
 std::string root_for(const call& c);
 
@@ -34,7 +32,8 @@ public:
   void answer(bridge& b, std::string_view title, unsigned refresh_seconds = 0, net::response r = {}) const;
 
 private:
-  std::string language_switch() const;
+  std::string footer() const;
+  std::string organiser_html() const;
 
   call_ptr call_;
   bool is_korean_ = false;

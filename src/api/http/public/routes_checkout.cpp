@@ -59,6 +59,7 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   json::object_reader r{*body, "", mistakes};
   read_order_id(r, command.order_id);
   command.contact = read_contact(r, *c->plan);
+  command.contact.name = read_buyer_name(r, *c->plan);
   r.read("amount", command.amount, 0, order_amount_max, true).read("currency", command.currency).finish();
   command.currency = ascii_upper_case(command.currency); // Stripe writes "eur"
   if (b.accept(c, mistakes) && b.is_active(c, domain::accounts_level))

@@ -68,6 +68,8 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
   if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
     r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
+  if (name == "offline.js") // it serves the page, which is one folder up
+    r.field("Service-Worker-Allowed", "../");
   r.field("Content-Security-Policy", security_policy(b, *file));
   if (net::names_tag(c->req.if_none_match, etag)) {
     r.status = 304;

@@ -3,6 +3,7 @@
 #include "api/http/public/plain_page.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
+#include "base/core/text/markup.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
@@ -78,7 +79,7 @@ void ask_for_cookies(bridge& b, const call_ptr& c) {
   page.paragraph(page.say(
       "Your browser blocks cookies, so your position in line cannot be kept. Allow cookies for this site, then try again.",
       "브라우저가 쿠키를 차단하고 있어 대기 순서를 유지할 수 없습니다. 이 사이트의 쿠키를 허용한 뒤 다시 시도해 주세요."));
-  page.add("<p><a class=\"button\" href=\"" + html_escaped(address_of(c)) + "\">")
+  page.add("<p><a class=\"button\" href=\"" + markup_escaped(address_of(c)) + "\">")
       .add(page.say("Try again", "다시 시도"))
       .add("</a></p>");
   page.answer(b, page.say("This site needs cookies", "이 사이트를 이용하려면 쿠키가 필요합니다"));
@@ -192,7 +193,7 @@ void tell_of_wait(plain_page& page, const domain::event_definition& d, const vie
 void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) {
   using enum domain::identity_mode;
   auto identity = c->plan->definition().identity;
-  auto action = html_escaped('?' + std::string{probe_marker} + query_without_marker(c));
+  auto action = markup_escaped('?' + std::string{probe_marker} + query_without_marker(c));
   if (identity == anonymous || identity == trusted)
     page.add("<form method=\"post\" action=\"" + action + "\"><button class=\"main\">")
         .add(label)
@@ -206,7 +207,7 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   const auto& d = c->plan->definition();
   add_heading(page, d, d.name);
   if (!v.text.empty())
-    page.add("<p class=\"message\">" + html_escaped(v.text) + "</p>");
+    page.add("<p class=\"message\">" + markup_escaped(v.text) + "</p>");
   using state = domain::ticket_state;
   bool is_early = v.phase == domain::event_phase::prequeue || v.phase == domain::event_phase::scheduled;
   if (v.state == state::admitted && is_early &&
@@ -230,7 +231,7 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
     page.add("<dl class=\"facts\">");
     page.fact(page.say("Enter before", "입장 마감 시각"), page.time(v.ends, d.time_zone));
     page.add("</dl>");
-    page.add("<p><a class=\"button\" href=\"" + html_escaped(link) + "\">")
+    page.add("<p><a class=\"button\" href=\"" + markup_escaped(link) + "\">")
         .add(page.say("Choose seats", "좌석 선택하기"))
         .add("</a></p>");
     return page.answer(b, page.say("It is your turn", "내 차례입니다"), 15);
@@ -366,8 +367,8 @@ void events(bridge& b, const call_ptr& c) {
   page.add("<ul>");
   for (const auto& event : b.services().models.all())
     if (auto plan = event->summary())
-      page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" + html_escaped(plan->definition().name) +
-               "</a></li>");
+      page.add("<li><a href=\"plain/" + plan->definition().id + query + "\">" +
+               markup_escaped(plan->definition().name) + "</a></li>");
   page.add("</ul>").answer(b, page.say("Events", "행사"));
 }
 

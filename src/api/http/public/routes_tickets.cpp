@@ -1,12 +1,17 @@
-// A booking's tickets, its calendar entry and its mail: for its buyer, whoever has the mail's link, the shop and operators.
+// A booking's tickets, receipts, calendar entry and its mail: for its buyer, whoever has the mail's link, the shop and operators.
 #include "api/http/admin/reservation_lookup.hpp"
+#include "api/http/downloads.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/public/ticket_access.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "domain/payment/restores.hpp"
 #include "formats/tickets/calendar.hpp"
 #include "formats/tickets/qr_code.hpp"
+#include "formats/tickets/sales_receipt.hpp"
+#include "formats/tickets/ticket_sheet.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/ticket_names.hpp"
 #include "platform/views/json/views.hpp"
@@ -84,20 +89,56 @@ void open_for_operator(bridge& b, const call_ptr& c) {
     read_any_booking(b, c, *id, booking_reader::staff, Then);
 }
 
+/// Empty: the call was answered.
+std::optional<std::size_t> number_parameter(bridge& b, const call_ptr& c, const char* name, const char* complaint) {
+  auto text = c->req.parameter(name).value_or("0");
+  std::size_t number = 0;
+  if (auto [end, why] = std::from_chars(text.data(), text.data() + text.size(), number);
+      why == std::errc{} && end == text.data() + text.size())
+    return number;
+  b.fail(c, errc::bad_value, complaint);
+  return std::nullopt;
+}
+
+std::string public_url_of(bridge& b) {
+  const auto* accounts = b.services().node.accounts;
+  return accounts != nullptr ? accounts->public_url() : std::string{};
+}
+
+void write_receipts(json::json_writer& w, const domain::booking_tickets& booked) {
+  auto receipts = tickets::receipts_of(booked);
+  if (receipts.empty())
+    return;
+  w.key("salesReceipts").begin_array();
+  for (const auto& receipt : receipts) {
+    w.begin_object()
+        .field("number", receipt.number)
+        .field("refund", receipt.refund)
+        .field("at", json::to_text(receipt.at));
+    w.field("amount", receipt.amount.gross()).field("bookingFee", receipt.amount.fees()).key("taxes").begin_array();
+    for (const auto& [rate, gross] : receipt.amount.gross_by_rate()) {
+      w.begin_object().key("rate").raw(domain::tax_rate_text(rate));
+      w.field("gross", gross).field("tax", receipt.amount.taxes.at(rate)).end_object();
+    }
+    w.end_array().end_object();
+  }
+  w.end_array();
+}
+
 /// Rendering a QR code takes a while, so a large booking comes in pages.
 void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) {
   constexpr std::size_t page_size = 50;
-  auto from = c->req.parameter("from").value_or("0");
-  std::size_t first = 0;
-  if (auto [end, why] = std::from_chars(from.data(), from.data() + from.size(), first);
-      why != std::errc{} || end != from.data() + from.size())
-    return b.fail(c, errc::bad_value, "from must be the `next` of an earlier response");
+  auto from = number_parameter(b, c, "from", "from must be the `next` of an earlier response");
+  if (!from)
+    return;
+  auto first = *from;
   auto signer = ticket_signer_of(b, c);
   if (!signer)
     return;
-  const auto& [booking, all, contact] = opened.content;
-  const auto* accounts = b.services().node.accounts;
-  auto public_url = accounts != nullptr ? accounts->public_url() : std::string{};
+  const auto& booking = opened.content.booking;
+  const auto& all = opened.content.tickets;
+  const auto& contact = opened.content.contact;
+  auto public_url = public_url_of(b);
   auto key = signer->booking_key_of(booking.reservation);
   std::string text;
   json::json_writer w{text};
@@ -107,6 +148,10 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
     w.field("link", tickets::booking_link(public_url, booking.reservation, key));
   if (opened.reader != booking_reader::link && !contact.email.empty())
     w.field("email", contact.email).field("emailMuted", contact.muted);
+  if (!contact.name.empty())
+    w.field("name", contact.name);
+  if (first == 0)
+    write_receipts(w, opened.content);
   auto count = c->plan->definition().tickets ? all.size() : 0;
   w.key("tickets").begin_array();
   for (auto i = first; i < count && i - first < page_size; ++i) {
@@ -127,6 +172,56 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
     w.field("next", first + page_size);
   w.end_object();
   b.answer_json(c, 200, std::move(text));
+}
+
+/// `lang`, or else that of the event's mail. Empty: the call was answered.
+std::optional<domain::notice_languages> document_language(bridge& b, const call_ptr& c) {
+  auto given = c->req.parameter("lang");
+  if (!given)
+    return c->plan->definition().notices;
+  if (*given == "en" || *given == "ko")
+    return *given == "ko" ? domain::notice_languages::korean : domain::notice_languages::english;
+  b.fail(c, errc::bad_value, "lang must be en or ko");
+  return std::nullopt;
+}
+
+void answer_tickets_pdf(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  auto skipped = number_parameter(b, c, "from", "from must be the number of valid tickets to leave out");
+  auto language = skipped ? document_language(b, c) : std::nullopt;
+  if (!language || !ticket_signer_of(b, c))
+    return;
+  auto write = [plan = c->plan, booked = opened.content, language = *language, skipped = *skipped,
+                url = public_url_of(b), catalogue = b.services().models.catalogue()]() -> result<std::string> {
+    tickets::document_words words{plan->placed(), language};
+    tickets::ticket_signer signer{catalogue->ticket_secret};
+    auto printed = tickets::printed_tickets(words, booked, signer, url, tickets::printed_tickets_max, skipped);
+    if (printed.empty())
+      return error{errc::action_not_allowed,
+                   "the booking has no valid ticket, or its event does not set `tickets: true`"};
+    return tickets::tickets_pdf(words, booked, printed);
+  };
+  answer_download(b, c,
+                  {"tickets-" + domain::booking_number_of(opened.content.booking.reservation) + ".pdf",
+                   "application/pdf", std::move(write)});
+}
+
+void answer_receipt_pdf(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  auto refund = number_parameter(b, c, "refund", "refund must be the number of one of the booking's refunds");
+  auto language = refund ? document_language(b, c) : std::nullopt;
+  if (!language)
+    return;
+  auto receipts = tickets::receipts_of(opened.content);
+  auto found = std::ranges::find(receipts, *refund, &tickets::sales_receipt::refund);
+  if (found == receipts.end())
+    return b.fail(
+        c, errc::not_found,
+        *refund == 0 ? "the booking has no receipt: it is free, was never confirmed, or is paid in a shop or by invoice"
+                     : "the booking has no such refund, or the refund has failed");
+  auto write = [plan = c->plan, booked = opened.content, language = *language,
+                receipt = *found]() -> result<std::string> {
+    return tickets::receipt_pdf({plan->placed(), language}, booked, receipt);
+  };
+  answer_download(b, c, {"receipt-" + found->number + ".pdf", "application/pdf", std::move(write)});
 }
 
 void answer_calendar(bridge& b, const call_ptr& c, const opened_booking& opened) {
@@ -199,12 +294,26 @@ std::vector<route> ticket_routes() {
   using role = domain::key_role;
   return {
       {get, "/api/v1/reservations/{reservation}/tickets", kind::none, {}, open_own_booking<answer_tickets, true>},
+      {get,
+       "/api/v1/reservations/{reservation}/tickets/pdf",
+       kind::none,
+       {},
+       open_own_booking<answer_tickets_pdf, true>},
+      {get,
+       "/api/v1/reservations/{reservation}/sales-receipt",
+       kind::none,
+       {},
+       open_own_booking<answer_receipt_pdf, true>},
       {get, "/api/v1/reservations/{reservation}/calendar", kind::none, {}, open_own_booking<answer_calendar, true>},
       {post, "/api/v1/reservations/{reservation}/mail", kind::optional_json, {}, open_own_booking<resend_mail, false>},
       {get, "/api/v1/events/{event}/orders/{reservation}/tickets", kind::none, role::caller, show_order_tickets,
        an_event},
       {get, "/admin/v1/reservations/{reservation}/tickets", kind::none, role::operator_,
        open_for_operator<answer_tickets>},
+      {get, "/admin/v1/reservations/{reservation}/tickets/pdf", kind::none, role::operator_,
+       open_for_operator<answer_tickets_pdf>},
+      {get, "/admin/v1/reservations/{reservation}/sales-receipt", kind::none, role::operator_,
+       open_for_operator<answer_receipt_pdf>},
       {post, "/admin/v1/reservations/{reservation}/mail", kind::optional_json, role::operator_,
        open_for_operator<resend_mail>},
   };

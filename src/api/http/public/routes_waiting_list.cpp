@@ -5,7 +5,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "platform/views/json/exchange_view.hpp"
-#include "services/delivery/webhook.hpp"
+#include "services/delivery/mail_message.hpp"
 
 #include <algorithm>
 #include <charconv>

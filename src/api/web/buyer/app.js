@@ -1,6 +1,6 @@
 // Which view is on: told by the address (#/, #/event/<id>/<step>, #/<view>/<id>) and by what is stored about that event.
 import { onEvent, onTrouble, Problem } from './client/api.js';
-import { wear } from './ui/appearance.js';
+import { setTitle, wear } from './ui/appearance.js';
 import { el, say, setText } from './ui/dom.js';
 import { language, t } from './ui/format.js';
 import { takeOver } from './queue/hand_over.js';
@@ -34,6 +34,7 @@ const main = document.getElementById('main');
 const stepList = document.getElementById('steps');
 const fallback = document.getElementById('fallback'); // offers the line without JavaScript
 let dressedAs = null; // the event whose organiser the page looks like
+const organisers = new Set(); // of the events that the view has read
 const freeEvents = new Set(); // they have no payment step
 const cancelledEvents = new Set();
 const siteEvents = new Map(); // whether each only protects a site
@@ -71,7 +72,7 @@ function wanted() {
     // Back from paying leads to the seats. Every other step is over once the next one has begun.
     if (asked === 'seats' && step === 'checkout' && !store.journey(id).paying)
       return { view: purchaseView('steps', 'held'), step: asked, id, name: `held:${id}` };
-    return { view: queueViews[step] ?? purchaseView('steps', step), step, id, name: `${step}:${id}`, address: addressOf(id, step) };
+    return { view: queueViews[step] ?? purchaseView('steps', step), step, id, rest, name: `${step}:${id}`, address: addressOf(id, step) };
   }
   if (kind === 'series' && id) return { view: viewSeries, id, name: `series:${id}` };
   if (/^[a-z-]+$/.test(kind) && id) return { view: purchaseView('views', kind), id, rest, name: [kind, id, ...rest].join(':') };
@@ -79,11 +80,12 @@ function wanted() {
 }
 
 function showSteps(step) {
-  stepList.hidden = !step;
+  stepList.hidden = !step || step === 'join';
   stepShown = step;
-  const listed = steps.filter(([name]) => name !== 'checkout' || !freeEvents.has(dressedAs));
+  const isSkipped = { line: store.journey(dressedAs).isDirect, checkout: freeEvents.has(dressedAs) };
+  const listed = steps.filter(([name]) => !isSkipped[name]);
   const found = listed.findIndex(([name]) => name === step);
-  const at = found >= 0 ? found : step === 'checkout' ? 1 : 0;
+  const at = found >= 0 ? found : step === 'checkout' ? listed.length - 2 : 0;
   stepList.replaceChildren(
     ...listed.map(([, title], i) =>
       el(
@@ -123,12 +125,11 @@ function placeInList(signal) {
   };
 }
 
-/// Whoever waits in front of a site has nothing to look for in the list of events, or in the API.
+/// Whoever waits in front of a site has nothing to look for in the list of events.
 function frameFor(id) {
   const isFromGate = Boolean(id && store.wayBack(id));
   speakOfSite(id ? (siteEvents.get(id) ?? isFromGate) : viewGate.isUnderGate());
   document.querySelector('.brand').href = id && (isFromGate || speaksOfSite()) ? addressOf(id, 'join') : '#/';
-  document.querySelector('.foot a').hidden = speaksOfSite();
 }
 
 /// Shows what the address and the store ask for.
@@ -152,7 +153,7 @@ function show(known) {
   const root = el('div', { class: `view view-${next.name.split(':')[0]}`, 'data-loading': t`Loading…` });
   main.replaceChildren(root);
   dressedAs = next.step || /^(order|waiting|cancelled):/.test(next.name) ? next.id : null;
-  if (!dressedAs) wear(null);
+  organisers.clear();
   showSteps(next.step);
   const context = {
     id: next.id,
@@ -160,7 +161,7 @@ function show(known) {
     signal: leaving.signal,
     known,
     go,
-    title: (text) => (document.title = `${text} · Sluice`),
+    title: setTitle,
     step: showSteps,
     placeInList,
   };
@@ -192,6 +193,8 @@ onEvent((event) => {
   if (event.cancelled) cancelledEvents.add(event.id);
   else cancelledEvents.delete(event.id);
   siteEvents.set(event.id, event.categories?.length === 0);
+  // A booking has one event, and a list looks like the organiser of its events if they all have the same.
+  if (!dressedAs) wear(organisers.add(event.organiser?.name).size === 1 ? event.organiser : null);
   if (event.id !== dressedAs) return;
   frameFor(event.id);
   if (event.cancelled && wanted().view === viewCancelled) show({ event });
@@ -212,7 +215,7 @@ function tell(text) {
 }
 
 const offline = () =>
-  place()[1] === 'event' && store.journey(place()[2]).token
+  place()[1] === 'event' && store.journey(place()[2]).token && !store.journey(place()[2]).isDirect
     ? t`You are offline. Your position is kept; this page continues when the connection is back.`
     : t`You are offline. This page continues when the connection is back.`;
 

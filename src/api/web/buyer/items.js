@@ -2,7 +2,7 @@
 
 /**
  * A seat, or a quantity of an area. `price` is that of one.
- * @typedef {{seat?: string, block?: string, row?: string, number?: string, area?: string, quantity?: number, category?: string,
+ * @typedef {{seat?: string, block?: string, place?: string, row?: string, number?: string, area?: string, quantity?: number, category?: string,
  *   ticketType?: string, ticketTypeName?: string, name?: string, price?: number, isOffered?: boolean}} Item
  * @typedef {{id: string, name?: string}} Named
  * @typedef {Named & {name: string, price: number, limitPerUser?: number, eligible?: string[], waitingList?: boolean}} Category
@@ -12,9 +12,9 @@
  *   eligible?: string[], waitingList?: boolean, cancelled?: boolean, description?: string}} Area
  * @typedef {Named & {limitPerUser?: number}} Group
  * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string, limitPerUser?: number,
- *   categories: Category[], blocks: Named[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
- *   buyerGroups?: (Named & {byCode?: boolean})[], creditsPerUser?: number, contact?: string, series?: Named, identity?: string,
- *   cancelled?: boolean, payment?: {method: string}}} Sale
+ *   categories: Category[], blocks: (Named & {place?: string})[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
+ *   buyerGroups?: (Named & {byCode?: boolean})[], creditsPerUser?: number, contact?: string, buyerName?: string, series?: Named, identity?: string,
+ *   cancelled?: boolean, payment?: {method: string}, organiser?: {terms?: string}}} Sale
  * @typedef {{items?: Item[], seats?: (Item & {id: string})[], area?: string, quantity?: number}} Order a hold, reservation or refund
  */
 
@@ -59,6 +59,12 @@ export function pricesIn(event, category) {
  */
 export const isFree = (event) =>
   event.categories.length > 0 && event.payment?.method !== 'external' && event.categories.every((c) => pricesIn(event, c).every((price) => !price));
+
+/**
+ * A category whose seats are all kept off sale is neither an offer nor sold out.
+ * @param {{capacity: number, blocked: number}} counts
+ */
+export const isOffSale = ({ capacity, blocked }) => capacity > 0 && blocked === capacity;
 
 /** @param {Sale} event */
 export const hasWaitingLists = (event) => [...event.categories, ...event.areas].some((one) => one.waitingList);

@@ -3,7 +3,7 @@ import * as api from './client/api.js';
 import { el, sleep } from './ui/dom.js';
 import * as store from './client/store.js';
 
-const file = 'pages/purchase.json'; // the build adds the content's hash
+export const bundleFile = 'pages/purchase.json'; // the build adds the content's hash
 const nodesTried = 6;
 
 /** @type {Promise<any> | null} */
@@ -12,7 +12,7 @@ let loading = null;
 async function download() {
   for (let tried = 1; ; ++tried) {
     try {
-      return (await api.call('GET', file, { expect: 'script', timeout: 20_000 })).body;
+      return (await api.call('GET', bundleFile, { expect: 'script', timeout: 20_000 })).body;
     } catch (problem) {
       // A node of another version has another bundle. The next request may reach a node of this page's version.
       if (problem.code !== 'NOT_FOUND' || tried === nodesTried) throw problem;

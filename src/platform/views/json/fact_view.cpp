@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::string_view fact_types[] = {"event.changed",
                                            "event.rescheduled",
+                                           "event.message",
                                            "cluster.changed",
                                            "ticket.joined",
                                            "ticket.admitted",
@@ -170,10 +171,17 @@ struct data_writer {
       w.field("opensAt", json::to_text(*c.opens_at));
     if (c.opens_before)
       w.field("previousOpensAt", json::to_text(*c.opens_before));
+    optional("venue", c.venue);
+    optional("previousVenue", c.venue_before);
     if (f.ticket)
       w.field("ticketNumber", f.ticket.value);
     if (f.reservation)
       w.field("reservationId", to_text(*f.reservation));
+  }
+
+  void operator()(const domain::holder_messaged& f) const {
+    w.field("userId", buyer_of(f.user)).field("reservationId", to_text(f.reservation)).field("number", f.number);
+    w.field("subject", f.subject).field("text", f.text);
   }
 
   void operator()(const domain::ticket_ended& f) const {
@@ -275,6 +283,8 @@ struct data_writer {
     w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
     optional("detail", f.detail);
     optional("by", f.by);
+    if (f.amount > 0)
+      w.field("amount", f.amount);
     write_provider_ids(w, f.ref);
   }
 
@@ -349,6 +359,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::users_admitted&) { return "ticket.admitted"; },
           [](const domain::user_called&) { return "ticket.called"; },
           [](const domain::user_rescheduled&) { return "event.rescheduled"; },
+          [](const domain::holder_messaged&) { return "event.message"; },
           [](const domain::turn_claimed&) { return "ticket.claimed"; },
           [](const domain::ticket_ended&) { return "ticket.ended"; },
           [](const domain::presence_changed&) { return "ticket.presence"; },

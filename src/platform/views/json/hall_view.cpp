@@ -2,7 +2,8 @@
 
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/seating/hall_layout.hpp"
+#include "formats/event_file/event_file_shapes.hpp"
+#include "formats/hall_map/hall_drawing.hpp"
 #include "platform/views/gzip.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -82,10 +83,29 @@ void write_plan_row(json::json_writer& w, const domain::event_definition& d, con
   w.end_object();
 }
 
+void write_place(json::json_writer& w, const hall_map::drawn_place& drawn) {
+  const auto& section = *drawn.section;
+  w.begin_object().field("id", section.blocks[drawn.place.blocks.front()].id).field("name", drawn.place.name);
+  if (!section.floor.empty())
+    w.field("floor", section.floor).field("nameOnFloor", drawn.place.short_name);
+  w.key("blocks").begin_array();
+  for (auto index : drawn.place.blocks)
+    w.string(section.blocks[index].id);
+  w.end_array().key("outlines").begin_array();
+  for (const auto& corners : drawn.outlines) {
+    w.begin_array();
+    for (auto p : corners)
+      w.integer(p.x).integer(p.y);
+    w.end_array();
+  }
+  w.end_array().end_object();
+}
+
 } // namespace
 
 hall_view::hall_view(const domain::placed_event& placed) {
-  auto layout = domain::lay_out(placed);
+  auto drawing = hall_map::draw_hall(placed);
+  const auto& layout = drawing.layout;
   seats.reserve(layout.seats.size());
   for (const auto& seat : layout.seats)
     seats.push_back(seat.ref);
@@ -106,7 +126,12 @@ hall_view::hall_view(const domain::placed_event& placed) {
         }
       w.end_array().end_object();
     }
-  w.end_array().end_object();
+  w.end_array().key("places").begin_array();
+  for (const auto& place : drawing.places)
+    write_place(w, place);
+  w.end_array();
+  event_file::write_shapes(w, drawing.shapes);
+  w.end_object();
   tag = std::to_string(hash_of(rest));
   json = R"({"tag":")" + tag + "\"," + rest.substr(1);
   gzip = gzipped(json, gzip_effort::normal);

@@ -24,11 +24,12 @@ bool plan_has_item(const plan_view& plan, const domain::item_ref& item) {
 void write_item_name(json::json_writer& w, const plan_view& plan, const domain::item_ref& item) {
   const auto& block = plan.block(item.block);
   if (!item.seat) {
-    w.field("area", block.id).field("name", block.name.empty() ? block.id : block.name);
+    w.field("area", block.id).field("name", plan.place_name(item.block));
     return;
   }
   const auto& seat = block.seats[*item.seat];
-  w.field("seat", seat.id).field("block", block.id).field("row", seat.row).field("number", seat.number);
+  w.field("seat", seat.id).field("block", block.id).field("place", plan.place_name(item.block));
+  w.field("row", seat.row).field("number", seat.number);
 }
 
 void write_scope_rules(json::json_writer& w, const domain::scope_rules& scope) {
@@ -92,7 +93,10 @@ void write_items(json::json_writer& w, const plan_view& plan, const std::vector<
       w.field("ticketType", item.type);
       w.field("ticketTypeName", type == nullptr || type->name.empty() ? item.type : type->name);
     }
-    w.field("price", item.price).end_object();
+    w.field("price", item.price);
+    if (item.includes.fee > 0)
+      w.field("bookingFee", item.includes.fee);
+    w.end_object();
   }
   w.end_array();
 }

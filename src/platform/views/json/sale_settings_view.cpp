@@ -1,6 +1,7 @@
 #include "platform/views/json/sale_settings_view.hpp"
 
 #include "domain/definition/lookups.hpp"
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 
 namespace sluice::views {
@@ -28,7 +29,7 @@ void write_public_ticket_types(json::json_writer& w, const domain::event_definit
     w.begin_object().field("id", type.id).field("name", type.name).key("prices").begin_object();
     for (const auto& category : d.categories)
       if (auto price = domain::price_of(type, category))
-        w.field(category.id, *price);
+        w.field(category.id, domain::with_fee(d, *price));
     w.end_object();
     if (type.quota)
       w.field("quota", *type.quota);
@@ -45,6 +46,15 @@ void write_sale_settings(json::json_writer& w, const domain::event_definition& d
     w.field("tickets", true);
   if (d.contact != domain::contact_policy::off)
     w.field("contact", domain::contact_words[static_cast<std::size_t>(d.contact)]);
+  if (d.buyer_name != domain::contact_policy::off)
+    w.field("buyerName", domain::contact_words[static_cast<std::size_t>(d.buyer_name)]);
+  if (d.tax != domain::tax_rule{} || !d.tax_name.empty())
+    event_file::write_tax(w, d.tax, d.tax_name);
+  if (d.fee.amount > 0) {
+    w.key("bookingFee").begin_object().field("amount", d.fee.amount).field("name", d.fee.name);
+    event_file::write_tax(w, d.fee.tax);
+    w.end_object();
+  }
   if (d.credits_per_user != 0)
     w.field("creditsPerUser", d.credits_per_user);
   if (domain::has_waiting_lists(d))

@@ -30,7 +30,7 @@ void write_ticket_names(json::json_writer& w, const plan_view* plan, const reser
                           '-' + std::to_string(key.serial));
   if (plan != nullptr && plan->has(key.block)) {
     const auto& block = plan->block(key.block);
-    w.field(block.area ? "area" : "block", block.id).field("name", block.name.empty() ? block.id : block.name);
+    w.field(block.area ? "area" : "block", block.id).field("name", plan->place_name(key.block));
     if (key.seat < block.seats.size()) {
       const auto& seat = block.seats[key.seat];
       w.field("seat", seat.id).field("row", seat.row).field("number", seat.number);

@@ -3,6 +3,9 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
+#include "domain/definition/lookups.hpp"
+#include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
@@ -210,13 +213,14 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
 /// The logo as an address that changes with it.
 void write_organiser(json::json_writer& w, const domain::event_definition& d) {
   const auto& o = d.organiser;
-  if (o == domain::organiser_look{})
+  if (o == domain::organiser_look{} && d.seller == domain::organiser_details{})
     return;
   w.key("organiser").begin_object().field("name", o.name);
   if (!o.colour.empty())
     w.field("colour", o.colour);
   if (!o.logo.empty())
     w.field("logo", "/api/v1/events/" + d.id + "/logo?v=" + std::to_string(hash_of(o.logo) & 0xFFFF'FFFF));
+  event_file::write_seller(w, d.seller);
   w.end_object();
 }
 
@@ -428,7 +432,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   write_sale_settings(w, d);
   w.key("categories").begin_array();
   for (const auto& c : d.categories) {
-    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price);
+    w.begin_object().field("id", c.id).field("name", c.name).field("price", domain::with_fee(d, c.price));
     event_file::write_category_rules(w, c);
     w.end_object();
   }
@@ -450,6 +454,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
           .field("id", block.id)
           .field("name", block.name)
           .field("section", section.id)
+          .field("place", plan.place_name(plan.find_place(block.id)->number))
           .field("capacity", block.seat_count())
           .end_object();
   w.end_array().key("areas").begin_array();
@@ -501,8 +506,11 @@ void write_parts(json::json_writer& w, const plan_view& plan, const std::vector<
       if (seat.seat >= block.seats.size())
         continue;
       const auto& placed = block.seats[seat.seat];
-      w.begin_object().field("id", placed.id).field("block", block.id).field("row", placed.row);
-      w.field("number", placed.number).field("category", category_id(plan, seat.category)).field("price", seat.price);
+      w.begin_object().field("id", placed.id).field("block", block.id).field("place", plan.place_name(part.block));
+      w.field("row", placed.row)
+          .field("number", placed.number)
+          .field("category", category_id(plan, seat.category))
+          .field("price", seat.price);
       w.end_object();
     }
   }
@@ -554,6 +562,7 @@ void write_box_office(json::json_writer& w, const domain::box_office_sale& sale,
 void write_reservation_fields(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                               detail_level level) {
   w.field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
+  w.field("bookingNumber", domain::booking_number_of(r.reservation));
   w.field("event", plan.definition().id).field("state", word_of(r.state));
   write_unless_empty(w, "reason", r.reason);
   if (r.method != domain::payment_method::free)

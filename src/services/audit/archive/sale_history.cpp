@@ -23,10 +23,11 @@ struct named_place {
   std::string id;
   std::string name;
 
-  explicit named_place(const domain::placed_block& b) : id{b.id}, name{b.name.empty() ? b.id : b.name} {}
+  named_place(const views::plan_view& plan, const domain::placed_block& b)
+      : id{b.id}, name{plan.place_name(b.number)} {}
 
-  named_place(const domain::placed_block& b, const domain::placed_seat& s)
-      : id{s.id}, name{named_place{b}.name + '-' + s.row + '-' + s.number} {}
+  named_place(const views::plan_view& plan, const domain::placed_block& b, const domain::placed_seat& s)
+      : id{s.id}, name{plan.place_name(b.number) + '-' + s.row + '-' + s.number} {}
 
   bool is(const std::string& word) const { return word == id || word == name; }
 };
@@ -38,10 +39,10 @@ std::vector<named_place> places_of(const reconciliation::booking& b, const views
       continue;
     const auto& block = plan.block(part.block);
     if (part.area)
-      all.emplace_back(block);
+      all.emplace_back(plan, block);
     for (const auto& seat : part.seats)
       if (seat.seat < block.seats.size())
-        all.emplace_back(block, block.seats[seat.seat]);
+        all.emplace_back(plan, block, block.seats[seat.seat]);
   }
   return all;
 }
@@ -50,7 +51,7 @@ std::vector<named_place> places_of(const reconciliation::booking& b, const views
 result<const domain::placed_block*> block_called(const views::plan_view& plan, const std::string& word) {
   std::map<std::string, const domain::placed_block*> by_id; // the newest of each
   for (const auto& block : plan.placed().blocks)
-    if (block.id == word || named_place{block}.is(word))
+    if (block.id == word || named_place{plan, block}.is(word))
       by_id[block.id] = &block;
   if (by_id.empty())
     return error{errc::block_unknown, "the event never had a block or area with this id or name"};
@@ -121,10 +122,10 @@ std::optional<archive::numbers> with_place(const archive& all, const views::plan
     found.merge(all.of_seat(block, seat));
   };
   for (const auto& block : plan.placed().blocks) {
-    if (block.area && named_place{block}.is(word))
+    if (block.area && named_place{plan, block}.is(word))
       add(block.number, 0);
     for (seat_index i = 0; i < block.seats.size(); ++i)
-      if (named_place{block, block.seats[i]}.is(word))
+      if (named_place{plan, block, block.seats[i]}.is(word))
         add(block.number, i);
   }
   return is_known ? std::optional{std::move(found)} : std::nullopt;

@@ -9,12 +9,27 @@
 #include "services/payments/adapters/stripe_webhook.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace sluice::payments::adapters {
 
 namespace stripe {
 
 namespace {
+
+/// Stripe refuses the whole session for an address that it finds invalid. Without one, its page asks the buyer.
+bool is_ordinary_address(const std::string& email) {
+  constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyz";
+  auto text = ascii_lower_case(email);
+  auto at = text.find('@');
+  auto ending = text.substr(text.rfind('.') + 1);
+  auto has = [&text](std::string_view part) { return text.find(part) != std::string::npos; };
+  return at != std::string::npos && at > 0 && text.front() != '.' && text.rfind('@') == at && ending.size() >= 2 &&
+         ending.find_first_not_of(letters) == std::string::npos &&
+         text.find_first_not_of(std::string{letters} + "0123456789._+-@") == std::string::npos &&
+         text.find_first_of("_+", at) == std::string::npos &&
+         std::ranges::none_of(std::array{"..", ".@", "@.", "@-", "-.", ".-"}, has);
+}
 
 using domain::charge_step;
 
@@ -58,6 +73,8 @@ form session_form(const actors::provider_request& r, const domain::checkout_term
       .add("line_items[0][price_data][unit_amount]", amount)
       .add("line_items[0][price_data][product_data][name]", order_title(terms, product_name_max))
       .add("payment_intent_data[capture_method]", "manual");
+  if (is_ordinary_address(r.details.email))
+    body.add("customer_email", r.details.email);
   if (terms.language == "en" || terms.language == "ko")
     body.add("locale", terms.language);
   add_metadata(body, "metadata", r);
@@ -77,6 +94,8 @@ void merge_change(std::vector<domain::listed_payment>& payments, domain::listed_
   auto& dispute = newer->report.dispute;
   if (!is_event || dispute == domain::dispute_state::none)
     dispute = gravest(dispute, older.report.dispute);
+  if (!is_event) // several events can be about one dispute
+    newer->report.lost_to_disputes += older.report.lost_to_disputes;
 }
 
 class translator final : public adapter {

@@ -1,5 +1,6 @@
 #include "services/payments/adapters/stripe_objects.hpp"
 
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "services/payments/adapters/stripe_amounts.hpp"
 
@@ -152,6 +153,9 @@ std::optional<domain::listed_payment> disputed_payment_in(json_view dispute) {
   p.is_complete = false;
   p.report.ref.payment = id_of(dispute["payment_intent"]);
   p.report.dispute = dispute_state_in(dispute);
+  if (p.report.dispute == domain::dispute_state::lost)
+    p.report.lost_to_disputes =
+        from_stripe_units(dispute["amount"].amount(), ascii_upper_case(dispute["currency"].text())).value_or(0);
   return p.report.ref.payment.empty() ? std::nullopt : std::make_optional(std::move(p));
 }
 

@@ -25,7 +25,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     return raffle_withdrawn(at, event, l, f);
   if (f.what == "area_cancelled")
     return area_cancelled(at, event, l, f.detail);
-  if (f.what == "area_cancellation_finished" || f.what == "release" || f.what == "withhold")
+  if (f.what == "area_cancellation_finished" || f.what == "release" || f.what == "withhold" ||
+      f.what.starts_with("holders_"))
     return; // see sales/
   if (f.by != "operator")
     return fail(at, event, "'" + f.what + "' does not say who did it");
@@ -33,7 +34,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     defined(at, event, l, f);
   } else if (f.what == "rescheduled") {
     if (!std::exchange(l.owes_rescheduled, false))
-      return fail(at, event, "it was rescheduled, but neither its start nor its opening moved");
+      return fail(at, event, "it was rescheduled, but neither its start, its venue nor its opening moved");
   } else if (f.what == "admission") {
     const auto* patch = asked_.patched(event, f.users_per_minute);
     if (patch == nullptr)
@@ -63,7 +64,8 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     if (moves_opening && d->sale_opens_at && at.wall < *d->sale_opens_at)
       back_to_schedule(at, l);
     if (at.level >= queue_rules_level) {
-      l.owes_rescheduled = moves_opening || d->starts_at != before.starts_at;
+      l.owes_rescheduled = moves_opening || d->starts_at != before.starts_at ||
+                           (at.level >= domain::announcements_level && d->venue != before.venue);
       l.owes_raffle_record = l.owes_raffle_record || l.raffle == raffle_stage::awaits_draw;
     }
     if (!std::ranges::equal(d->lanes, before.lanes, {}, &domain::lane_definition::weight,

@@ -29,13 +29,13 @@ export function leaveFor(url) {
  * Begins a payment on the provider's page. The buyer should come back to this very address, since storage is per origin. A node
  * that does not know the origin refuses that, and then sends the buyer back to its public URL.
  * @param {string} event
- * @param {{hold: string, key: string, email?: string}} paying
+ * @param {{hold: string, key: string, email?: string, name?: string}} paying
  * @param {string} token
  * @param {object} options
  * @returns {Promise<object>} the reservation
  */
-export async function payByRedirect(event, { hold, key, email }, token, options) {
-  const body = { method: 'redirect', language, email };
+export async function payByRedirect(event, { hold, key, email, name }, token, options) {
+  const body = { method: 'redirect', language, email, name };
   const returnUrl = `${location.origin}${location.pathname}#/return/${encodeURIComponent(event)}`;
   try {
     return await api.pay(event, hold, token, key, { ...body, returnUrl }, options);

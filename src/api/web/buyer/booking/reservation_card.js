@@ -1,6 +1,7 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from '../client/api.js';
 import { bookingChanges } from './changes.js';
+import { wear } from '../ui/appearance.js';
 import { button, el, every, say, setText } from '../ui/dom.js';
 import { canCancel, cancelTerms, t } from '../ui/format.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
@@ -32,6 +33,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
   });
   if (!r) return;
   let event = await orStored((o) => api.event(r.event, o), stored?.event);
+  wear(event.organiser);
   const box = problemBox();
   const mark = el('div', { class: 'mark', 'aria-hidden': 'true' });
   const heading = el('h2', {});
@@ -41,12 +43,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
   const number = el(
     'p',
     { class: 'reservation-number' },
-    el('span', { class: 'muted small', text: t`Reservation number` }),
-    el(
-      'code',
-      {},
-      r.reservationId.match(/.{1,4}/g).map((four) => el('span', { text: four })),
-    ),
+    el('span', { class: 'muted small', text: t`Booking number` }),
+    el('code', { text: r.bookingNumber ?? r.reservationId }),
   );
   const terms = el('p', { class: 'muted small cancel-terms' });
   const buttons = el('div', { class: 'actions' });
@@ -108,7 +106,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     const content = JSON.stringify([r.items, r.seats, r.quantity, r.refunds]);
     if (ordered === content) return;
     ordered = content;
-    order.replaceChildren(orderHeading, orderTable(r, event), ...refundList(r));
+    order.replaceChildren(orderHeading, orderTable(r, event), ...refundList(r), tickets.receipts);
     if (r.seats.length)
       seatPictures(r, event, signal)
         .then((p) => ordered === content && order.append(...p))
@@ -131,7 +129,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     setText(terms, rule);
     terms.hidden = stage !== 'CONFIRMED' || !rule;
     drawOrder();
-    tickets.show(stage === 'CONFIRMED' ? r : null, event);
+    tickets.show(r, event, stage === 'CONFIRMED');
     offersCancel = stage === 'CONFIRMED' && !isDisputed() && canCancel(r.cancelUntil, api.now());
     const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, r.items]);
     if (shown === look) return;

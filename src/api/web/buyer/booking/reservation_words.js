@@ -125,7 +125,7 @@ function sentences(r, known) {
       ];
     case 'CONFIRMED':
       if (known.hasTickets) return [t`Show your tickets below at the entrance.`];
-      return [r.amount && r.method !== 'box_office' ? t`The payment is complete. Keep the reservation number as your proof.` : t`Confirmed. Keep the reservation number as your proof.`];
+      return [r.amount && r.method !== 'box_office' ? t`The payment is complete. Keep the booking number as your proof.` : t`Confirmed. Keep the booking number as your proof.`];
     case 'ABANDONED':
     case 'FAILED':
       return [
@@ -155,7 +155,7 @@ function sentences(r, known) {
     case 'REFUND_FAILED':
       return [
         t`Your booking is cancelled, but we could not complete the refund of ${refundsIn(r, 'FAILED', 'UNCERTAIN')}.`,
-        t`Contact the organiser, and give them your reservation number.`,
+        t`Contact the organiser, and give them your booking number.`,
       ];
     default:
       return [];

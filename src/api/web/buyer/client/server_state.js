@@ -17,13 +17,13 @@ import * as store from './store.js';
  * @param {Reservation} order
  * @param {string} token
  */
-export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas }, order, token) {
+export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas, organiser }, order, token) {
   const own = new Set(itemsOf(order).flatMap((item) => [item.area, item.block, item.category]));
   const used = (/** @type {Named[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.name }));
   store.keepBooking({
     id: order.reservationId,
     order,
-    event: { id, name, venue, startsAt, timeZone, currency, categories: used(categories), blocks: used(blocks), areas: used(areas) },
+    event: { id, name, venue, startsAt, timeZone, currency, organiser, categories: used(categories), blocks: used(blocks), areas: used(areas) },
     name,
     token,
     amount: order.amount,

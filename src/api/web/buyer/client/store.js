@@ -99,6 +99,10 @@ export const setChange = (reservation, draft) => write(`change.${reservation}`, 
 export const email = (event) => read(`email.${event}`, () => sessionStorage) ?? '';
 export const setEmail = (event, address) => write(`email.${event}`, address, () => sessionStorage);
 
+/// The name that was typed for a booking, in this tab only.
+export const buyerName = (event) => read(`name.${event}`, () => sessionStorage) ?? '';
+export const setBuyerName = (event, name) => write(`name.${event}`, name, () => sessionStorage);
+
 /// Where on the site behind the line somebody wanted to go.
 export const wayBack = (event) => read(`back.${event}`, () => sessionStorage);
 export const setWayBack = (event, address) => write(`back.${event}`, address, () => sessionStorage);
@@ -159,6 +163,7 @@ export function replaceVisit(event, next = {}) {
   write(`receipt.${event}`, next.receipt ?? null);
   setListToken(event, next.lists ?? null);
   setEmail(event, null);
+  setBuyerName(event, null);
   write(`journey.${event}`, next.journey ?? null);
   setUser(next.name ?? '');
   return before;

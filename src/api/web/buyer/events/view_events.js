@@ -76,7 +76,7 @@ function card(event) {
   const left = el('span', { class: 'left muted', text: '\u00a0' });
   const bar = meter(t`Share of ${event.name} still available`, 0, event.capacity);
   const onward = goOn[step] ? el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: `${goOn[step]} →` }) : null;
-  const link = el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: event.name });
+  const link = el('a', { href: `#/event/${encodeURIComponent(event.id)}/book`, text: event.name });
   const node = el(
     'li',
     { class: 'event card' },

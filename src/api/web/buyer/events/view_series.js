@@ -6,16 +6,20 @@ import { phase } from '../ui/problems.js';
 
 /** @typedef {import('../items.js').Sale & {phase: string}} Performance */
 
-/** @param {Performance} event */
-function tile(event) {
+/**
+ * @param {Performance} event
+ * @param {string} venue the one that the page names
+ */
+function tile(event, venue) {
   const status = el('span', {});
   const node = el(
     'a',
-    { class: 'date', href: `#/event/${encodeURIComponent(event.id)}` },
+    { class: 'date', href: `#/event/${encodeURIComponent(event.id)}/book` },
     el('span', { class: 'unseen', text: date(event) }),
     el('span', { 'aria-hidden': 'true' }, el('b', { text: day(event) }), ' ', dateParts(event, { weekday: 'short' })),
     el('span', { text: clock(event) }),
     event.name === event.series.name ? null : el('small', { text: event.name }),
+    event.venue === venue ? null : el('small', { text: event.venue }),
     status,
   );
   /** @param {Performance} now */
@@ -39,9 +43,12 @@ export async function mount(root, { id, signal, title }) {
   const coming = all.filter((e) => e.phase !== 'CLOSED' || Date.parse(e.startsAt) > api.now());
   const dates = coming.length ? coming : all;
   const name = all[0].series.name || all[0].name;
+  const datesAt = (/** @type {Performance} */ { venue }) => dates.filter((e) => e.venue === venue).length;
+  const { venue } = dates.reduce((a, b) => (datesAt(b) > datesAt(a) ? b : a));
   title(name);
-  root.append(el('header', { class: 'head' }, el('p', { class: 'over', text: all[0].venue }), el('h1', { text: name }), el('p', { class: 'muted', text: t`Choose a date.` })));
-  const tiles = new Map(dates.map((e) => [e.id, tile(e)]));
+  api.event(dates[0].id, { signal, tries: 2 }).catch(() => {}); // for the organiser's look
+  root.append(el('header', { class: 'head' }, el('p', { class: 'over', text: venue }), el('h1', { text: name }), el('p', { class: 'muted', text: t`Choose a date.` })));
+  const tiles = new Map(dates.map((e) => [e.id, tile(e, venue)]));
   /** @type {Map<string, HTMLElement>} */
   const months = new Map();
   for (const event of dates) {

@@ -80,3 +80,27 @@ export function emailField(event, purpose) {
     },
   };
 }
+
+/**
+ * The field for the name in which the buyer books.
+ * @param {import('../items.js').Sale} event
+ * @returns {ReturnType<typeof emailField>} null if the event asks for none
+ */
+export function nameField(event) {
+  if (!['optional', 'required'].includes(event.buyerName)) return null;
+  const required = event.buyerName === 'required';
+  const input = el('input', { id: 'buyer-name', name: 'name', type: 'text', autocomplete: 'name', maxlength: 60, required, value: store.buyerName(event.id) });
+  input.addEventListener('input', () => store.setBuyerName(event.id, input.value));
+  return {
+    node: el('div', { class: 'field' }, el('label', { for: 'buyer-name', text: required ? t`Name` : t`Name (optional)` }), input),
+    value: () => input.value.trim() || undefined,
+    check(box, refused) {
+      const isValid = refused ? !JSON.stringify(refused.body?.errors ?? '').includes('"/name"') : !required || Boolean(input.value.trim());
+      if (isValid) return input.removeAttribute('aria-invalid'), true;
+      input.setAttribute('aria-invalid', 'true');
+      box.show({ text: t`Enter your name.`, next: t`The organiser finds your booking by it.` });
+      input.focus();
+      return false;
+    },
+  };
+}

@@ -1,14 +1,15 @@
 // A held order: pay for it, keep it a little longer, or release it.
 import * as api from '../client/api.js';
+import { legalLinks } from '../ui/appearance.js';
 import { busy, button, el, every, isBusy, say, sleep } from '../ui/dom.js';
 import { cancelTerms, money, t, timeOfDay } from '../ui/format.js';
-import { askFirst, eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
+import { askFirst, eventHead, orderTable, priceNote, problemBox, timer } from '../ui/parts.js';
 import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../booking/pay_elsewhere.js';
 import { endsVisit, isGone } from '../ui/problems.js';
 import { seatPictures } from '../seats/seat_legend.js';
 import * as store from '../client/store.js';
 import { waitingAddress } from './catalogue.js';
-import { emailField } from './fields.js';
+import { emailField, nameField } from './fields.js';
 import { rareTestCards, spaced, testCards } from './test_cards.js';
 
 function cardForm(isTest) {
@@ -83,6 +84,8 @@ export async function mount(root, context) {
   const method = free && offered !== 'external' ? 'free' : offered;
   title(free ? t`Confirm your booking` : t`Payment`);
   const email = method === 'external' ? null : emailField(event, event.tickets ? t`Your tickets are sent to this address.` : t`Your confirmation is sent to this address.`);
+  const name = method === 'external' ? null : nameField(event);
+  const fields = [name, email].filter(Boolean);
   const isTest = event.payment?.test === true;
   const shop = method === 'external' ? shopUrl(event, held.holdId) : null;
   // A shop may have pinned or booked the hold without this page's knowledge.
@@ -111,16 +114,19 @@ export async function mount(root, context) {
     'section',
     { class: 'card' },
     el('h2', { text: heading }),
-    email?.node,
+    fields.map((field) => field.node),
     card?.node ?? el('p', { class: 'muted', text: explanation }),
     method === 'redirect' && isTest && el('p', { class: 'message small', text: t`This is a test site: no money is charged.` }),
     away,
+    event.organiser?.terms && el('p', { class: 'small', text: t`By booking, you accept the organiser's terms and conditions.` }),
+    el('p', { class: 'links small' }, legalLinks(event.organiser)),
   );
   const order = el(
     'section',
     { class: 'card' },
     el('div', { class: 'order-head' }, el('h2', { text: t`Your order` }), left.node),
     orderTable(held, event),
+    !free && priceNote(event),
     el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
     actions,
   );
@@ -144,7 +150,7 @@ export async function mount(root, context) {
     e.preventDefault();
     if (isBusy(pay)) return;
     if (shop) return leaveFor(shop);
-    if (email?.check(box) === false) return;
+    if (!fields.every((field) => field.check(box))) return;
     const number = card?.number() ?? '';
     if (card && !/^\d{12,19}$/.test(number)) {
       box.show({ text: t`A card number has 12 to 19 digits.`, next: isTest ? t`Check the number, or choose a test card.` : t`Check the number.` });
@@ -154,8 +160,8 @@ export async function mount(root, context) {
     card?.input.removeAttribute('aria-invalid');
     // Stored before it is sent. A second click, another tab and a reload all send this very payment again.
     const known = store.journey(id).paying;
-    const same = known?.hold === held.holdId && (!card || store.card(known.key) === number) && known.email === email?.value();
-    const paying = same ? known : { key: store.newKey(), hold: held.holdId, email: email?.value() };
+    const same = known?.hold === held.holdId && (!card || store.card(known.key) === number) && known.email === email?.value() && known.name === name?.value();
+    const paying = same ? known : { key: store.newKey(), hold: held.holdId, email: email?.value(), name: name?.value() };
     if (card) store.setCard(paying.key, number);
     if (method === 'redirect') store.setLeavingWith(id, held.holdId);
     store.update(id, { paying });
@@ -172,7 +178,7 @@ export async function mount(root, context) {
     try {
       if (method === 'redirect') return taken(await payByRedirect(id, paying, token, options));
       if (method !== 'free' && !number) return await findReservation(); // another tab has the card: see what became of it
-      taken(await api.pay(id, paying.hold, token, paying.key, { method, card: number ?? undefined, email: paying.email }, options));
+      taken(await api.pay(id, paying.hold, token, paying.key, { method, card: number ?? undefined, email: paying.email, name: paying.name }, options));
     } catch (problem) {
       if (signal.aborted) return;
       if (['PAYMENT_RUNNING', 'IDEMPOTENCY_KEY_REUSED', 'HOLD_UNKNOWN'].includes(problem.code))
@@ -196,7 +202,7 @@ export async function mount(root, context) {
     checkSale();
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
     if (endsVisit(problem)) return lapsed(problem, true);
-    if (email?.check(box, problem) !== false) box.show(problem);
+    if (fields.every((field) => field.check(box, problem))) box.show(problem);
   }
 
   /// The answer to a payment was lost: the list of one's reservations knows.
@@ -273,7 +279,7 @@ export async function mount(root, context) {
     box.show(
       problem,
       visitOver && !isOffer
-        ? button(t`Join again`, () => (store.restart(id), go()))
+        ? button(t`Start again`, () => (store.restart(id), go()))
         : button(isOffer ? t`Your waiting lists` : t`Choose again`, () => (store.update(id, { hold: undefined, givenUp: held.holdId, paying: undefined }), goBack())),
     );
   }

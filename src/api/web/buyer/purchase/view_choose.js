@@ -32,7 +32,7 @@ export async function mount(root, { id, signal, go, title }) {
   const note = operatorMessage();
   const box = problemBox();
   const visit = timer(t`Your visit ends in`, signal, () => gone({ code: 'NOT_ADMITTED' }));
-  const booksAtOnce = isFree(event) && !event.contact; // there is nothing left to ask
+  const booksAtOnce = isFree(event) && !event.contact && !event.buyerName && !event.organiser?.terms; // there is nothing left to ask
   let sending = false;
   const action = button(booksAtOnce ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(chooser.choice.body()), { class: 'main' });
   const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) });
@@ -70,7 +70,7 @@ export async function mount(root, { id, signal, go, title }) {
     const { choice } = store.journey(id);
     box.show(
       problem,
-      button(t`Join again`, () => (store.restart(id), store.update(id, { choice }), go())),
+      button(t`Start again`, () => (store.restart(id), store.update(id, { choice }), go())),
     );
   }
 

@@ -1,10 +1,10 @@
-// One event, and the door to its line.
+// One event, and the way to its queue, or with nobody waiting, to its seats. `#/event/<id>/book` goes there without a press.
 import * as api from '../client/api.js';
 import { busy, el, every, isBusy, setText } from '../ui/dom.js';
 import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
 import { bookedAs } from '../client/identity.js';
-import { hasWaitingLists, isFree, pricesIn } from '../items.js';
-import { eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
+import { hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
+import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
 import { explain, phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
@@ -50,9 +50,11 @@ function categories(event) {
     heading,
     table,
     show: (a) =>
-      a.categories.forEach(
-        (c) => left.has(c.id) && setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`),
-      ),
+      a.categories.forEach((c) => {
+        if (!left.has(c.id)) return;
+        setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
+        left.get(c.id).parentNode.hidden = isOffSale(c);
+      }),
   };
 }
 
@@ -67,12 +69,23 @@ function joiner(event) {
     : { body: { userId: buyer?.user ?? `guest-${secret}` } };
 }
 
-export async function mount(root, { id, signal, go, title, step }) {
-  const event = await api.event(id, { signal });
+/// The event; or null, after going to the dates, if the id is that of a series.
+async function eventOrSeries(id, signal) {
+  try {
+    return await api.event(id, { signal });
+  } catch (problem) {
+    if (problem.code !== 'EVENT_UNKNOWN' || !(await api.datesOf(id, { signal, tries: 1 }).catch(() => [])).length) throw problem;
+    location.replace(`#/series/${encodeURIComponent(id)}`);
+    return null;
+  }
+}
+
+export async function mount(root, { id, rest, signal, go, title, step }) {
+  const event = await eventOrSeries(id, signal);
+  if (!event) return;
   const readAt = api.now();
   title(event.name);
   const sells = event.categories.length > 0;
-  if (!sells) step(null);
   const table = categories(event);
   const note = operatorMessage();
   const box = problemBox();
@@ -83,6 +96,8 @@ export async function mount(root, { id, signal, go, title, step }) {
   const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
   const prepare = sells && !event.gate ? preparation(event, signal) : null;
   let isForLists = false; // sold out: the queue entry only identifies the person for a waiting list
+  let isDirect = false; // nobody waits, so the page does not speak of a queue
+  let wantsToBook = rest?.[0] === 'book';
   const name = el('input', {
     id: 'name',
     name: 'name',
@@ -95,16 +110,21 @@ export async function mount(root, { id, signal, go, title, step }) {
   });
   const code = el('input', { id: 'code', name: 'code', type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: 64 });
   const submit = el('button', { type: 'submit', class: 'main', text: t`Join the line` });
-  const form = el(
-    'form',
-    { class: 'join', novalidate: true },
-    sells && el('label', { for: 'name', text: t`Your name (optional)` }),
-    sells && name,
-    sells && el('p', {
+  const naming = el(
+    'div',
+    { class: 'field', hidden: true },
+    el('label', { for: 'name', text: t`Your name (optional)` }),
+    name,
+    el('p', {
       id: 'name-help',
       class: 'muted small',
       text: t`Only you can see it, and it stays on this device. Your position in line is stored in this browser.`,
     }),
+  );
+  const form = el(
+    'form',
+    { class: 'join', novalidate: true, hidden: true },
+    sells && naming,
     takesCodes ? el('label', { for: 'code', text: t`Access code (optional)` }) : null,
     takesCodes ? code : null,
     event.looksForRobots
@@ -122,8 +142,8 @@ export async function mount(root, { id, signal, go, title, step }) {
         text: `${t`You already have ${tickets(mine)} for this event.`} ${isMost ? t`That is all one person may book.` : ''}`.trim(),
       })
     : null;
-  const elsewhere = el('p', { text: t`Join this line on the organiser's own website.` });
-  const invitation = el('h2', { text: t`Get in line` });
+  const elsewhere = el('p', { hidden: true });
+  const invitation = el('h2', { hidden: true });
   const toSite = el('p', { hidden: true }, wayOn(id));
 
   form.addEventListener('submit', async (e) => {
@@ -141,7 +161,7 @@ export async function mount(root, { id, signal, go, title, step }) {
     try {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
       const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
-      store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user });
+      store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
       else go({ ticket, event: api.now() - readAt < eventFreshFor ? event : undefined });
@@ -164,6 +184,7 @@ export async function mount(root, { id, signal, go, title, step }) {
         { class: 'card' },
         el('h2', { text: table.heading }),
         table.table,
+        priceNote(event),
         event.limitPerUser
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
@@ -203,11 +224,17 @@ export async function mount(root, { id, signal, go, title, step }) {
     opens.node.hidden = !isAhead;
     if (isAhead) opens.until(event.saleWindow.opensAt);
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
-    setText(state, isFull ? worded(t`Everybody inside still has time to choose: you may have to wait a little.`) : p.open ? waiting : notOpen);
+    isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull;
+    const hasLine = !isDirect && (p.open || s.phase === 'PREQUEUE' || s.phase === 'PAUSED' || !sells);
+    step(sells && hasLine ? 'line' : null);
+    naming.hidden = isDirect;
+    setText(invitation, hasLine ? t`Get in line` : t`Book`);
+    setText(elsewhere, hasLine ? t`Join this line on the organiser's own website.` : t`Book on the organiser's own website.`);
+    setText(state, isDirect ? t`You can book right away.` : isFull ? worded(t`Everybody inside still has time to choose: you may have to wait a little.`) : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
     isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
     if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
-    setText(submit, isForLists ? t`Go to the waiting list` : t`Join the line`);
+    setText(submit, isForLists ? t`Go to the waiting list` : !isDirect ? t`Join the line` : event.blocks.length ? t`Choose seats` : t`Make your selection`);
     const shut = !isForLists && ['SCHEDULED', 'DRAINING', 'CLOSED', 'SOLD_OUT'].includes(s.phase);
     form.hidden = elsewhere.hidden = shut || (isMost && !isForLists && !store.journey(id).resume);
     invitation.hidden = shut && !sells;
@@ -216,6 +243,9 @@ export async function mount(root, { id, signal, go, title, step }) {
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
     if (comesToWait && !form.hidden && wasHidden && !document.prerendering) submit.click();
+    // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
+    if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && !mine && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
+    wantsToBook = false;
     wasHidden = form.hidden || document.prerendering;
     table.show(a);
     note.show(s.message);

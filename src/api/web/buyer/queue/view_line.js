@@ -5,7 +5,7 @@ import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
 import { count, priceRange, t, timeOfDay, wait } from '../ui/format.js';
 import { handOver } from './hand_over.js';
-import { hasWaitingLists, isFree, pricesIn } from '../items.js';
+import { hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
 import { endsVisit, explain, phase } from '../ui/problems.js';
@@ -18,6 +18,7 @@ import { wayOn } from './way_back.js';
 
 const speakEvery = 15_000;
 const stockEvery = 10_000;
+const passingFor = 3_000;
 const welcomeFor = 30_000;
 // A hidden page claims this long before the claim window ends, since its timers may run only once a minute. It does not claim
 // earlier, since that would start the visit's time.
@@ -43,8 +44,10 @@ function leftNow(event, signal) {
   const look = async () => {
     if (!isInView()) return;
     const { categories } = await api.availability(event.id, { signal, tries: 1 });
-    for (const c of categories)
-      if (left.has(c.id)) setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
+    for (const c of categories.filter(({ id }) => left.has(id))) {
+      setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
+      left.get(c.id).parentNode.hidden = isOffSale(c);
+    }
   };
   look().catch(() => {});
   every(stockEvery, () => look().catch(() => {}), signal);
@@ -69,7 +72,21 @@ const special = {
 };
 
 export async function mount(root, context) {
-  const { id, signal, go, title, known } = context;
+  const { id, signal, go, known } = context;
+  // A buyer who found nobody waiting is let in within a moment, and sees nothing of the queue unless that takes longer.
+  let isPassing = Boolean(known?.ticket && store.journey(id).isDirect);
+  let ownTitle = '';
+  const title = (text) => ((ownTitle = text), isPassing || context.title(text));
+  const showQueue = () => {
+    if (signal.aborted) return;
+    isPassing = false;
+    root.classList.remove('passing');
+    store.update(id, { isDirect: undefined });
+    context.step('line');
+    title(ownTitle);
+  };
+  root.classList.toggle('passing', isPassing);
+  if (store.journey(id).isDirect) setTimeout(showQueue, passingFor);
   const event = known?.event ?? (await api.event(id, { signal }));
   title(t`In line`);
   if (!event.categories.length) context.step(null);
@@ -226,7 +243,7 @@ export async function mount(root, context) {
     why.hidden = !reason;
     setText(why, reason);
     title(lots ? t`In line` : t`${count(v.position)} in line`);
-    if (api.now() - spoke > speakEvery) {
+    if (!isPassing && api.now() - spoke > speakEvery) {
       spoke = api.now();
       if (lots) say(t`You take part in the draw for positions.`);
       else say(reason || t`You are number ${v.position} in line. Estimated wait: ${estimate.textContent}.`);
@@ -288,7 +305,7 @@ export async function mount(root, context) {
         if (body.intentRefused) store.update(id, { refused: body.intentRefused });
         const isHeld = body.hold && !event.gate && (await adoptOrders(event, { signal, intentHold: body.hold }));
         if (signal.aborted) return;
-        if (!event.gate) say(isHeld ? t`Your order is held.` : t`It is your turn. Make your selection.`, true);
+        if (!event.gate) say(isHeld ? t`Your order is held.` : isPassing ? t`Make your selection` : t`It is your turn. Make your selection.`, true);
         return go();
       }
       show(body);

@@ -71,48 +71,29 @@ export function nearestTowards(points, from, direction) {
   return nearest(points.filter(isAhead), from);
 }
 
-/**
- * The convex hull, by Andrew's monotone chain.
- * @param {Point[]} points
- * @returns {Point[]}
- */
-export function hull(points) {
-  const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
-  /** @type {(a: Point, b: Point, c: Point) => number} */
-  const turn = (a, b, c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
-  const chain = (/** @type {Point[]} */ list) => {
-    /** @type {Point[]} */
-    const kept = [];
-    for (const p of list) {
-      while (kept.length > 1 && turn(kept[kept.length - 2], kept[kept.length - 1], p) <= 0) kept.pop();
-      kept.push(p);
-    }
-    return kept.slice(0, -1);
-  };
-  return sorted.length < 3 ? sorted : [...chain(sorted), ...chain(sorted.reverse())];
-}
-
 /** @type {(p: Point) => string} */
 export const pointText = (p) => `${+p.x.toFixed(1)} ${+p.y.toFixed(1)}`;
 
-/**
- * A polygon that runs around another at a distance, with blunt corners.
- * @param {Point[]} polygon may be a single point or a line
- * @param {number} by
- * @returns {Point[]}
- */
-export function padded(polygon, by) {
-  const distinct = polygon.filter((p, i) => distance(p, polygon[(i + 1) % polygon.length]) > 0);
-  const corners = distinct.length ? distinct : [polygon[0], { x: polygon[0].x + 0.1, y: polygon[0].y }];
-  const at = (/** @type {number} */ i) => corners[(i + corners.length) % corners.length];
-  const side = corners.reduce((area, p, i) => area + p.x * at(i + 1).y - p.y * at(i + 1).x, 0) < -1e-6 ? -1 : 1;
-  const heading = (/** @type {number} */ i) => Math.atan2(at(i + 1).y - at(i).y, at(i + 1).x - at(i).x);
-  return corners.flatMap((p, i) => {
-    const turn = (side * (heading(i) - heading(i - 1)) + 2.5 * Math.PI) % (2 * Math.PI) - Math.PI / 2; // outwards if positive
-    const steps = Math.ceil(Math.max(turn, 0) / 0.5 - 0.3);
-    return Array.from({ length: steps + 1 }, (_, step) => {
-      const angle = heading(i - 1) + side * (turn * (steps ? step / steps : 0.5) - Math.PI / 2);
-      return { x: p.x + by * Math.cos(angle), y: p.y + by * Math.sin(angle) };
-    });
-  });
+/** @type {(corners: Point[]) => string} */
+export const polygonPath = (corners) => `M${corners.map(pointText).join('L')}Z`;
+
+/** @type {(points: Point[]) => string} a path of dots, to be stroked with round caps */
+export const dotsPath = (points) => points.map((p) => `M${pointText(p)}h0`).join('');
+
+/** @type {(box: Box) => Point[]} */
+export const cornersOf = ({ left, top, right, bottom }) => [
+  { x: left, y: top },
+  { x: right, y: top },
+  { x: right, y: bottom },
+  { x: left, y: bottom },
+];
+
+/** @type {(p: Point, around: Point, degrees: number) => Point} clockwise */
+export function turned(p, around, degrees) {
+  const [cos, sin] = [Math.cos((degrees * Math.PI) / 180), Math.sin((degrees * Math.PI) / 180)];
+  const [x, y] = [p.x - around.x, p.y - around.y];
+  return { x: around.x + x * cos - y * sin, y: around.y + x * sin + y * cos };
 }
+
+/** In ems. Hangul and other wide scripts take a whole one for each letter. */
+export const widthOf = (/** @type {string} */ text) => [...text].reduce((sum, c) => sum + (c > '\u1100' && c !== '€' ? 1 : 0.58), 0);

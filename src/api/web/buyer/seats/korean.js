@@ -1,12 +1,13 @@
 // The hall map in Korean, by its English sentences.
 export const korean = {
-  'Choose a block, or zoom in.': '구역을 선택하거나 확대하세요.',
+  'Choose a section, or zoom in.': '구역을 선택하거나 확대하세요.',
   'Choose a seat.': '좌석을 선택하세요.',
   'Front': '무대 방향',
-  'Go to a block': '구역으로 이동',
+  'Go to a section': '구역으로 이동',
   'Map of the hall': '좌석 배치도',
   'Row {0}': '{0}열',
   'Seats. Arrow keys move, space chooses, Escape shows the whole hall.': '좌석. 화살표 키로 이동하고 스페이스 키로 선택합니다. Esc 키를 누르면 전체 배치도가 보입니다.',
+  'Stage': '무대',
   'What the symbols mean': '좌석 표시 안내',
   'Whole hall': '전체 보기',
   'Zoom in': '확대',

@@ -1,5 +1,5 @@
 // The hall's plan, decoded from `GET …/plan`. It does not change; a changed event file gives a new one.
-import { boxOf, centreOf, contains, distance, grown, hull, nearest, padded, pointText, seatSize } from './geometry.js';
+import { boxOf, centreOf, contains, cornersOf, distance, grown, nearest, seatSize, turned, widthOf } from './geometry.js';
 
 /**
  * @typedef {import('./geometry.js').Box} Box
@@ -16,19 +16,62 @@ import { boxOf, centreOf, contains, distance, grown, hull, nearest, padded, poin
  * @property {number} x
  * @property {number} y
  *
- * @typedef {{id: string, block: Block, seats: Seat[], box: Box}} Row
- * @typedef {{id: string, name: string, section: string, rows: Row[], seats: Seat[], box: Box, x: number, y: number}} Block
+ * @typedef {{id: string, place: Place, seats: Seat[], box: Box}} Row
+ *
+ * @typedef {object} Place a part of the hall that has a name, such as the stalls
+ * @property {string} id
+ * @property {string} name
+ * @property {string} floor may be empty
+ * @property {string} nameOnFloor
+ * @property {string[]} blocks
+ * @property {Row[]} rows each next to the one before
+ * @property {Seat[]} seats
+ * @property {Point[][]} outlines
+ * @property {Box} box
+ * @property {{box: Box, seats: number}} main its largest part, which has the label
+ * @property {number} x of the label
+ * @property {number} y
+ *
+ * @typedef {object} Shape a stage, a wall or a text
+ * @property {Point[]} corners none for a text; of the surrounding rectangle for an ellipse
+ * @property {boolean} isEllipse
+ * @property {boolean} isStage
+ * @property {number} rotation
+ * @property {string} [colour]
+ * @property {string} [border]
+ * @property {string} label
+ * @property {number} labelSize
+ * @property {Point} at of the label
  */
 
+const middleSeat = (/** @type {Row} */ row) => row.seats[row.seats.length >> 1];
+
+/** Orders rows by where they stand, across the direction of the longest. A file may list them in any order. */
+function sortRows(/** @type {Row[]} */ rows) {
+  const { seats } = rows.reduce((a, b) => (b.seats.length > a.seats.length ? b : a));
+  const [dx, dy] = [seats[seats.length - 1].x - seats[0].x, seats[seats.length - 1].y - seats[0].y];
+  const depth = (/** @type {Row} */ row) => middleSeat(row).y * dx - middleSeat(row).x * dy;
+  const sign = depth(rows[0]) <= depth(rows[rows.length - 1]) ? 1 : -1;
+  return rows.sort((a, b) => sign * (depth(a) - depth(b)));
+}
+
 /**
- * The centre of a block's box, or if the block curves away from that, a seat of its middle row.
- * @param {Block} block
+ * The centre of a box, or if the seats curve away from that, a seat of the middle row.
+ * @param {Box} box
+ * @param {Seat[][]} rows
  * @returns {Point}
  */
-function middleOf({ box, rows }) {
+function middleOf(box, rows) {
   const centre = centreOf(box);
-  const seat = nearest(rows[rows.length >> 1].seats, centre);
-  return seat && distance(seat, centre) > 1.5 * seatSize ? { x: seat.x, y: seat.y } : centre;
+  const { x, y } = nearest(rows[rows.length >> 1], centre);
+  return distance({ x, y }, centre) > 2 * seatSize ? { x, y } : centre;
+}
+
+/** @param {Shape} shape */
+function extentOf({ corners, label, labelSize, at, rotation }) {
+  const half = (widthOf(label) * labelSize) / 2;
+  const text = label ? cornersOf({ left: at.x - half, right: at.x + half, top: at.y - labelSize / 2, bottom: at.y + labelSize / 2 }) : [];
+  return [...corners, ...text.map((p) => turned(p, at, rotation))];
 }
 
 export class Plan {
@@ -41,110 +84,134 @@ export class Plan {
     /** @type {Row[]} by the seat's index */
     this.rowOf = [];
     this.unit = seatSize / written.seatSize;
-    /** @type {Block[]} */
-    this.blocks = written.blocks.filter((/** @type {any} */ b) => b.rows.length).map((/** @type {any} */ b) => this.readBlock(b));
-    this.byId = new Map(this.seats.map((seat) => [seat.id, seat]));
-    this.categories = [...new Set(this.seats.map((seat) => seat.category))];
-    this.kinds = new Set(this.seats.map((seat) => seat.kind));
-    this.hasWheelchair = this.kinds.has('wheelchair');
-    const focal = { x: written.focalPoint[0] * this.unit, y: written.focalPoint[1] * this.unit };
-    const seated = boxOf(this.seats);
+    /** @type {Map<string, Seat[][]>} */
+    const rowsOfBlock = new Map(written.blocks.map((/** @type {any} */ b) => [b.id, b.rows.map((/** @type {any} */ row) => this.readRow(row, b.id))]));
+    // A node of version 0.3 sends neither places nor shapes.
+    const places = written.places ?? written.blocks.map((/** @type {any} */ b) => ({ id: b.id, name: b.name, blocks: [b.id] }));
+    /** @type {Place[]} */
+    this.places = places.flatMap((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock) ?? []);
+    /** @type {Shape[]} */
+    this.shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
+    /** @type {Map<string, Seat>} */
+    this.byId = new Map();
+    const [categories, kinds] = [new Set(), new Set()];
+    for (const seat of this.seats) {
+      this.byId.set(seat.id, seat);
+      categories.add(seat.category);
+      kinds.add(seat.kind);
+    }
+    /** @type {string[]} */
+    this.categories = [...categories];
+    /** @type {Set<string>} */
+    this.kinds = kinds;
+    this.hasWheelchair = kinds.has('wheelchair');
+    this.focal = this.readPoints(written.focalPoint)[0];
+    const seated = boxOf(this.places.flatMap((place) => cornersOf(place.box)));
     const extent = Math.max(seated.right - seated.left, seated.bottom - seated.top, 10 * seatSize);
     const margin = Math.max(2 * seatSize, extent / 36); // room for a line of text when the whole hall is shown
-    const isNear = contains(grown(seated, extent / 2), focal);
-    const isStage = isNear && !this.seats.some((seat) => distance(seat, focal) < 2.5 * seatSize);
-    /** Where the front is marked. A focal point among the seats, or far from them, is no stage. */
-    this.front = isStage ? { x: focal.x, y: focal.y < seated.top ? Math.min(focal.y, seated.top - 1.5 * margin) : focal.y } : null;
-    this.box = grown(boxOf(this.front ? [this.front, ...this.seats] : this.seats), margin);
+    const { x, y } = this.focal;
+    const isClear = contains(grown(seated, extent / 2), this.focal) && !this.seats.some((seat) => Math.abs(seat.x - x) < 2.5 * seatSize && Math.abs(seat.y - y) < 2.5 * seatSize);
+    const isMarked = isClear && !this.shapes.some((shape) => shape.isStage);
+    /** Where the front is marked if no stage is drawn. A focal point among the seats, or far from them, is no front. */
+    this.front = isMarked ? { x, y: y < seated.top ? Math.min(y, seated.top - 1.5 * margin) : y } : null;
+    this.box = grown(boxOf([...cornersOf(seated), ...(this.front ? [this.front] : []), ...this.shapes.flatMap(extentOf)]), margin);
+  }
+
+  /** @param {Seat} seat */
+  placeOf(seat) {
+    return this.rowOf[seat.index].place;
   }
 
   /**
-   * @param {any} written
-   * @returns {Block}
+   * @param {number[]} numbers x, y, x, y…
+   * @returns {Point[]}
    */
-  readBlock(written) {
-    const first = this.seats.length;
-    const block = /** @type {Block} */ ({ id: written.id, name: written.name, section: written.section });
-    block.rows = written.rows.map((/** @type {any} */ row) => this.readRow(row, block));
-    block.seats = this.seats.slice(first);
-    block.box = boxOf(block.seats);
-    return Object.assign(block, middleOf(block));
+  readPoints(numbers) {
+    return Array.from({ length: numbers.length / 2 }, (_, i) => ({ x: numbers[2 * i] * this.unit, y: numbers[2 * i + 1] * this.unit }));
   }
 
   /**
    * @param {any} written
-   * @param {Block} block
+   * @param {Map<string, Seat[][]>} rowsOfBlock
+   * @returns {Place | null} null if it has no seats
+   */
+  readPlace({ id, name, floor = '', nameOnFloor = name, blocks, outlines = [] }, rowsOfBlock) {
+    const place = /** @type {Place} */ ({ id, name, floor, nameOnFloor, blocks });
+    /** @type {Map<string, Row>} a row may go on in the next block */
+    const rows = new Map();
+    for (const seats of blocks.flatMap((/** @type {string} */ block) => rowsOfBlock.get(block))) {
+      const all = rows.get(seats[0].row)?.seats.concat(seats) ?? seats;
+      rows.set(seats[0].row, { id: seats[0].row, place, seats: all, box: boxOf(all) });
+    }
+    if (!rows.size) return null;
+    place.rows = sortRows([...rows.values()]);
+    for (const row of place.rows) for (const seat of row.seats) this.rowOf[seat.index] = row;
+    place.seats = [].concat(...place.rows.map((row) => row.seats));
+    place.box = boxOf(place.rows.flatMap((row) => cornersOf(row.box)));
+    place.outlines = outlines.length ? outlines.map((/** @type {number[]} */ numbers) => this.readPoints(numbers)) : [cornersOf(grown(place.box, 0.8 * seatSize))];
+    const box = boxOf(place.outlines[0]);
+    const inside = place.rows.map((row) => (outlines.length > 1 ? row.seats.filter((seat) => contains(box, seat)) : row.seats)).filter((seats) => seats.length);
+    place.main = { box, seats: inside.reduce((sum, seats) => sum + seats.length, 0) };
+    return Object.assign(place, inside.length ? middleOf(box, inside) : centreOf(box));
+  }
+
+  /**
+   * @param {any} written
+   * @param {string} block
+   * @returns {Seat[]}
    */
   readRow(written, block) {
-    const row = /** @type {Row} */ ({ id: written.id, block });
     let [x, y] = [0, 0];
-    row.seats = written.numbers.map((/** @type {string} */ number, /** @type {number} */ i) => {
+    return written.numbers.map((/** @type {string} */ number, /** @type {number} */ i) => {
       x += written.steps[2 * i];
       y += written.steps[2 * i + 1];
       /** @type {Seat} */
       const seat = {
         id: written.ids?.[i] ?? written.idPrefix + number,
-        row: row.id,
+        row: written.id,
         number,
         category: written.categories?.[i] ?? written.category,
-        block: block.id,
+        block,
         kind: written.wheelchair?.includes(i) ? 'wheelchair' : written.companion?.includes(i) ? 'companion' : '',
         index: this.seats.length,
         x: x * this.unit,
         y: y * this.unit,
       };
       this.seats.push(seat);
-      this.rowOf.push(row);
       return seat;
     });
-    row.box = boxOf(row.seats);
-    return row;
   }
-}
 
-/**
- * The path around a block's seats. A curved block is outlined along its first and last row,
- * since its convex hull would cover what it curves around.
- * @param {Block} block
- */
-export function outlineOf({ rows, seats }) {
-  const pathOf = (/** @type {Point[]} */ points) => `M${padded(points, 0.8 * seatSize).map(pointText).join('L')}Z`;
-  const ends = (/** @type {Seat[]} */ row) => [row[0], row[row.length - 1]];
-  const isCurved = (/** @type {Seat[]} */ row) => {
-    const [first, last] = ends(row);
-    const middle = row[row.length >> 1];
-    return distance(first, middle) + distance(middle, last) > 1.02 * distance(first, last);
-  };
-  if (!rows.some((row) => isCurved(row.seats))) return pathOf(hull(seats));
-  // Rows may be numbered in either direction.
-  const lines = [rows[0].seats];
-  for (const row of rows.slice(1)) {
-    const [first, last] = ends(row.seats);
-    const [firstBefore, lastBefore] = ends(lines[lines.length - 1]);
-    const isReversed = distance(first, firstBefore) + distance(last, lastBefore) > distance(first, lastBefore) + distance(last, firstBefore);
-    lines.push(isReversed ? [...row.seats].reverse() : row.seats);
+  /**
+   * @param {any} written
+   * @returns {Shape}
+   */
+  readShape({ rectangle, ellipse, polygon = [], at, label = '', labelSize, rotation = 0, colour, border, stage = false }) {
+    let corners = this.readPoints(rectangle ?? ellipse ?? polygon.flat());
+    if (rectangle ?? ellipse) {
+      const [from, size] = corners;
+      const box = { left: from.x, top: from.y, right: from.x + size.x, bottom: from.y + size.y };
+      corners = cornersOf(box).map((p) => turned(p, centreOf(box), rotation));
+    }
+    const size = labelSize ? labelSize * this.unit : seatSize;
+    return { corners, isEllipse: Boolean(ellipse), isStage: stage, rotation, colour, border, label, labelSize: size, at: this.readPoints(at)[0] };
   }
-  const back = [...lines.map((line) => line[0]), ...lines[lines.length - 1]].reverse();
-  return pathOf([...lines[0], ...lines.map((line) => line[line.length - 1]), ...back]);
 }
 
 /**
  * Whether a rectangle, turned around its centre, would cover a part of a seat.
- * @param {Block[]} blocks
+ * @param {Place[]} places
  * @param {Point & {angle: number}} centre
  * @param {number} width
  * @param {number} height
  */
-export function coversSeats(blocks, centre, width, height) {
+export function coversSeats(places, centre, width, height) {
   const [along, across] = [width / 2 + 0.4 * seatSize, height / 2 + 0.4 * seatSize];
   const [cos, sin] = [Math.cos(centre.angle), Math.sin(centre.angle)];
   const isCovered = (/** @type {Point} */ { x, y }) =>
     Math.abs((x - centre.x) * cos + (y - centre.y) * sin) < along && Math.abs((y - centre.y) * cos - (x - centre.x) * sin) < across;
-  return blocks.some((block) => contains(grown(block.box, along + across), centre) && block.seats.some(isCovered));
+  return places.some((place) => contains(grown(place.box, along + across), centre) && place.seats.some(isCovered));
 }
-
-/** A block's name before the name of a row. An import calls the later parts of a large section "Stalls, from row 21". */
-export const nameBeforeRow = (/** @type {string} */ name) => name.replace(/(?!^), from row [^,]+(, seat [^,]+)?$/, '');
 
 /**
  * Unpacks `statuses` of `GET …/plan/state`: two seats in each hexadecimal digit.

@@ -4,7 +4,7 @@ import { svg } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { seatPath } from './seat_shape.js';
 import { contains, grown, nearest, nearestTowards, overlap, pointText, seatSize } from './geometry.js';
-import { nameBeforeRow } from './plan.js';
+import { seatPixels } from './viewport.js';
 
 /**
  * @typedef {import('./plan.js').Plan} Plan
@@ -12,6 +12,7 @@ import { nameBeforeRow } from './plan.js';
  * @typedef {import('./plan.js').Seat} Seat
  * @typedef {import('./geometry.js').Point} Point
  * @typedef {import('./viewport.js').Viewport} Viewport
+ * @typedef {{path: SVGElement, number?: SVGElement, look: string}} Cell
  */
 
 /** @type {Record<string, Point | undefined>} */
@@ -40,8 +41,8 @@ export class SeatLayer {
   constructor(plan, style) {
     this.plan = plan;
     this.style = style;
-    this.rows = plan.blocks.flatMap((block) => block.rows);
-    /** @type {Map<Seat, {path: SVGElement, look: string}>} */
+    this.rows = plan.places.flatMap((place) => place.rows);
+    /** @type {Map<Seat, Cell>} */
     this.cells = new Map();
     /** @type {Map<Row, {node: SVGElement, name: SVGElement, seats: Seat[]}>} */
     this.lines = new Map();
@@ -50,6 +51,7 @@ export class SeatLayer {
     const label = t`Seats. Arrow keys move, space chooses, Escape shows the whole hall.`;
     this.grid = svg('g', { role: 'grid', 'aria-multiselectable': 'true', 'aria-label': label });
     this.names = svg('g', { class: 'row-names', 'aria-hidden': 'true' });
+    this.numbers = svg('g', { class: 'seat-numbers', 'aria-hidden': 'true' });
     this.ring = svg('rect', { class: 'ring', x: -4.9, y: -4.9, width: 9.8, height: 9.8, rx: 2.4 });
   }
 
@@ -74,19 +76,31 @@ export class SeatLayer {
     const shown = [...this.lines.values()];
     setChildren(this.grid, shown.map((line) => line.node));
     setChildren(this.names, shown.map((line) => line.name));
+    // The left edge is the row names'.
+    setChildren(this.numbers, view.seatPixels < seatPixels.numbered ? [] : [...this.cells].flatMap(([seat, cell]) => (seat.x > view.box.left + 0.9 * seatSize && this.numberOf(seat, cell)) || []));
     this.grid.setAttribute('aria-hidden', String(!shown.length));
     this.setCurrent(this.current);
   }
 
+  /**
+   * Only an available seat without a symbol has room for its number.
+   * @param {Seat} seat
+   * @param {Cell} cell
+   */
+  numberOf(seat, cell) {
+    if (cell.look !== 'free' || seat.kind) return null;
+    return (cell.number ??= svg('text', { text: seat.number, x: seat.x, y: seat.y, 'font-size': Math.min(4.4, 10.5 / seat.number.length) }));
+  }
+
   /** @param {Row} row */
   newLine(row) {
-    const node = svg('g', { role: 'row', 'aria-label': `${nameBeforeRow(row.block.name)}, ${t`Row ${row.id}`}` });
+    const node = svg('g', { role: 'row', 'aria-label': `${row.place.name}, ${t`Row ${row.id}`}` });
     return { node, name: svg('text', { text: row.id }), seats: /** @type {Seat[]} */ ([]) };
   }
 
   /**
    * @param {Seat} seat
-   * @param {{path: SVGElement, look: string} | undefined} known
+   * @param {Cell | undefined} known
    */
   keep(seat, known) {
     const cell = known ?? {
@@ -99,7 +113,7 @@ export class SeatLayer {
   }
 
   /**
-   * Before the row's left end, or at the edge of the view if the row goes on beyond it.
+   * Before the row's left or upper end, or at the edge of the view if the row goes on beyond it.
    * @param {{name: SVGElement, seats: Seat[]}} line
    * @param {Viewport} view
    */
@@ -107,7 +121,9 @@ export class SeatLayer {
     const [first, last] = [seats[0], seats[seats.length - 1]];
     const isUpright = Math.abs(first.y - last.y) > Math.abs(first.x - last.x);
     const end = (isUpright ? first.y <= last.y : first.x <= last.x) ? first : last;
-    const at = isUpright ? { x: end.x, y: end.y - seatSize } : { x: Math.max(end.x - seatSize, view.box.left + seatSize / 2), y: end.y };
+    const before = isUpright ? { x: end.x, y: end.y - seatSize } : { x: end.x - seatSize, y: end.y };
+    const at = { x: Math.max(before.x, view.box.left + seatSize / 2), y: isUpright ? Math.max(before.y, view.box.top + seatSize / 2) : before.y };
+    name.classList.toggle('covering', at.x !== before.x || at.y !== before.y);
     name.setAttribute('transform', `translate(${pointText(at)})`);
   }
 
@@ -117,6 +133,7 @@ export class SeatLayer {
     const look = cell && this.style.look(seat);
     if (!cell || !look || cell.look === look) return;
     cell.look = look;
+    cell.number?.remove(); // the next drawing brings it back if the seat is available
     const colour = this.style.colour(seat.category);
     cell.path.setAttribute('d', seatPath(look, colour, seat.kind));
     cell.path.setAttribute('class', `seat ${look} c${colour % 6}`);
@@ -142,7 +159,7 @@ export class SeatLayer {
   }
 
   /**
-   * Where a key leads from the current seat: along its row or to another row of its block, and at the block's edge to the
+   * Where a key leads from the current seat: along its row or to another row of its place, and at the place's edge to the
    * nearest seat in that direction. Null: the key does not move.
    * @param {KeyboardEvent} e
    * @returns {Seat | null}
@@ -150,7 +167,7 @@ export class SeatLayer {
   destination({ key, ctrlKey }) {
     const from = this.current;
     const row = this.plan.rowOf[from.index];
-    const { rows, seats: all } = row.block;
+    const { rows, seats: all } = row.place;
     const r = rows.indexOf(row);
     const along = row.seats[0].x > row.seats[row.seats.length - 1].x + seatSize ? -1 : 1;
     const down = rows[0].seats[0].y > rows[rows.length - 1].seats[0].y + seatSize / 2 ? -1 : 1;
@@ -158,7 +175,7 @@ export class SeatLayer {
     const arrow = arrows[key];
     if (arrow) {
       const next = arrow.x ? row.seats[row.seats.indexOf(from) + arrow.x * along] : inRow(r + arrow.y * down);
-      return next ?? nearestTowards(this.plan.seats.filter((seat) => seat.block !== from.block), from, arrow) ?? from;
+      return next ?? nearestTowards(this.plan.seats.filter((seat) => this.plan.placeOf(seat) !== row.place), from, arrow) ?? from;
     }
     const span = ctrlKey ? all : row.seats;
     if (key === 'Home') return span[0];

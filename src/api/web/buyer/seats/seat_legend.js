@@ -2,12 +2,12 @@
 import { el, svg } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { kinds, looks, seatPath } from './seat_shape.js';
-import { frontMark } from './block_layer.js';
-import { boxOf, grown, overlap, pointText, seatSize } from './geometry.js';
-import { outlineOf } from './plan.js';
+import { boxOf, dotsPath, grown, overlap, pointText, seatSize } from './geometry.js';
+import { outlinePath } from './place_layer.js';
+import { Scenery } from './scenery.js';
 import { loadPlan } from './stock.js';
 
-const wholeHallSeatsMax = 600; // a larger hall's picture shows only the buyer's blocks
+const wholeHallSeatsMax = 2_000; // a larger hall's picture shows only the buyer's places
 
 /**
  * @param {string} text
@@ -44,22 +44,22 @@ export async function seatPictures(order, event, signal) {
   if (!order.seats?.length) return [];
   const plan = await loadPlan(event.id, { signal });
   const own = order.seats.flatMap(({ id }) => plan.byId.get(id) ?? []);
-  const blocks = plan.blocks.filter((block) => own.some((seat) => seat.block === block.id));
-  if (!blocks.length) return [];
+  const places = [...new Set(own.map((seat) => plan.placeOf(seat)))];
+  if (!places.length) return [];
   const isWhole = plan.seats.length <= wholeHallSeatsMax;
-  const seats = isWhole ? plan.seats : blocks.flatMap((block) => block.seats);
+  const seats = isWhole ? plan.seats : places.flatMap((place) => place.seats);
   const box = isWhole ? plan.box : grown(boxOf(seats), 4 * seatSize);
   const [width, height] = [box.right - box.left, box.bottom - box.top];
-  const names = blocks.map((block) => block.name).join(', ');
+  const names = places.map((place) => place.name).join(', ');
   const enlarged = Math.max(1, width / 300, height / 200);
-  const front = frontMark(plan);
-  front?.setAttribute('font-size', 12 * Math.max(width / 300, height / 200, 0.5));
+  const scenery = new Scenery(plan);
+  scenery.draw(Math.min(300 / width, 200 / height, 2));
   const picture = svg(
     'svg',
     { class: 'seat-map near', viewBox: `${box.left} ${box.top} ${width} ${height}`, width: 2 * width, height: 2 * height, role: 'img', 'aria-label': t`${names}, your seats marked` },
-    plan.blocks.filter((block) => overlap(block.box, box)).map((block) => svg('path', { class: 'block', d: outlineOf(block) })),
-    front,
-    svg('path', { class: 'dots', d: seats.map((seat) => `M${pointText(seat)}h0`).join('') }),
+    scenery.node,
+    plan.places.filter((place) => overlap(place.box, box)).map((place) => svg('path', { class: 'outline', d: outlinePath(place) })),
+    svg('path', { class: 'dots', d: dotsPath(seats) }),
     own.map((seat) => svg('path', { class: 'seat chosen', transform: `translate(${pointText(seat)}) scale(${enlarged})`, d: seatPath('chosen', 0) })),
   );
   return [el('figure', { class: 'where' }, picture, el('figcaption', { class: 'muted small', text: names }))];

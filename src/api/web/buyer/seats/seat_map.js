@@ -1,16 +1,17 @@
-// One map of the whole hall: its blocks from afar, and its seats from near.
+// One map of the whole hall: its places from afar, and its seats from near.
 import { button, el, say, setText, svg } from '../ui/dom.js';
 import { money, seatName, t } from '../ui/format.js';
 import { legend } from './seat_legend.js';
 import { kinds, lookOf, looks } from './seat_shape.js';
-import { BlockLayer, frontMark } from './block_layer.js';
-import { boxOf, contains, distance, grown, nearest, nearestTowards, pointText, seatSize } from './geometry.js';
+import { boxOf, contains, distance, dotsPath, grown, nearest, nearestTowards, seatSize } from './geometry.js';
 import { listenForGestures } from './gestures.js';
+import { PlaceLayer } from './place_layer.js';
+import { Scenery } from './scenery.js';
 import { arrows, SeatLayer } from './seat_layer.js';
 import { seatPixels, Viewport } from './viewport.js';
 
 /**
- * @typedef {import('./plan.js').Block} Block
+ * @typedef {import('./plan.js').Place} Place
  * @typedef {import('./plan.js').Plan} Plan
  * @typedef {import('./plan.js').Seat} Seat
  * @typedef {import('./geometry.js').Point} Point
@@ -20,11 +21,11 @@ import { seatPixels, Viewport } from './viewport.js';
  * @property {(seat: Seat) => string | null | undefined | false} [mark] 'chosen' or 'own', instead of the seat's status
  * @property {(seat: Seat, look: string) => void} [toggle] the buyer pressed a seat, whatever its status
  * @property {(category: string) => number} [price] by default the category's
- * @property {string} [block] to show first
- * @property {(id: string) => void} [onBlock] the buyer went to a block
+ * @property {string} [seat] whose place to show first
  */
 
 const zoomStep = 1.6;
+const missPixels = 20; // by which a finger may miss a narrow place
 const elsewhere = '?'; // the picker's value once the buyer has moved the map, so that every entry can be chosen again
 
 export class SeatMap {
@@ -43,7 +44,7 @@ export class SeatMap {
     this.svg = svg('svg', { class: 'seat-map', role: 'group', 'aria-label': t`Map of the hall` });
     this.marks = svg('path', { class: 'marks' }); // the buyer's seats, seen from afar
     this.window = el('div', { class: 'seat-window' }, this.svg);
-    this.picker = el('select', { class: 'block-picker', 'aria-label': t`Go to a block` });
+    this.picker = el('select', { class: 'place-picker', 'aria-label': t`Go to a section` });
     this.zoomOut = button('−', () => this.zoom(1 / zoomStep), { class: 'zoom', 'aria-label': t`Zoom out` });
     this.zoomIn = button('+', () => this.zoom(zoomStep), { class: 'zoom', 'aria-label': t`Zoom in` });
     this.inspector = el('p', { class: 'inspector muted', 'aria-hidden': 'true' });
@@ -58,29 +59,34 @@ export class SeatMap {
   build(plan) {
     const before = this.view;
     this.plan = plan;
-    /** @type {Seat | Block | null | undefined} */
+    /** @type {Seat | Place | null | undefined} */
     this.inspected = null;
+    const onSale = new Set(this.stock.categoriesOnSale());
+    const used = this.event.categories.filter(({ id }) => onSale.has(id));
     this.categories = new Map(
-      this.event.categories.map(({ id, name, price }, colour) => {
+      [...used, ...this.event.categories.filter(({ id }) => !onSale.has(id))].map(({ id, name, price }, colour) => {
         const amount = this.options.price?.(id) ?? price;
         return [id, { name: name || id, colour, amount, price: money(amount, this.event.currency) }];
       }),
     );
     /** @type {Viewport} */
     this.view = new Viewport(plan.box);
-    this.blocks = new BlockLayer(plan, (block) => this.offerOf(block));
+    this.places = new PlaceLayer(
+      plan,
+      (place) => this.offerOf(place),
+      (seat) => (this.stock.isAvailableAt(seat.index) ? `c${(this.categories.get(seat.category)?.colour ?? 0) % 6}` : 'taken'),
+    );
     this.seats = new SeatLayer(plan, {
       look: (seat) => this.look(seat),
       label: (seat) => this.wordsFor(seat).join(', '),
       colour: (id) => this.categories.get(id)?.colour ?? 0,
     });
-    this.front = frontMark(plan);
-    const { blocks, seats } = this;
-    this.svg.replaceChildren(...[this.front, blocks.shapes, blocks.labels, this.marks, seats.grid, seats.ring, seats.names].filter(Boolean));
-    const prompt = el('option', { value: elsewhere, text: t`Go to a block`, disabled: true, hidden: true });
-    this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), prompt, ...blocks.options);
-    const used = [...this.categories].filter(([id]) => plan.categories.includes(id)).map(([, category]) => category);
-    this.legend.replaceChildren(legend(used, plan.kinds));
+    this.scenery = new Scenery(plan);
+    const { places, seats } = this;
+    this.svg.replaceChildren(this.scenery.node, places.shapes, places.dots, places.labels, this.marks, seats.grid, seats.numbers, seats.ring, seats.names);
+    const prompt = el('option', { value: elsewhere, text: t`Go to a section`, disabled: true, hidden: true });
+    this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), prompt, ...places.options);
+    this.legend.replaceChildren(legend(used.map(({ id }) => this.categories.get(id)), plan.kinds));
     const [width, height] = [plan.box.right - plan.box.left, plan.box.bottom - plan.box.top];
     this.window.style.setProperty('--ratio', (width / height).toFixed(3));
     this.window.style.setProperty('--natural-height', `${Math.ceil((height / seatSize) * seatPixels.comfortable)}px`);
@@ -105,21 +111,21 @@ export class SeatMap {
       pan: (dx, dy) => (this.view.pan(dx, dy), this.moved()),
       zoom: (factor, at) => this.zoom(factor, this.view.pointAt(at)),
       tap: (at, target, isTouch) => this.tap(at, target, isTouch),
-      hover: (at, target) => this.inspect(at && (this.seatAt(at, target) ?? this.blockOf(target))),
+      hover: (at, target) => this.inspect(at && (this.seatAt(at, target) ?? this.placeOf(target))),
     });
     this.svg.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e) && e.preventDefault());
     // On the window: Chromium makes an SVG element focusable once it has a focus listener.
     this.window.addEventListener('focusin', (/** @type {Event} */ e) => this.focused(/** @type {Element} */ (e.target)));
-    this.picker.addEventListener('blur', () => this.blocks.paintOptions());
+    this.picker.addEventListener('blur', () => this.places.paintOptions());
     this.picker.addEventListener('change', () => {
-      const block = this.plan.blocks.find(({ id }) => id === this.picker.value);
-      if (block) this.goTo(block);
+      const place = this.plan.places.find(({ id }) => id === this.picker.value);
+      if (place) this.goTo(place);
       else this.showAll();
-      this.blocks.paintOptions();
+      this.places.paintOptions();
     });
   }
 
-  // ---- what a seat or block is ----
+  // ---- what a seat or place is ----
 
   /** @param {Seat} seat */
   look(seat) {
@@ -128,19 +134,26 @@ export class SeatMap {
 
   /** @param {Seat} seat */
   wordsFor(seat) {
-    const category = this.categories.get(seat.category);
-    return [seatName(seat), kinds[seat.kind], category?.name, category?.price, looks[this.look(seat)]].filter(Boolean);
+    const look = this.look(seat);
+    const category = look === 'blocked' ? undefined : this.categories.get(seat.category);
+    return [seatName(seat), kinds[seat.kind], category?.name, category?.price, looks[look]].filter(Boolean);
   }
 
-  /** @param {Block} block */
-  offerOf(block) {
-    const available = block.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
-    const offered = [...new Set(available.map((seat) => seat.category))].flatMap((id) => this.categories.get(id) ?? []);
+  /** @param {Place} place */
+  offerOf(place) {
+    let available = 0;
+    const ids = new Set();
+    for (const seat of place.seats) {
+      if (!this.stock.isAvailableAt(seat.index)) continue;
+      ++available;
+      ids.add(seat.category);
+    }
+    const offered = [...ids].flatMap((id) => this.categories.get(id) ?? []);
     offered.sort((a, b) => a.amount - b.amount);
     const [cheapest] = offered;
     const isOnePrice = offered.every(({ amount }) => amount === cheapest.amount);
     const price = !cheapest ? '' : isOnePrice ? cheapest.price : t`from ${cheapest.price}`;
-    return { available: available.length, price, colour: cheapest?.colour ?? 0 };
+    return { available, price, colour: cheapest?.colour ?? 0, isOffSale: place.seats.every((seat) => this.stock.isOffSaleAt(seat.index)) };
   }
 
   /**
@@ -157,9 +170,9 @@ export class SeatMap {
   }
 
   /** @param {Element} target */
-  blockOf(target) {
-    const id = target.getAttribute('data-block');
-    return this.plan.blocks.find((block) => block.id === id);
+  placeOf(target) {
+    const id = target.getAttribute('data-place');
+    return this.plan.places.find((place) => place.id === id);
   }
 
   // ---- drawing ----
@@ -170,10 +183,10 @@ export class SeatMap {
       for (const seat of ids.flatMap((id) => this.plan.byId.get(id) ?? [])) this.seats.paint(seat);
     } else {
       this.seats.paintAll();
-      this.blocks.paint();
-      if (document.activeElement !== this.picker) this.blocks.paintOptions(); // a phone closes a list that changes
-      this.drawSoon();
+      this.places.paint();
+      if (document.activeElement !== this.picker) this.places.paintOptions(); // a phone closes a list that changes
     }
+    this.drawSoon();
     this.paintMarks();
     this.inspect(this.inspected);
   }
@@ -181,7 +194,7 @@ export class SeatMap {
   paintMarks() {
     if (this.view.showsSeats) return;
     const marked = this.plan.seats.filter((seat) => this.options.mark?.(seat));
-    this.marks.setAttribute('d', marked.map((seat) => `M${pointText(seat)}h0`).join(''));
+    this.marks.setAttribute('d', dotsPath(marked));
   }
 
   resize() {
@@ -204,7 +217,7 @@ export class SeatMap {
     cancelAnimationFrame(this.frame);
     this.frame = 0;
     if (this.opening) return;
-    const { view, seats, blocks, plan } = this;
+    const { view, seats, places, plan } = this;
     const { box } = view;
     const hadFocus = this.svg.contains(document.activeElement);
     const changesLevel = view.showsSeats !== this.svg.classList.contains('near');
@@ -214,32 +227,31 @@ export class SeatMap {
     this.svg.setAttribute('viewBox', `${box.left} ${box.top} ${box.right - box.left} ${box.bottom - box.top}`);
     this.svg.classList.toggle('near', view.showsSeats);
     this.window.classList.toggle('whole', view.showsAll);
-    this.front?.setAttribute('font-size', 13 / view.scale);
-    blocks.draw(view);
+    this.scenery.draw(view.scale);
+    places.draw(view);
     seats.draw(view);
     this.zoomOut.setAttribute('aria-disabled', String(view.showsAll));
     this.zoomIn.setAttribute('aria-disabled', String(view.isClosest));
     if (!changesLevel) return;
     this.paintMarks();
-    if (hadFocus) (view.showsSeats ? seats : blocks).focus();
+    if (hadFocus) (view.showsSeats ? seats : places).focus();
     else this.inspect(null);
   }
 
-  /** @param {Seat | Block | null | undefined} what */
+  /** @param {Seat | Place | null | undefined} what */
   inspect(what) {
     this.inspected = what;
-    let text = this.view.showsSeats ? t`Choose a seat.` : t`Choose a block, or zoom in.`;
-    if (what) text = 'rows' in what ? this.blocks.describe(what) : this.wordsFor(what).join(' · ');
+    let text = this.view.showsSeats ? t`Choose a seat.` : t`Choose a section, or zoom in.`;
+    if (what) text = 'rows' in what ? this.places.describe(what) : this.wordsFor(what).join(' · ');
     setText(this.inspector, text);
   }
 
   // ---- moving ----
 
-  /** The first view: the whole hall, unless that would show only one block's outline. */
+  /** The first view: the whole hall, unless the buyer has chosen a seat already. */
   open() {
-    const { blocks } = this.plan;
-    const wanted = blocks.find(({ id }) => id === this.options.block) ?? (blocks.length === 1 ? blocks[0] : undefined);
-    if (wanted && this.view.seatPixels < seatPixels.touchable) this.showBlock(wanted);
+    const seat = this.plan.byId.get(this.options.seat);
+    if (seat && this.view.seatPixels < seatPixels.touchable) this.showPlace(this.plan.placeOf(seat), seat);
   }
 
   /**
@@ -262,34 +274,34 @@ export class SeatMap {
   showAll() {
     this.view.fit(this.plan.box);
     this.picker.value = '';
-    this.blocks.setCurrent(this.plan.rowOf[this.seats.current.index].block);
+    this.places.setCurrent(this.plan.placeOf(this.seats.current));
     this.draw();
   }
 
   /**
-   * Shows the block's seats large enough to touch. If not all of them fit, it shows those around a point.
-   * @param {Block} block
+   * Shows the place's seats large enough to touch. If not all of them fit, it shows those around a point.
+   * @param {Place} place
    * @param {Point} [around] by default the available seat nearest to the front
    */
-  showBlock(block, around) {
-    const available = block.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
-    const seat = around ? nearest(block.seats, around) : nearest(available, this.plan.front ?? block);
-    this.view.fit(grown(block.box, 2.2 * seatSize), seatPixels.touchable);
-    this.view.include(seat ?? block.seats[0]);
-    this.seats.setCurrent(seat ?? block.seats[0]);
-    this.blocks.setCurrent(block);
-    this.picker.value = block.id;
+  showPlace(place, around) {
+    const available = place.seats.filter((seat) => this.stock.isAvailableAt(seat.index));
+    const seat = around ? nearest(place.seats, around) : nearest(available, this.plan.focal);
+    this.view.fit(grown(place.box, 2.2 * seatSize), seatPixels.touchable);
+    if (around) this.view.set(this.view.centreWithin(grown(place.box, 2.2 * seatSize), around));
+    this.view.include(seat ?? place.seats[0]);
+    this.seats.setCurrent(seat ?? place.seats[0]);
+    this.places.setCurrent(place);
+    this.picker.value = place.id;
     this.draw();
   }
 
   /**
-   * @param {Block} block
+   * @param {Place} place
    * @param {Point} [around]
    */
-  goTo(block, around) {
-    this.showBlock(block, around);
-    say(this.blocks.describe(block));
-    this.options.onBlock?.(block.id);
+  goTo(place, around) {
+    this.showPlace(place, around);
+    say(this.places.describe(place));
   }
 
   /**
@@ -319,8 +331,9 @@ export class SeatMap {
   tap(pixel, target, isTouch) {
     const point = this.view.pointAt(pixel);
     if (!this.view.showsSeats) {
-      const block = this.blockOf(target);
-      return block && this.goTo(block, contains(block.box, point) ? point : undefined);
+      const near = nearest(this.plan.seats, point);
+      const place = this.placeOf(target) ?? (distance(near, point) * this.view.scale < missPixels ? this.plan.placeOf(near) : undefined);
+      return place && this.goTo(place, contains(grown(place.box, missPixels / this.view.scale), point) ? point : undefined);
     }
     const seat = this.seatAt(pixel, target);
     if (!seat) return;
@@ -334,10 +347,10 @@ export class SeatMap {
   /** @param {Element} target */
   focused(target) {
     const seat = this.plan.byId.get(target.getAttribute('data-seat') ?? '');
-    const block = this.view.showsSeats ? undefined : this.blockOf(target);
+    const place = this.view.showsSeats ? undefined : this.placeOf(target);
     if (seat) this.seats.setCurrent(seat);
-    if (block) this.blocks.setCurrent(block);
-    this.inspect(seat ?? block);
+    if (place) this.places.setCurrent(place);
+    this.inspect(seat ?? place);
   }
 
   /**
@@ -345,19 +358,19 @@ export class SeatMap {
    * @returns {boolean} whether the key was the map's
    */
   key(e) {
-    const { view, seats, blocks } = this;
+    const { view, seats, places } = this;
     if (e.altKey || e.metaKey || (e.ctrlKey && e.key !== 'Home' && e.key !== 'End')) return false;
     const isPress = e.key === ' ' || e.key === 'Enter';
-    const current = view.showsSeats ? seats.current : blocks.current;
+    const current = view.showsSeats ? seats.current : places.current;
     const arrow = arrows[e.key];
-    const to = view.showsSeats ? seats.destination(e) : arrow && (nearestTowards(this.plan.blocks, current, arrow) ?? current);
+    const to = view.showsSeats ? seats.destination(e) : arrow && (nearestTowards(this.plan.places, current, arrow) ?? current);
     if (to) {
-      if ('rows' in to) blocks.setCurrent(to);
+      if ('rows' in to) places.setCurrent(to);
       else seats.setCurrent(to);
       view.include(to);
       this.moved();
       this.draw();
-      (view.showsSeats ? seats : blocks).focus();
+      (view.showsSeats ? seats : places).focus();
     } else if (isPress && 'rows' in current) this.goTo(current);
     else if (isPress) this.options.toggle?.(seats.current, this.look(seats.current));
     else if (e.key === 'Escape' && !view.showsAll) this.showAll();

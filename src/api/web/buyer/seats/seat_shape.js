@@ -16,7 +16,7 @@ const shapes = [
   (r) => square(r * 0.9),
   (r) => polygon(4, r * 1.2),
   (r) => polygon(6, r * 1.08),
-  (r) => polygon(3, r * 1.25),
+  (r) => `M${-r} ${r}V0a${r} ${r} 0 0 1 ${2 * r} 0V${r}Z`,
   (r) => polygon(5, r * 1.12),
 ];
 
@@ -33,7 +33,7 @@ const kindSigns = {
 
 /// The path of a seat within a box of 10 by 10 around the origin; drawn with the even-odd rule.
 export function seatPath(look, category, kind = '') {
-  const shape = shapes[category % shapes.length];
+  const shape = shapes[(category + Math.floor(category / shapes.length)) % shapes.length]; // colours repeat with other shapes
   switch (look) {
     case 'free':
       return kind ? square(4.3) + kindSigns[kind] : shape(3.9);

@@ -107,6 +107,18 @@ export class Stock {
     return this.codes[index] === 0;
   }
 
+  /** @param {number} index of a seat in the plan */
+  isOffSaleAt(index) {
+    return this.codes[index] === 3;
+  }
+
+  /** A category of which no seat is on sale, such as the fire brigade's, is no offer. */
+  categoriesOnSale() {
+    const ids = new Set();
+    for (const seat of this.plan.seats) if (!this.isOffSaleAt(seat.index)) ids.add(seat.category);
+    return [...ids];
+  }
+
   /**
    * @param {AbortSignal} signal
    * @param {() => void} watcher called when seats or the plan changed

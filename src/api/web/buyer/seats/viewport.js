@@ -7,7 +7,7 @@ import { centreOf, clamp, seatSize } from './geometry.js';
  */
 
 /** Sizes of a seat on the screen, in CSS pixels. */
-export const seatPixels = { drawn: 14, touchable: 24, comfortable: 34, most: 56 };
+export const seatPixels = { drawn: 14, numbered: 20, touchable: 24, comfortable: 34, most: 56 };
 
 export class Viewport {
   /** @param {Box} hall */
@@ -23,7 +23,7 @@ export class Viewport {
     return this.scale * seatSize;
   }
 
-  /** Below this size, blocks are drawn instead of seats. */
+  /** Below this size, places are drawn instead of seats. */
   get showsSeats() {
     return this.seatPixels >= seatPixels.drawn;
   }
@@ -65,13 +65,22 @@ export class Viewport {
    */
   set(centre, scale = this.scale) {
     this.scale = clamp(scale, this.scaleFor(this.hall), seatPixels.most / seatSize);
+    this.centre = this.centreWithin(this.hall, centre);
+  }
+
+  /**
+   * The nearest centre from which the view does not go beyond a box.
+   * @param {Box} box
+   * @param {Point} centre
+   * @returns {Point}
+   */
+  centreWithin({ left, right, top, bottom }, centre) {
     /** @type {(value: number, from: number, to: number, pixels: number) => number} */
     const within = (value, from, to, pixels) => {
       const half = Math.min(pixels / this.scale, to - from) / 2;
       return clamp(value, from + half, to - half);
     };
-    const { left, right, top, bottom } = this.hall;
-    this.centre = { x: within(centre.x, left, right, this.width), y: within(centre.y, top, bottom, this.height) };
+    return { x: within(centre.x, left, right, this.width), y: within(centre.y, top, bottom, this.height) };
   }
 
   /**

@@ -1,12 +1,15 @@
 // The calls about a booking's tickets. `token` is the buyer's, or the key from the booking's link.
 import * as api from '../client/api.js';
 import * as store from '../client/store.js';
+import { keepPageOffline } from './offline.js';
 
 /**
  * @typedef {object} Booked
  * @property {any} reservation
  * @property {import('./ticket_words.js').Ticket[]} tickets
  * @property {string} bookingKey
+ * @property {string} [name]
+ * @property {{refund: number, at: string, amount: number}[]} [salesReceipts]
  * @property {string} [email]
  * @property {boolean} [emailMuted]
  * @property {boolean} [isStored] the node could not be reached, and this is what it said last
@@ -31,6 +34,7 @@ export async function loadTickets(id, token, signal) {
       Object.assign(booked, { tickets: [...booked.tickets, ...tickets], next });
     }
     store.storeTickets(id, { booked });
+    if (booked.tickets.length) keepPageOffline().catch(() => {}); // the tickets show without it
     return booked;
   } catch (problem) {
     if (known?.booked && problem.passing) return { ...known.booked, isStored: true };
@@ -46,17 +50,3 @@ export async function loadTickets(id, token, signal) {
  */
 export const resend = (id, token, email, signal) =>
   api.call('POST', `${api.reservationPath(id)}/mail`, { token, signal, key: store.newKey(), body: { email } });
-
-/**
- * Fetched instead of linked, so that the token stays out of URLs.
- * @param {string} id
- * @param {string} token
- * @param {AbortSignal} signal
- * @returns {Promise<Blob>}
- */
-export async function calendarFile(id, token, signal) {
-  const url = api.absolute(`${api.reservationPath(id)}/calendar`);
-  const response = await fetch(url, { signal, headers: { 'X-Queue-Token': token } }).catch(() => null);
-  if (!response?.ok || !response.headers.get('Content-Type')?.startsWith('text/calendar')) throw new api.Problem(0);
-  return response.blob();
-}

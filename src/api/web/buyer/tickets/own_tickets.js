@@ -1,9 +1,10 @@
-// The tickets below a buyer's own reservation. They are loaded again whenever the booking has changed.
+// The tickets and receipts below a buyer's own reservation. They are loaded again whenever the booking has changed.
 import { button, el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
 import { loadTickets } from './calls.js';
+import { receiptList } from './downloads.js';
 import { ticketPanel } from './ticket_panel.js';
 
 /**
@@ -12,33 +13,38 @@ import { ticketPanel } from './ticket_panel.js';
  */
 export function ownTickets(root, { id, token, signal }) {
   const node = el('section', { class: 'tickets', hidden: true });
+  const receipts = el('div');
   let shown = '';
 
   /**
-   * @param {any} order null: it is not confirmed, and has no tickets
+   * @param {any} order
    * @param {any} event
+   * @param {boolean} isValid whether the booking admits anybody
    */
-  async function show(order, event) {
-    const hasAny = order && (event.tickets || event.contact || store.storedTickets(id));
-    const wanted = hasAny ? JSON.stringify([order.updatedAt, order.items, order.seats, order.quantity, event.startsAt]) : '';
+  async function show(order, event, isValid) {
+    const hasTickets = isValid && Boolean(event.tickets || event.contact || store.storedTickets(id)?.booked?.tickets.length);
+    const isPaid = order.amount > 0 && !['PAYING', 'STUCK', 'FAILED'].includes(order.state);
+    const wanted = hasTickets || isPaid ? JSON.stringify([hasTickets, order.updatedAt, order.items, order.seats, order.quantity, event.startsAt]) : '';
     if (wanted === shown) return;
     shown = wanted;
-    node.hidden = !hasAny;
+    node.hidden = !hasTickets;
     node.replaceChildren();
     root.classList.remove('has-tickets');
-    if (!hasAny) return;
+    if (!wanted) return;
     try {
       const booked = await loadTickets(id, token, signal);
       if (shown !== wanted) return;
+      receipts.replaceChildren(receiptList(booked, { token, signal }));
+      if (!hasTickets) return;
       node.replaceChildren(...ticketPanel(booked, event, { token, signal, isBuyer: true }));
       root.classList.toggle('has-tickets', booked.tickets.length > 0);
     } catch (problem) {
       if (signal.aborted || shown !== wanted) return;
       const box = problemBox();
       node.replaceChildren(box.node);
-      box.show(problem, button(t`Load tickets`, () => ((shown = ''), show(order, event))));
+      box.show(problem, button(t`Load tickets`, () => ((shown = ''), show(order, event, isValid))));
     }
   }
 
-  return { node, show };
+  return { node, receipts, show };
 }

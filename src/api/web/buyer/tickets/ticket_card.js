@@ -1,6 +1,6 @@
 // One ticket, complete enough to be printed and handed on by itself.
 import { el } from '../ui/dom.js';
-import { clock, date, t, timeOfDay } from '../ui/format.js';
+import { clock, date, t } from '../ui/format.js';
 import { placeOf } from './ticket_words.js';
 
 /**
@@ -34,7 +34,7 @@ export function ticketCard(ticket, event, nth, all) {
       ticket.ticketTypeName && el('p', { class: 'ticket-type', text: ticket.ticketTypeName }),
       el('p', { text: event.name }),
       el('p', { class: 'muted small', text: [`${date(event)}, ${clock(event)}`, event.venue].filter(Boolean).join(' · ') }),
-      ticket.checkIn && el('p', { class: 'ticket-used', text: t`Checked in at ${timeOfDay(ticket.checkIn.at)}` }),
+      ticket.checkIn && el('p', { class: 'ticket-used', text: t`Checked in at ${clock({ ...event, startsAt: ticket.checkIn.at })}` }),
     ),
     el(
       'div',

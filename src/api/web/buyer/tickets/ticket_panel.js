@@ -1,21 +1,11 @@
-// A confirmed booking's tickets, and the ways to take them along: print, calendar, link and mail.
+// A confirmed booking's tickets, and the ways to take them along: print, PDF, calendar, link and mail.
 import * as api from '../client/api.js';
 import { button, el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
-import { calendarFile } from './calls.js';
+import { ticketDownloads } from './downloads.js';
 import { mailForm } from './mail_form.js';
 import { ticketCard } from './ticket_card.js';
-
-/**
- * @param {Blob} file
- * @param {string} name
- */
-function save(file, name) {
-  const href = URL.createObjectURL(file);
-  el('a', { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
 
 /** @param {import('./calls.js').Booked} booked */
 function linkField({ reservation, bookingKey }) {
@@ -39,11 +29,6 @@ function linkField({ reservation, bookingKey }) {
 export function ticketPanel(booked, event, { token, signal, isBuyer }) {
   const valid = booked.tickets.filter((ticket) => ticket.qrSvg);
   const box = problemBox();
-  const addToCalendar = () =>
-    calendarFile(booked.reservation.reservationId, token, signal).then(
-      (file) => save(file, `${event.id}.ics`),
-      (problem) => signal.aborted || box.show(problem),
-    );
   return [
     valid.length > 0 && el('h2', { text: t`Your tickets` }),
     booked.isStored && el('p', { class: 'message', text: t`There is no connection. This is the booking as it was last loaded.` }),
@@ -51,7 +36,7 @@ export function ticketPanel(booked, event, { token, signal, isBuyer }) {
     el(
       'div',
       { class: 'card ticket-tools' },
-      el('div', { class: 'actions' }, valid.length > 0 && button(t`Print tickets`, () => window.print()), button(t`Add to calendar`, addToCalendar)),
+      el('div', { class: 'actions' }, valid.length > 0 && button(t`Print tickets`, () => window.print()), ticketDownloads(booked, event, { token, signal, box })),
       box.node,
       isBuyer && event.contact && mailForm(booked, token, signal),
       isBuyer && linkField(booked),

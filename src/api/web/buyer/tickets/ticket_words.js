@@ -8,6 +8,6 @@ import { seatName } from '../ui/format.js';
 
 /**
  * @param {Ticket} ticket
- * @returns {string} its block and seat, or its area
+ * @returns {string} its section and seat, or its area
  */
 export const placeOf = (ticket) => [ticket.name, ticket.seat && seatName(ticket)].filter(Boolean).join(' · ');

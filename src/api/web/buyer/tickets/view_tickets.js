@@ -1,5 +1,6 @@
 // A booking as the link in its mail opens it, on any device. People pass such links on, so it cannot change the booking.
 import * as api from '../client/api.js';
+import { wear } from '../ui/appearance.js';
 import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { eventHead, orderTable } from '../ui/parts.js';
@@ -7,6 +8,7 @@ import { refundList } from '../booking/refund_list.js';
 import { headings } from '../booking/reservation_words.js';
 import * as store from '../client/store.js';
 import { loadTickets } from './calls.js';
+import { receiptList } from './downloads.js';
 import { ticketPanel } from './ticket_panel.js';
 
 /**
@@ -18,9 +20,10 @@ export async function mount(root, { id, rest: [key], signal, title }) {
     const booked = await loadTickets(id, key, signal);
     const order = booked.reservation;
     const event = (booked.isStored && store.storedTickets(id).event) || (await api.event(order.event, { signal }));
-    const { name, venue, startsAt, timeZone, cancelled } = event;
-    store.storeTickets(id, { event: { id: event.id, name, venue, startsAt, timeZone, cancelled } });
+    const { name, venue, startsAt, timeZone, cancelled, organiser } = event;
+    store.storeTickets(id, { event: { id: event.id, name, venue, startsAt, timeZone, cancelled, organiser } });
     if (signal.aborted) return;
+    wear(organiser);
     const isValid = order.state === 'CONFIRMED' && !cancelled;
     const heading = headings[order.state === 'CONFIRMED' && cancelled ? 'CANCELLING' : order.state];
     const isOwn = store.bookings().some((/** @type {{id: string}} */ booking) => booking.id === id);
@@ -36,7 +39,8 @@ export async function mount(root, { id, rest: [key], signal, title }) {
         cancelled && el('p', { class: 'message', text: t`The organiser has cancelled this event.` }),
         orderTable(order, event),
         refundList(order),
-        el('p', { class: 'muted small' }, t`Reservation number`, ' ', el('code', { text: id })),
+        el('p', { class: 'muted small' }, t`Booking number`, ' ', el('code', { text: order.bookingNumber ?? id }), booked.name && ` · ${booked.name}`),
+        receiptList(booked, { token: key, signal }),
         isOwn && el('p', { class: 'actions' }, el('a', { class: 'button', href: `#/booking/${id}`, text: t`Manage this booking` })),
         !isOwn && isValid && el('p', { class: 'muted small', text: t`To change or cancel it, use the browser in which you booked, or ask the organiser.` }),
       ),

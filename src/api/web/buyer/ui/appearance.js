@@ -1,5 +1,6 @@
-// The organiser's name, logo and colour on the page.
+// The organiser's name, logo, colour and contact details on the page.
 import { el, setText } from './dom.js';
+import { t } from './format.js';
 
 const brand = document.querySelector('.brand');
 const own = { logo: brand.querySelector('img').getAttribute('src'), name: brand.querySelector('span').textContent };
@@ -30,6 +31,27 @@ function readable(rgb, ground, ink) {
 
 const css = (rgb) => `rgb(${rgb.join(' ')})`;
 
+let owner = own.name;
+let subject = '';
+
+export function setTitle(text = subject) {
+  subject = text;
+  document.title = subject ? `${subject} · ${owner}` : owner;
+}
+
+/// They open beside a purchase that is under way.
+const link = (href, text) => href && el('a', { href, text, target: /^http/.test(href) && '_blank', rel: 'noopener' });
+
+/// Links to the terms and the privacy notice, where the organiser has them.
+export const legalLinks = (organiser) => [link(organiser?.terms, t`Terms and conditions`), link(organiser?.privacy, t`Privacy notice`)].filter(Boolean);
+
+function showContact({ name, legal, email, phone, website, ...rest }) {
+  const links = [link(email && `mailto:${email}`, email), link(phone && `tel:${phone.replace(/[^+\d]/g, '')}`, phone), link(website, t`Website`), ...legalLinks(rest)].filter(Boolean);
+  const node = document.getElementById('organiser');
+  const fresh = el('address', { id: 'organiser', hidden: !legal && !links.length }, el('p', { text: legal?.join('\n') || name }), el('p', { class: 'links' }, links));
+  if (!node.isEqualNode(fresh)) node.replaceWith(fresh);
+}
+
 /// `organiser`: of an event; nothing: the page's own look.
 export function wear(organiser) {
   const root = document.documentElement.style;
@@ -45,7 +67,10 @@ export function wear(organiser) {
     const on = contrast(accent, [255, 255, 255]) >= 4.5 ? [255, 255, 255] : [0, 0, 0];
     [accent, mix(accent, ink, 0.2), on, tint].forEach((rgb, i) => root.setProperty(names[i], css(rgb)));
   }
-  setText(brand.querySelector('span'), organiser?.name || own.name);
+  owner = organiser?.name || own.name;
+  setText(brand.querySelector('span'), owner);
+  setTitle();
+  showContact(organiser ?? {});
   const logo = organiser?.logo?.replace(/^\//, '') ?? own.logo; // this page may be in a folder of another site
   if (brand.querySelector('img').getAttribute('src') !== logo)
     brand.querySelector('img').replaceWith(el('img', { src: logo, alt: '', height: 28, class: organiser?.logo ? 'logo' : undefined }));

@@ -149,7 +149,7 @@ export function seatName(seat) {
 /// An item as a title and its details.
 export function itemText(item, event) {
   const type = item.ticketType && (item.ticketTypeName ?? nameOf(event?.ticketTypes, item.ticketType));
-  const details = item.seat ? [nameOf(event?.blocks, item.block), nameOf(event?.categories, item.category), type] : [type];
+  const details = item.seat ? [item.place ?? byId(event?.blocks, item.block)?.place ?? nameOf(event?.blocks, item.block), nameOf(event?.categories, item.category), type] : [type];
   const area = byId(event?.areas, item.area)?.name || item.name || item.area;
   return {
     what: item.seat ? seatName(item) : item.quantity > 1 ? `${area} × ${count(item.quantity)}` : area,

@@ -111,6 +111,13 @@ export function orderTable(order, event) {
   );
 }
 
+/// What the prices include; null if there is nothing to say.
+export function priceNote({ tax, bookingFee, currency }) {
+  const fee = bookingFee && t`${bookingFee.name || t`Booking fee`}: ${money(bookingFee.amount, currency)} for each paid ticket, included in the price.`;
+  const text = [tax?.rate > 0 && t`Prices include ${tax.name || t`VAT`}.`, fee].filter(Boolean).join(' ');
+  return text ? el('p', { class: 'muted small price-note', text }) : null;
+}
+
 /// Runs down to a moment on the node's clock; speaks at a minute and at fifteen seconds, not every second.
 export function timer(label, signal, over) {
   const figure = el('span', { class: 'time', text: '–:––' });

@@ -20,7 +20,7 @@ const known = {
   SEAT_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],
   AREA_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page and choose again.`],
   TOO_MANY_SEATS: [t`These are too many seats for one order.`, t`Choose fewer.`],
-  NOT_ADMITTED: [t`Your time to choose is over.`, t`Join the line again.`],
+  NOT_ADMITTED: [t`Your time to choose is over.`, t`Start again.`],
   TICKET_UNKNOWN: [t`Your position in this line cannot be found.`, t`Join the line again.`],
   TICKET_EXPIRED: [t`Your turn has passed.`, t`Join the line again.`],
   EVENT_NOT_OPEN: [t`The sale has not begun yet.`, t`Come back when it opens.`],

@@ -12,6 +12,22 @@ const onSale = (/** @type {any} */ place) => place.available + place.held + plac
 const takenShare = (/** @type {any} */ place) => (place.held + place.confirmed) / (onSale(place) || 1);
 
 /**
+ * Adds up the counts of each place's blocks.
+ * @param {any[]} counts of blocks and areas
+ * @param {Plan} plan
+ */
+function byPlace(counts, plan) {
+  const placeOf = new Map(plan.places.flatMap((place) => place.blocks.map((block) => [block, place.id])));
+  const sums = new Map();
+  for (const one of counts) {
+    const id = placeOf.get(one.id) ?? one.id;
+    const { available = 0, held = 0, confirmed = 0 } = sums.get(id) ?? {};
+    sums.set(id, { id, available: available + one.available, held: held + one.held, confirmed: confirmed + one.confirmed });
+  }
+  return [...sums.values()];
+}
+
+/**
  * @param {any} event
  * @param {AbortSignal} signal
  * @returns {HTMLElement}
@@ -26,18 +42,18 @@ export function hall(event, signal) {
   const nameOf = (/** @type {any} */ place) => names.get(place.id) || place.id;
   /** @type {Plan | null} */
   let plan = null;
-  /** @type {any[]} blocks and areas */
+  /** @type {any[]} sections and areas */
   let places = [];
 
   function fillTable() {
     const number = (/** @type {string} */ title, /** @type {string} */ name) => ({ title, numeric: true, cell: (/** @type {any} */ p) => count(p[name]) });
-    const columns = [{ title: t`Block or area`, cell: nameOf }, number(t`Sold`, 'confirmed'), number(t`Held`, 'held'), number(t`Available`, 'available')];
+    const columns = [{ title: t`Section or area`, cell: nameOf }, number(t`Sold`, 'confirmed'), number(t`Held`, 'held'), number(t`Available`, 'available')];
     if (details.open) update(rows, table(t`Hall`, columns, places));
   }
 
   function showAreas() {
-    const blocks = new Set(plan.blocks.map((block) => block.id));
-    const all = places.filter((place) => !blocks.has(place.id) && onSale(place) > 0);
+    const seated = new Set(plan.places.map((place) => place.id));
+    const all = places.filter((place) => !seated.has(place.id) && onSale(place) > 0);
     const shown = all.length > barsMax ? [...all].sort((a, b) => takenShare(b) - takenShare(a)).slice(0, barsMax) : all;
     const bars = shown.map((p) => bar(nameOf(p), t`${count(p.confirmed)} of ${count(onSale(p))} sold`, [p.confirmed / onSale(p), p.held / onSale(p)]));
     update(
@@ -57,8 +73,8 @@ export function hall(event, signal) {
     }
     if (state.plan !== plan.tag) return; // the event file changed between the two requests
     update(remark);
-    plan.blocks.forEach((block) => names.set(block.id, block.name));
-    places = state.places;
+    plan.places.forEach((place) => names.set(place.id, place.name));
+    places = byPlace(state.places, plan);
     map.show(plan, statusCodes(state.statuses));
     showAreas();
     fillTable();

@@ -1,5 +1,5 @@
 // Draws every seat of a plan on a canvas, which stays quick with tens of thousands.
-import { seatSize } from '../../buyer/seats/geometry.js';
+import { polygonPath, seatSize } from '../../buyer/seats/geometry.js';
 import { el } from '../frame/index.js';
 import { t } from './words.js';
 
@@ -51,9 +51,9 @@ export function hallMap(/** @type {AbortSignal} */ signal) {
         }
       }
     });
-    if (!plan.front) return;
     pen.fillStyle = style.getPropertyValue('--edge');
-    pen.fillRect(plan.front.x - (right - left) / 8, plan.front.y - 1.5 / scale, (right - left) / 4, 3 / scale);
+    for (const { corners, isStage } of plan.shapes) if (isStage && corners.length) pen.fill(new Path2D(polygonPath(corners)));
+    if (plan.front) pen.fillRect(plan.front.x - (right - left) / 8, plan.front.y - 1.5 / scale, (right - left) / 4, 3 / scale);
   }
 
   const resizing = new ResizeObserver(() => node.clientWidth !== drawnWidth && requestAnimationFrame(paint));

@@ -109,7 +109,7 @@ export const korean = {
 
   'Hall': '좌석 현황',
   'Available': '잔여',
-  'Block or area': '블록 또는 구역',
+  'Section or area': '구역',
   'Show as a table': '표로 보기',
   '{0} of {1} sold': '{1}석 중 {0}석 판매',
   'The fullest {0} of {1} areas. The table has all.': '구역 {1}개 중 가장 많이 찬 {0}개입니다. 전체는 표에서 볼 수 있습니다.',

@@ -4,14 +4,14 @@ import { t } from './words.js';
 
 /**
  * @typedef {object} Choice
- * @property {string} report sales, refunds or attendees
+ * @property {string} report sales, refunds, attendees or ledger
  * @property {string} by what sales are grouped by
  * @property {string} area of attendees; empty: all
  * @property {string} scope 'series', or empty for this event alone
  */
 
 /** Lists name people, so viewers get none. */
-export const reportChoices = () => [['sales', t`Sales`], ...(can('operator') ? [['refunds', t`Refunds`], ['attendees', t`Attendees`]] : [])];
+export const reportChoices = () => [['sales', t`Sales`], ...(can('operator') ? [['refunds', t`Refunds`], ['attendees', t`Attendees`], ['ledger', t`Ledger`]] : [])];
 
 export const groupChoices = (/** @type {any} */ event) => [
   ['day', t`Day`],
@@ -26,8 +26,11 @@ export const groupChoices = (/** @type {any} */ event) => [
 
 /** @returns {string[][]} */
 export function areaChoices(/** @type {any} */ event) {
-  const blocks = (event.sections ?? []).flatMap((/** @type {any} */ section) => section.blocks);
-  return [['', t`All areas`], ...[...blocks, ...(event.areas ?? [])].map((place) => [place.id, place.name || place.id])];
+  // A section's id stands for all its blocks. Blocks with names of their own can also be chosen one by one.
+  const named = (/** @type {any} */ section) => section.blocks.filter((/** @type {any} */ block) => block.name && !block.name.startsWith(section.name || section.id));
+  const places = (event.sections ?? []).flatMap((/** @type {any} */ section) => (named(section).length === 1 && section.blocks.length === 1 ? section.blocks : [section, ...named(section)]));
+  const names = new Map([...places, ...(event.areas ?? [])].map((place) => [place.id, [place.floor, place.name || place.id].filter(Boolean).join(', ')]));
+  return [['', t`All areas`], ...names];
 }
 
 /**
@@ -53,7 +56,7 @@ export function requestFor({ report, by, area, scope }, event) {
   return {
     target: scope ? path`/series/${subject}/reports/${report}` : path`/events/${subject}/reports/${report}`,
     query: { ...narrowed, lang: language },
-    fileName: `${[subject, report, ...Object.values(narrowed)].filter(Boolean).join('-').replace(',', '-')}.csv`,
+    fileName: `${[subject, report, ...Object.values(narrowed)].filter(Boolean).join('-').replace(',', '-')}`,
   };
 }
 

@@ -17,6 +17,7 @@ const words = () => ({
     invoice: t`Invoice`,
   },
   source: { buyer: t`Buyer`, operator: t`Operator`, event: t`Cancellation`, provider: t`Provider`, shop: t`Shop` },
+  kind: { payment: t`Payment received`, refund: t`Refunded`, refund_reversal: t`Refund failed`, dispute: t`Dispute lost`, dispute_reversal: t`Dispute won` },
   state: { PENDING: t`Pending`, SUCCEEDED: t`Refunded`, FAILED: t`Failed`, UNCERTAIN: t`Uncertain`, RESOLVED: t`Resolved` },
 });
 
@@ -25,6 +26,7 @@ const listColumns = {
   sales: ['tickets', 'revenue', 'sold', 'returned', 'exchanged', 'gross', 'refunded', 'moved', 'disputed'],
   refunds: ['event', 'refundedAt', 'person', 'amount', 'returned', 'state', 'payment', 'source', 'reason'],
   attendees: ['startsAt', 'areaName', 'row', 'number', 'person', 'ticketTypeName', 'checkedInAt'],
+  ledger: ['event', 'at', 'kind', 'bookingNumber', 'amount', 'net', 'tax', 'payment'],
 };
 const groupColumns = ['day', 'hour', 'minute', 'startsAt', 'categoryName', 'ticketTypeName', 'payment'];
 const paidByHand = ['external', 'cash', 'terminal', 'invoice'];
@@ -95,5 +97,5 @@ export const totalFigures = (/** @type {any} */ total) =>
 
 export function nothingIn(/** @type {string} */ report) {
   if (report === 'refunds') return empty(t`Nothing was refunded.`, t`Refunds appear here as soon as they are made.`);
-  return empty(report === 'sales' ? t`Nothing is sold yet.` : t`Nobody has a ticket here.`, t`Bookings appear here as soon as they are confirmed.`);
+  return empty(report === 'attendees' ? t`Nobody has a ticket here.` : t`Nothing is sold yet.`, t`Bookings appear here as soon as they are confirmed.`);
 }

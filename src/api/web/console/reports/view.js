@@ -39,10 +39,10 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
   let loading = new AbortController();
   signal.addEventListener('abort', () => loading.abort());
 
-  function save() {
+  function save(/** @type {'csv' | 'xlsx'} */ format) {
     const { target, query: wanted, fileName } = requestFor(choice, event);
-    const limit = choice.report === 'sales' ? '' : fileRows;
-    return download(target, fileName, { query: { ...wanted, format: 'csv', separator: separator.querySelector('select').value, limit }, signal });
+    const csv = { separator: separator.querySelector('select').value, limit: choice.report === 'sales' ? '' : fileRows };
+    return download(target, `${fileName}.${format}`, { query: { ...wanted, format, ...(format === 'csv' && csv) }, signal });
   }
 
   /** @type {(report: any, cursors: string[]) => HTMLElement | false} */
@@ -101,7 +101,7 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
       'div',
       { class: 'reports-controls' },
       el('div', { class: 'toolbar', on: { change } }, Object.values(fields)),
-      el('div', { class: 'toolbar' }, separator, actionButton(t`Download CSV`, save, { class: 'main' }), printable),
+      el('div', { class: 'toolbar' }, separator, actionButton(t`Download CSV`, () => save('csv'), { class: 'main' }), actionButton(t`Download for Excel`, () => save('xlsx')), printable),
     ),
     content,
   );

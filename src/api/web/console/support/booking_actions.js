@@ -6,7 +6,7 @@ import { t } from './words.js';
 
 /**
  * @typedef {import('./history_words.js').Item} Item
- * @typedef {{reservationId: string, state: string, reason?: string, items: Item[], amount: number, currency?: string, method?: string,
+ * @typedef {{reservationId: string, bookingNumber?: string, state: string, reason?: string, items: Item[], amount: number, currency?: string, method?: string,
  *   refundableAmount: number, orderId?: string, providerPaymentId?: string, email?: string, name?: string, dispute?: string,
  *   refunds: {state: string, amount: number}[], createdAt: string}} Booking
  */

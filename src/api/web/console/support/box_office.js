@@ -13,6 +13,7 @@ function bookedCard(/** @type {any} */ booking) {
     facts([
       [t`Seats`, seats.join(', ')],
       [t`Quantity`, booking.quantity && String(booking.quantity)],
+      [t`Booking number`, booking.bookingNumber],
       [t`Reservation`, el('code', { text: booking.reservationId })],
     ]),
     actions(

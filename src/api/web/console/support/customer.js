@@ -61,6 +61,7 @@ function bookingPart(booking, event, canMail, reload) {
       [t`E-mail address`, booking.email],
       [t`Order`, booking.orderId],
       [t`Provider’s id`, booking.providerPaymentId && el('code', { text: booking.providerPaymentId })],
+      [t`Booking number`, booking.bookingNumber],
       [t`Reservation`, el('code', { text: booking.reservationId })],
     ]),
     !event.deleted &&

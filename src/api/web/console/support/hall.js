@@ -41,13 +41,12 @@ export class Hall {
   nameOf(/** @type {string} */ id) {
     const seat = this.plan?.byId.get(id);
     if (!seat) return id;
-    const { block } = this.plan.rowOf[seat.index];
-    return itemText({ name: block.name || block.id, seat: id, row: seat.row, number: seat.number, quantity: 1 });
+    return itemText({ name: this.plan.placeOf(seat).name, seat: id, row: seat.row, number: seat.number, quantity: 1 });
   }
 
   requireKnown(/** @type {string[]} */ ids) {
     const unknown = ids.filter((id) => !this.plan.byId.has(id));
-    if (unknown.length) throw new Error(t`This event has no such seat: ${unknown.join(', ')}. Check the id, or pick the seat by block and row.`);
+    if (unknown.length) throw new Error(t`This event has no such seat: ${unknown.join(', ')}. Check the id, or pick the seat by section and row.`);
   }
 
   requireOnSale(/** @type {string[]} */ ids) {

@@ -1,5 +1,4 @@
 // The entries of a customer's history as sentences.
-import { nameBeforeRow } from '../../buyer/seats/plan.js';
 import { count, moment, money } from '../frame/index.js';
 import { t } from './words.js';
 
@@ -11,7 +10,7 @@ import { t } from './words.js';
  */
 
 export function itemText(/** @type {Item} */ item) {
-  const place = item.seat ? t`${nameBeforeRow(item.name)}, row ${item.row}, seat ${item.number}` : `${item.name} × ${count(item.quantity)}`;
+  const place = item.seat ? t`${item.name}, row ${item.row}, seat ${item.number}` : `${item.name} × ${count(item.quantity)}`;
   return item.ticketTypeName ? `${place} (${item.ticketTypeName})` : place;
 }
 

@@ -1,5 +1,6 @@
 // This folder's sentences in Korean.
 export const korean = {
+  'Booking number': '예매 번호',
   'Support': '고객 지원',
   'Box office': '매표소',
   '{0}, row {1}, seat {2}': '{0} {1}열 {2}번',
@@ -169,7 +170,7 @@ export const korean = {
   'The whole text must match, and a seat needs its event. People who only queued take longer to find.': '전체가 일치해야 하며, 좌석으로 찾으려면 이벤트도 입력해야 합니다. 대기만 한 고객은 찾는 데 시간이 더 걸립니다.',
   'Search the queues too': '대기열에서도 검색',
   'Search': '검색',
-  'User id, e-mail address, name, reservation id, short code, order id, provider’s id, or seat.': '사용자 ID, 이메일 주소, 이름, 예매 번호, 티켓 코드, 주문 번호, 결제 대행사 ID 또는 좌석으로 검색합니다.',
+  'User id, e-mail address, name, booking number, reservation id, short code, order id, provider’s id, or seat.': '사용자 ID, 이메일 주소, 이름, 예매 번호, 예매 ID, 티켓 코드, 주문 번호, 결제 대행사 ID 또는 좌석으로 검색합니다.',
   'Booked': '예매 완료',
   'Total': '합계',
   'Next booking': '다음 예매',
@@ -192,7 +193,7 @@ export const korean = {
   'Book': '예매',
   'Tick seats above, or type their ids with commas between them.': '위에서 좌석을 선택하거나, 좌석 ID를 쉼표로 구분해 입력하세요.',
   'Seat ids': '좌석 ID',
-  'Block': '블록',
+  'Section': '구역',
   'Row': '열',
   'Ticket type': '권종',
   'Free seats': '빈 좌석',
@@ -203,7 +204,7 @@ export const korean = {
   'not free': '선택 불가',
   'No seat of this row is free.': '이 열에는 빈 좌석이 없습니다.',
   'The event has changed. Reload the page.': '이벤트 정보가 바뀌었습니다. 페이지를 새로 고치세요.',
-  'This event has no such seat: {0}. Check the id, or pick the seat by block and row.': '이 이벤트에 없는 좌석입니다: {0}. ID를 확인하거나 블록과 열에서 좌석을 선택하세요.',
+  'This event has no such seat: {0}. Check the id, or pick the seat by section and row.': '이 이벤트에 없는 좌석입니다: {0}. ID를 확인하거나 구역과 열에서 좌석을 선택하세요.',
   'Kept off sale: {0}.': '판매 보류 좌석입니다: {0}.',
   'Not free: {0}. Choose other seats.': '빈 좌석이 아닙니다: {0}. 다른 좌석을 선택하세요.',
   'A seat is named twice. Remove one of the two.': '같은 좌석을 두 번 입력했습니다. 하나를 지우세요.',

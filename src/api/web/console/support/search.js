@@ -23,6 +23,7 @@ function matchText(/** @type {string} */ kind) {
     email: t`E-mail address`,
     name: t`Name`,
     reservationId: t`Reservation`,
+    bookingNumber: t`Booking number`,
     shortCode: t`Short code`,
     orderId: t`Order`,
     providerId: t`Provider’s id`,
@@ -169,7 +170,7 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
   ];
   const searchForm = form(fields, t`Search`, (values) => findIn(values.query, values.event.trim()));
   searchForm.classList.add('support-search');
-  const hint = el('p', { class: 'muted small', text: t`User id, e-mail address, name, reservation id, short code, order id, provider’s id, or seat.` });
+  const hint = el('p', { class: 'muted small', text: t`User id, e-mail address, name, booking number, reservation id, short code, order id, provider’s id, or seat.` });
   root.append(card('', searchForm, hint), results);
   if (reservation) searchForm.querySelector('button').click();
   else searchForm.querySelector('input').focus();

@@ -1,4 +1,4 @@
-// Picks free seats by block, row and number. The choice is kept in the fields of seat ids, where it can also be typed.
+// Picks free seats by section, row and number. The choice is kept in the fields of seat ids, where it can also be typed.
 import { count, el, field, money } from '../frame/index.js';
 import { priceOf } from './prices.js';
 import { t } from './words.js';
@@ -22,11 +22,11 @@ function fill(/** @type {HTMLSelectElement} */ select, /** @type {{id: string, n
  */
 export function seatPicker(hall, event, lists, offersOffSale) {
   const fields = [
-    field(t`Block`, { name: 'block', options: [] }),
+    field(t`Section`, { name: 'place', options: [] }),
     field(t`Row`, { name: 'row', options: [] }),
     field(t`Ticket type`, { name: 'type', options: lists.map(({ type }, i) => [String(i), type.name || type.id || '']) }),
   ];
-  const [blocks, rows, types] = fields.map((node) => node.querySelector('select'));
+  const [places, rows, types] = fields.map((node) => node.querySelector('select'));
   const seats = el('div', { class: 'support-seats', role: 'group', 'aria-label': t`Free seats` });
   const isOffered = (/** @type {Seat} */ seat) => hall.isFree(seat) || (offersOffSale && hall.offSale.has(seat.id));
   const freeIn = (/** @type {{seats: Seat[]}} */ part) => part.seats.filter((seat) => hall.isFree(seat)).length;
@@ -50,16 +50,16 @@ export function seatPicker(hall, event, lists, offersOffSale) {
   }
 
   function draw() {
-    const all = hall.plan.blocks;
-    fill(blocks, all.map((block) => ({ id: block.id, name: block.name || block.id, free: freeIn(block) })));
-    const block = all[blocks.selectedIndex];
-    fill(rows, block.rows.map((row) => ({ id: row.id, name: row.id, free: freeIn(row) })));
-    const offered = block.rows[rows.selectedIndex].seats.filter((seat) => isOffered(seat) || isChosen(seat.id));
+    const all = hall.plan.places;
+    fill(places, all.map((place) => ({ id: place.id, name: place.name, free: freeIn(place) })));
+    const place = all[places.selectedIndex];
+    fill(rows, place.rows.map((row) => ({ id: row.id, name: row.id, free: freeIn(row) })));
+    const offered = place.rows[rows.selectedIndex].seats.filter((seat) => isOffered(seat) || isChosen(seat.id));
     seats.replaceChildren(...(offered.length ? offered.map(seatBox) : [el('p', { class: 'muted', text: t`No seat of this row is free.` })]));
   }
 
-  blocks.addEventListener('change', () => rows.replaceChildren());
-  for (const select of [blocks, rows, types]) select.addEventListener('change', draw);
+  places.addEventListener('change', () => rows.replaceChildren());
+  for (const select of [places, rows, types]) select.addEventListener('change', draw);
   for (const { input } of lists) input.addEventListener('input', draw);
   draw();
   return { node: el('div', { class: 'stack' }, el('div', { class: 'support-picker' }, fields.slice(0, lists.length > 1 ? 3 : 2)), seats), draw };

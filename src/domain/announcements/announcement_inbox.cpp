@@ -1,0 +1,81 @@
+#include "domain/announcements/announcement_inbox.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/session/reservation_table.hpp"
+#include "domain/session/session_context.hpp"
+#include "domain/tickets/check_in.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace sluice::domain {
+
+namespace {
+
+/// The first confirmed booking for each address, among those that have an item in `blocks`; empty: in any block.
+std::vector<reservation_id> addressed_bookings(const reservation_table& reservations,
+                                               const std::vector<block_number>& blocks) {
+  auto is_concerned = [&](const priced_part& part) {
+    return blocks.empty() || std::ranges::binary_search(blocks, part.block);
+  };
+  std::set<std::pair<std::string_view, bool>> addresses; // a muted booking gets no mail, so it stands for no other
+  std::vector<reservation_id> bookings;
+  for (const auto& [id, r] : reservations)
+    if (r.state == reservation_state::confirmed && std::ranges::any_of(r.parts, is_concerned) &&
+        addresses.emplace(r.contact.email, r.contact.muted).second)
+      bookings.push_back(id);
+  return bookings;
+}
+
+/// Undoes the check-ins up to `until`, and notes in `told` what became of the user's check-ins.
+void readmit(reservation_handle r, wall_time until, user_rescheduled& told) {
+  for (const auto& ticket : tickets_of(*r)) {
+    if (!ticket.used || ticket.status != ticket_status::valid)
+      continue;
+    if (ticket.used->at > until) {
+      told.is_checked_in = true;
+      continue;
+    }
+    told.is_readmitted = true;
+    if (is_planted(planted::postponement_keeps_scans))
+      continue;
+    undo_scan(*r, ticket.key, ticket.used->scan_id);
+    r.context().tell_event(check_ins_changed{-1});
+    r.context().record(
+        ticket_scanned{r.id(), told.user, ticket.key, ticket.ticket_type, ticket.used->scan_id, {}, true});
+  }
+}
+
+} // namespace
+
+void announcement_inbox::on(const session_context& ctx, const event_rescheduled& t, reservation_table& reservations) {
+  user_rescheduled record{ctx.user, t.change, t.ticket};
+  auto bookings = addressed_bookings(reservations, {});
+  if (ctx.now.level < announcements_level)
+    bookings.resize(std::min<std::size_t>(bookings.size(), 1));
+  if (t.of_booking && (bookings.empty() || bookings.front() != *t.of_booking))
+    return;
+  if (ctx.now.level >= announcements_level)
+    reservations.open_each(ctx, [&](reservation_handle r) { readmit(r, t.readmits_until, record); });
+  if (t.is_silent)
+    return;
+  if (bookings.empty() && record.ticket)
+    ctx.record(record);
+  for (const auto& id : bookings) {
+    record.reservation = id;
+    ctx.record(record);
+  }
+}
+
+void announcement_inbox::on(const session_context& ctx, const deliver_message& t,
+                            const reservation_table& reservations) {
+  const auto& message = *t.message;
+  if (message.number <= last_message_ && !is_planted(planted::repeats_holder_message))
+    return;
+  for (const auto& id : addressed_bookings(reservations, message.blocks)) {
+    last_message_ = message.number;
+    ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text});
+  }
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,62 @@
+// An operator's message to the holders of an event's bookings. Feature level 6.
+#pragma once
+
+#include "base/core/ids.hpp"
+#include "domain/feature_level.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace sluice::domain {
+
+constexpr std::size_t message_subject_bytes_max = 300;
+constexpr std::size_t message_text_bytes_max = 6'000;
+
+/// Command of an operator, to the event. Answered with `done` once the message is queued.
+struct message_holders {
+  std::string subject;
+  std::string text;
+  std::string place = {}; // see `blocks_named`; empty: the whole event
+  std::string by = {};
+  std::string request_id = {};
+
+  static constexpr std::uint32_t wire_number = 241;
+
+  static void fields(auto& m, auto& f) { f(1, m.subject)(2, m.text)(3, m.place)(4, m.by)(5, m.request_id); }
+
+  static std::uint32_t level() { return announcements_level; }
+};
+
+struct holder_message {
+  std::uint32_t number = 0; // within its event, from 1
+  std::string subject;
+  std::string text;
+  std::vector<block_number> blocks = {}; // ascending; empty: all
+  std::string by = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.subject)(3, m.text)(4, m.blocks)(5, m.by); }
+
+  friend bool operator==(const holder_message&, const holder_message&) = default;
+};
+
+/// Tell of the event. A session can get it several times.
+struct deliver_message {
+  std::shared_ptr<const holder_message> message;
+};
+
+/// Feed record: one for each address that a user's bookings have.
+struct holder_messaged {
+  std::string user;
+  reservation_id reservation;
+  std::uint32_t number = 0;
+  std::string subject;
+  std::string text;
+
+  static constexpr std::uint32_t wire_number = 240;
+
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text); }
+};
+
+} // namespace sluice::domain

@@ -1,0 +1,132 @@
+#include "domain/billing/tax_statement.hpp"
+
+#include "base/core/planted.hpp"
+#include "domain/billing/apportion.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+namespace {
+
+using share_table = std::map<taxed_amount::share_key, std::int64_t>;
+
+share_table share_table_of(const std::vector<priced_part>& parts) {
+  share_table shares;
+  for (const auto& item : items_of(parts)) {
+    const auto& includes = item.includes;
+    shares[{false, includes.tax_rate}] += (item.price - includes.fee) * item.quantity;
+    shares[{true, includes.fee_tax_rate}] += includes.fee * item.quantity;
+  }
+  return shares;
+}
+
+std::vector<amount_share> positive_shares(const share_table& table) {
+  std::vector<amount_share> shares;
+  for (const auto& [key, amount] : table)
+    if (amount > 0)
+      shares.push_back({key.first, key.second, amount});
+  return shares;
+}
+
+taxed_amount payment_for(const std::vector<priced_part>& bought, std::int64_t paid) {
+  auto weights = share_table_of(bought);
+  taxed_amount payment{sum_of(weights) > 0 ? apportion(paid, std::move(weights)) : share_table{{{}, paid}}, {}};
+  std::erase_if(payment.shares, [](const auto& share) { return share.second == 0; });
+  for (const auto& [rate, gross] : payment.gross_by_rate())
+    payment.taxes[rate] = tax_in(gross, rate);
+  return payment;
+}
+
+} // namespace
+
+std::int64_t taxed_amount::gross() const {
+  return sum_of(shares);
+}
+
+std::int64_t taxed_amount::fees() const {
+  std::int64_t sum = 0;
+  for (const auto& [key, amount] : shares)
+    sum += key.first ? amount : 0;
+  return sum;
+}
+
+std::int64_t taxed_amount::tax() const {
+  return sum_of(taxes);
+}
+
+std::map<std::uint32_t, std::int64_t> taxed_amount::gross_by_rate() const {
+  std::map<std::uint32_t, std::int64_t> by_rate;
+  for (const auto& [key, amount] : shares)
+    by_rate[key.second] += amount;
+  return by_rate;
+}
+
+void taxed_amount::add(const taxed_amount& other, std::int64_t sign) {
+  for (const auto& [key, amount] : other.shares)
+    shares[key] += sign * amount;
+  for (const auto& [rate, amount] : other.taxes)
+    taxes[rate] += sign * amount;
+}
+
+taxed_amount taxed_amount::take(std::int64_t amount, const std::vector<amount_share>& first) {
+  taxed_amount taken;
+  auto take_from = [&](const std::vector<amount_share>& wanted) {
+    for (bool is_fee : {false, true}) {
+      share_table weights;
+      for (const auto& share : wanted)
+        if (auto left = shares.find({share.is_fee, share.tax_rate}); share.is_fee == is_fee && left != shares.end())
+          weights[left->first] = std::clamp<std::int64_t>(left->second, 0, std::max<std::int64_t>(share.amount, 0));
+      for (const auto& [key, part] : apportion(std::min(amount, sum_of(weights)), weights))
+        if (part > 0) {
+          shares[key] -= part;
+          taken.shares[key] += part;
+          amount -= part;
+        }
+    }
+  };
+  take_from(first);
+  take_from(positive_shares(shares));
+  if (amount > 0) {
+    shares[{}] -= amount;
+    taken.shares[{}] += amount;
+  }
+  auto left = gross_by_rate();
+  for (const auto& [rate, gross] : taken.gross_by_rate()) {
+    auto remaining = tax_in(std::max<std::int64_t>(left[rate], 0), rate);
+    taken.taxes[rate] = is_planted(planted::rounds_refund_tax) ? tax_in(gross, rate) : taxes[rate] - remaining;
+    taxes[rate] = remaining;
+  }
+  return taken;
+}
+
+std::vector<amount_share> shares_of(const std::vector<priced_part>& parts) {
+  return positive_shares(share_table_of(parts));
+}
+
+std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took) {
+  if (std::ranges::all_of(items_of(gave), [](const line_item& item) { return item.includes == price_breakdown{}; }))
+    return {};
+  auto shares = share_table_of(gave);
+  for (const auto& [key, amount] : share_table_of(took))
+    shares[key] -= amount;
+  return positive_shares(shares);
+}
+
+tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
+                           const std::vector<refund_record>& refunds) {
+  tax_statement statement{payment_for(bought, paid), {}};
+  auto left = statement.payment;
+  for (const auto& refund : refunds) {
+    auto first = refund.parts.empty() ? refund.given_up : shares_of(refund.parts);
+    for (std::size_t i = 0; i < statement.refunds.size(); ++i)
+      if (refunds[i].replaced_by == refund.number) {
+        left.add(statement.refunds[i]);
+        first = positive_shares(statement.refunds[i].shares);
+      }
+    statement.refunds.push_back(left.take(refund.amount, first));
+  }
+  return statement;
+}
+
+} // namespace sluice::domain

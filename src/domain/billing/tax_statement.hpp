@@ -1,0 +1,50 @@
+// Divides a booking's payment and refunds by tax rate. Receipts and the ledger both use it, so they always agree.
+#pragma once
+
+#include "domain/payment/payment_types.hpp"
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace sluice::domain {
+
+/// An amount of money, by tax rate.
+struct taxed_amount {
+  using share_key = std::pair<bool, std::uint32_t>; // whether it is a fee, and the rate
+
+  std::map<share_key, std::int64_t> shares;
+  std::map<std::uint32_t, std::int64_t> taxes; // by rate; included in the shares
+
+  std::int64_t gross() const;
+  std::int64_t fees() const;
+  std::int64_t tax() const;
+  std::map<std::uint32_t, std::int64_t> gross_by_rate() const;
+
+  /// `sign` is 1 or -1.
+  void add(const taxed_amount& other, std::int64_t sign = 1);
+
+  /// Removes `amount`, and returns it. It comes from the shares in `first`, and then from all; tickets go before fees, since
+  /// an organiser who returns less keeps the fee. Its tax is the fall in the remaining tax, so returning everything leaves
+  /// exactly none. What exceeds the whole is untaxed.
+  taxed_amount take(std::int64_t amount, const std::vector<amount_share>& first = {});
+
+  friend bool operator==(const taxed_amount&, const taxed_amount&) = default;
+};
+
+/// What the items' prices consist of.
+std::vector<amount_share> shares_of(const std::vector<priced_part>& parts);
+/// What the refund of an exchange is for. Empty if the items have neither tax nor fee.
+std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took);
+
+struct tax_statement {
+  taxed_amount payment;
+  std::vector<taxed_amount> refunds; // one for each record, whether it was paid out or not
+};
+
+/// `bought`: the items as they were paid for.
+tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
+                           const std::vector<refund_record>& refunds);
+
+} // namespace sluice::domain

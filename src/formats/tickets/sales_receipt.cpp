@@ -1,0 +1,241 @@
+#include "formats/tickets/sales_receipt.hpp"
+
+#include "domain/billing/booking_number.hpp"
+#include "domain/definition/lookups.hpp"
+#include "domain/money.hpp"
+#include "domain/session/reservation.hpp"
+#include "formats/tickets/pdf_writer.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+namespace sluice::tickets {
+
+namespace {
+
+const std::vector<domain::priced_part>& bought_in(const domain::booking_tickets& booked) {
+  return booked.bought.empty() ? booked.booking.parts : booked.bought;
+}
+
+wall_time paid_at(const domain::booking_tickets& booked) {
+  return booked.confirmed == wall_time{} ? booked.booking.created : booked.confirmed;
+}
+
+std::string payment_words(const document_words& words, const domain::reservation_reply& booking) {
+  if (!booking.box_office)
+    return words("Online", "온라인 결제");
+  return booking.box_office->paid_by == domain::tender::cash ? words("Cash", "현금")
+                                                             : words("At the box office", "현장 결제");
+}
+
+class receipt_printer {
+public:
+  receipt_printer(const document_words& words, const domain::booking_tickets& booked, const sales_receipt& receipt)
+      : words_{words}, event_{words.definition()}, booked_{booked}, receipt_{receipt},
+        title_{receipt.refund == 0 ? words("Receipt", "영수증") : words("Refund receipt", "환불 영수증")},
+        pdf_{title_ + " " + receipt.number, words.language_tag()} {}
+
+  std::string print() {
+    add_seller();
+    paragraph(title_, {.size = 18, .is_bold = true}, 8);
+    add_details();
+    add_items();
+    add_taxes();
+    add_notes();
+    return pdf_.finish();
+  }
+
+private:
+  static constexpr double left = 56;
+  static constexpr double width = pdf_writer::page_width - 2 * left;
+  static constexpr double figure_width = 90;
+  static constexpr text_style small_print{.size = 9, .colour = "#444444"};
+
+  void make_room() {
+    if (y_ < pdf_writer::printable_bottom - 40)
+      return;
+    pdf_.new_page();
+    y_ = left;
+  }
+
+  void paragraph(std::string_view text, const text_style& style, double space_after = 0) {
+    make_room();
+    y_ += pdf_.text(left, y_, width, text, style) + space_after;
+  }
+
+  /// A text, and figures in columns at the right.
+  void table_row(const std::string& text, const std::vector<std::string>& figures, bool is_bold = false) {
+    make_room();
+    auto x = left + width - figure_width * static_cast<double>(figures.size());
+    auto height = pdf_.text(left, y_, x - left, text, {.is_bold = is_bold});
+    for (const auto& figure : figures) {
+      height =
+          std::max(height, pdf_.text(x, y_, figure_width, figure, {.is_bold = is_bold, .aligned = alignment::right}));
+      x += figure_width;
+    }
+    y_ += height + 3;
+  }
+
+  void rule() {
+    pdf_.box(left, y_, width, 0.5, "#888888");
+    y_ += 5;
+  }
+
+  std::string money(std::int64_t amount) const { return money_text(amount, booked_.booking.currency); }
+
+  static std::string percent(std::uint32_t rate) { return domain::tax_rate_text(rate) + " %"; }
+
+  bool is_taxed() const {
+    return std::ranges::any_of(receipt_.amount.taxes, [](const auto& tax) { return tax.first > 0; });
+  }
+
+  void add_seller() {
+    pdf_.box(left, y_, width, 4, words_.colour());
+    y_ += 14;
+    y_ += pdf_.image(left, y_, 180, 36, logo_.bytes) > 0 ? 44 : 0;
+    paragraph(event_.organiser.name, {.size = 12, .is_bold = true});
+    for (const auto& line : event_.seller.legal)
+      paragraph(line, small_print);
+    paragraph(words_.contact(), small_print, 24);
+  }
+
+  void detail(const std::string& label, const std::string& value) {
+    constexpr double label_width = 150;
+    if (!value.empty())
+      y_ += std::max(pdf_.text(left, y_, label_width - 8, label, {.colour = small_print.colour}),
+                     pdf_.text(left + label_width, y_, width - label_width, value)) +
+            1;
+  }
+
+  void add_details() {
+    const auto& booking = booked_.booking;
+    detail(words_("Receipt number", "영수증 번호"), receipt_.number);
+    detail(words_("Date", "거래 일시"), words_.time(receipt_.at));
+    if (receipt_.refund != 0)
+      detail(words_("For receipt", "원거래 영수증"),
+             domain::receipt_number_of(booking.reservation, 0) + ", " + words_.time(paid_at(booked_)));
+    detail(words_("Customer", "구매자"), booked_.contact.name);
+    detail(words_("Payment", "결제 수단"), payment_words(words_, booking));
+    detail(words_("Event", "행사"), joined_texts({event_.name, event_.venue}, ", "));
+    detail(words_("Begins", "행사 일시"), words_.time(event_.starts_at));
+    y_ += 18;
+  }
+
+  std::string description_of(const domain::line_item& item) const {
+    return joined_texts(
+        {item.area ? words_.place(item.block, 0) : words_.category(item.category), words_.ticket_type(item.type)},
+        ", ");
+  }
+
+  void add_items() {
+    auto row = [this](const std::string& text, const std::string& quantity, const std::string& rate,
+                      const std::string& amount, bool is_bold = false) {
+      table_row(text, is_taxed() ? std::vector{quantity, rate, amount} : std::vector{quantity, amount}, is_bold);
+    };
+    row(words_("Item", "항목"), words_("Quantity", "수량"), words_.tax_name(), words_("Amount", "금액"), true);
+    rule();
+    std::map<std::tuple<bool, std::string, std::uint32_t, std::int64_t>, std::int64_t> quantities; // fees last
+    for (const auto& item : domain::items_of(receipt_.items)) {
+      const auto& includes = item.includes;
+      quantities[{false, description_of(item), includes.tax_rate, item.price - includes.fee}] += item.quantity;
+      if (includes.fee > 0)
+        quantities[{true, words_.fee_name(), includes.fee_tax_rate, includes.fee}] += item.quantity;
+    }
+    for (const auto& [line, quantity] : quantities) {
+      const auto& [is_fee, text, rate, price] = line;
+      row(text, std::to_string(quantity) + " × " + domain::amount_text(price, booked_.booking.currency), percent(rate),
+          money(quantity * price));
+    }
+    if (quantities.empty())
+      for (const auto& [share, amount] : receipt_.amount.shares)
+        row(share.first ? words_.fee_name() : words_("Tickets", "티켓"), {}, percent(share.second), money(amount));
+    rule();
+    table_row(receipt_.refund == 0 ? words_("Total paid", "결제 금액") : words_("Total refunded", "환불 금액"),
+              {money(receipt_.amount.gross())}, true);
+    y_ += 18;
+  }
+
+  void add_taxes() {
+    if (!is_taxed())
+      return;
+    table_row(words_("Included tax", "포함된 세금"),
+              {words_("Net", "공급가액"), words_.tax_name(), words_("Gross", "합계")}, true);
+    rule();
+    for (const auto& [rate, gross] : receipt_.amount.gross_by_rate()) {
+      auto tax = receipt_.amount.taxes.at(rate);
+      table_row(words_.tax_name() + " " + percent(rate), {money(gross - tax), money(tax), money(gross)});
+    }
+    y_ += 18;
+  }
+
+  std::set<std::string> exemptions() const {
+    std::set<std::string> texts;
+    const auto& shares = receipt_.amount.shares;
+    if (shares.contains({true, 0}) && event_.fee.tax)
+      texts.insert(event_.fee.tax->exemption);
+    const auto& ids = words_.event().categories;
+    for (const auto& item : domain::items_of(bought_in(booked_)))
+      if (shares.contains({false, 0}) && item.includes.tax_rate == 0 && item.category < ids.size())
+        if (const auto* category = domain::find_by_id(event_.categories, ids[item.category]))
+          texts.insert(domain::tax_in_category(event_, *category).exemption);
+    return texts;
+  }
+
+  void add_notes() {
+    for (const auto& text : exemptions())
+      paragraph(text, {});
+    if (booked_.booking.account.mode == domain::account_mode::test)
+      paragraph(words_("Test payment: no money was moved.", "테스트 결제입니다. 실제 금액은 청구되지 않았습니다."),
+                {.is_bold = true});
+    if (!event_.seller.terms.empty())
+      paragraph(words_("Terms", "이용약관") + ": " + event_.seller.terms, small_print);
+  }
+
+  const document_words& words_;
+  const domain::event_definition& event_;
+  const domain::booking_tickets& booked_;
+  const sales_receipt& receipt_;
+  std::string title_;
+  logo_image logo_ = logo_of(event_);
+  pdf_writer pdf_;
+  double y_ = left;
+};
+
+} // namespace
+
+std::vector<sales_receipt> receipts_of(const domain::booking_tickets& booked) {
+  const auto& booking = booked.booking;
+  bool is_invoiced =
+      booking.box_office && booking.box_office->paid_by == domain::tender::invoice; // and perhaps not paid
+  if (booked.tickets.empty() || booking.amount <= 0 || booking.method == domain::payment_method::external ||
+      is_invoiced)
+    return {};
+  auto statement = domain::statement_of(bought_in(booked), booking.amount, booking.refunds);
+  std::vector<sales_receipt> receipts;
+  auto add = [&](std::uint32_t refund, wall_time at, domain::taxed_amount amount,
+                 const std::vector<domain::priced_part>& items) {
+    // The same total can consist of other parts, after an exchange or an earlier refund of an amount.
+    auto is_share = [&amount](const domain::amount_share& s) {
+      auto found = amount.shares.find({s.is_fee, s.tax_rate});
+      return found != amount.shares.end() && found->second == s.amount;
+    };
+    bool is_itemised =
+        domain::price_of(items) == amount.gross() && std::ranges::all_of(domain::shares_of(items), is_share);
+    receipts.push_back({refund, domain::receipt_number_of(booking.reservation, refund), at, std::move(amount),
+                        is_itemised ? items : std::vector<domain::priced_part>{}});
+  };
+  add(0, paid_at(booked), std::move(statement.payment), bought_in(booked));
+  for (std::size_t i = 0; i < booking.refunds.size(); ++i)
+    if (const auto& refund = booking.refunds[i]; refund.amount > 0 && refund.state <= domain::refund_state::succeeded)
+      add(refund.number, refund.created, std::move(statement.refunds[i]), refund.parts);
+  return receipts;
+}
+
+std::string receipt_pdf(const document_words& words, const domain::booking_tickets& booked,
+                        const sales_receipt& receipt) {
+  return receipt_printer{words, booked, receipt}.print();
+}
+
+} // namespace sluice::tickets

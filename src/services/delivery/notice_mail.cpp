@@ -1,0 +1,121 @@
+#include "services/delivery/notice_mail.hpp"
+
+#include "base/core/text/markup.hpp"
+#include "domain/billing/booking_number.hpp"
+#include "formats/tickets/qr_code.hpp"
+#include "formats/tickets/sales_receipt.hpp"
+#include "formats/tickets/ticket_sheet.hpp"
+
+#include <algorithm>
+
+namespace sluice::delivery {
+
+namespace {
+
+/// Plain text with its line breaks, and its URLs as links.
+std::string text_as_html(std::string_view text) {
+  std::string html;
+  while (!text.empty()) {
+    auto word = text.substr(0, text.find_first_of(" \n"));
+    if (word.starts_with("https://") || word.starts_with("http://")) {
+      word = word.substr(0, word.find_last_not_of(".,;:!?)") + 1);
+      auto url = markup_escaped(word);
+      html.append(R"(<a style="word-break:break-all" href=")").append(url).append("\">").append(url).append("</a>");
+    } else if (word.empty()) {
+      word = text.substr(0, 1);
+      html += word == "\n" ? "<br>\n" : " ";
+    } else {
+      html += markup_escaped(word);
+    }
+    text.remove_prefix(word.size());
+  }
+  return html;
+}
+
+/// Mail programs differ in what else they show.
+std::string logo_file_name(const tickets::logo_image& logo) {
+  for (std::string_view type : {"png", "jpeg", "gif"})
+    if (logo.media_type.ends_with(type))
+      return "logo." + std::string{type};
+  return {};
+}
+
+std::string html_heading(const tickets::document_words& words, mail_message& mail) {
+  const auto& event = words.definition();
+  auto html = R"(<div style="border-top:6px solid )" + std::string{words.colour()} +
+              R"(;padding:16px 0;font-size:18px;font-weight:bold">)";
+  auto logo = tickets::logo_of(event);
+  if (auto name = logo_file_name(logo); !name.empty()) {
+    html += R"(<img alt="" height="40" style="vertical-align:middle;margin-right:12px" src="cid:)" + name + "\">";
+    mail.images.push_back({std::move(name), std::move(logo.media_type), std::move(logo.bytes)});
+  }
+  return html + markup_escaped(event.organiser.name) + "</div>\n";
+}
+
+std::string html_ticket(const tickets::printed_ticket& ticket, bool has_image, mail_message& mail) {
+  auto html =
+      R"(<div style="border:1px solid #ccc;border-radius:8px;margin:16px 0;padding:16px;text-align:center"><b>)" +
+      markup_escaped(ticket.place) + "</b><br>" + markup_escaped(ticket.tariff) + "<br>";
+  if (has_image) {
+    auto name = "qr-" + std::to_string(mail.images.size()) + ".png";
+    html += R"(<img alt="QR" width="220" height="220" src="cid:)" + name + "\"><br>";
+    mail.images.push_back({std::move(name), "image/png", tickets::qr_png(ticket.qr_text)});
+  }
+  return html + R"(<b style="font-size:18px">)" + ticket.short_code + "</b></div>\n";
+}
+
+std::vector<tickets::printed_ticket> enclosed_tickets(const notice& what, const tickets::document_words& words,
+                                                      const mail_enclosures& enclosed) {
+  if (!what.has_tickets || !enclosed.booked || enclosed.ticket_secret.empty())
+    return {};
+  tickets::ticket_signer signer{enclosed.ticket_secret};
+  auto all = tickets::printed_tickets(words, *enclosed.booked, signer, enclosed.public_url, mailed_tickets_max + 1);
+  return all.size() > mailed_tickets_max ? std::vector<tickets::printed_ticket>{} : all;
+}
+
+void attach_receipt(const notice& what, const tickets::document_words& words, const domain::booking_tickets& booked,
+                    mail_message& mail) {
+  for (const auto& receipt : tickets::receipts_of(booked))
+    if (receipt.refund == what.receipt)
+      mail.attachments.push_back(
+          {"receipt-" + receipt.number + ".pdf", "application/pdf", tickets::receipt_pdf(words, booked, receipt)});
+}
+
+} // namespace
+
+mail_message mail_of(const notice& what, const domain::placed_event& event, const mail_enclosures& enclosed) {
+  const auto& d = event.definition;
+  tickets::document_words words{event, d.notices};
+  mail_message mail{what.user, what.subject, what.text};
+  mail.reply_to = d.seller.email;
+  mail.sender_name = d.organiser.name;
+  auto printed = enclosed_tickets(what, words, enclosed);
+  if (!printed.empty())
+    mail.attachments.push_back({"tickets-" + domain::booking_number_of(enclosed.booked->booking.reservation) + ".pdf",
+                                "application/pdf", tickets::tickets_pdf(words, *enclosed.booked, printed)});
+  if (enclosed.booked && what.receipt)
+    attach_receipt(what, words, *enclosed.booked, mail);
+  if (printed.empty() && d.organiser.colour.empty() && d.organiser.logo.empty())
+    return mail;
+  auto signature = signature_of(words);
+  mail.text.resize(mail.text.size() - (mail.text.ends_with(signature) ? signature.size() : 0));
+  mail.html =
+      R"(<!doctype html><html lang=")" + std::string{words.language_tag()} +
+      R"("><meta name="viewport" content="width=device-width"><body style="margin:0;background:#fff;color:#111">)"
+      R"(<div style="max-width:600px;margin:0 auto;padding:16px;font:16px/1.5 sans-serif">)" +
+      html_heading(words, mail) + text_as_html(mail.text);
+  if (!printed.empty())
+    mail.text += "\n" +
+                 words("Show the attached tickets at the door, or give these codes:",
+                       "입장하실 때 첨부된 티켓을 보여 주시거나 아래 코드를 말씀해 주세요.") +
+                 "\n";
+  for (const auto& ticket : printed) {
+    mail.text += tickets::joined_texts({ticket.place, ticket.short_code}, ": ") + "\n";
+    mail.html += html_ticket(ticket, printed.size() <= shown_tickets_max, mail);
+  }
+  mail.text += signature;
+  mail.html += R"(<div style="color:#555;font-size:13px">)" + text_as_html(signature) + "</div></div></body></html>\n";
+  return mail;
+}
+
+} // namespace sluice::delivery

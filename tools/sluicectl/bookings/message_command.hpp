@@ -1,0 +1,16 @@
+// sluicectl message: a mail to the holders of an event's bookings.
+#pragma once
+
+#include "sluicectl/cli/admin_api.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <functional>
+
+namespace sluice::ctl {
+
+/// `run` is set to the command once it is parsed.
+void add_message_command(CLI::App& app, const settings& common, std::function<void()>& run,
+                         const CLI::Validator& is_id);
+
+} // namespace sluice::ctl
