@@ -165,13 +165,10 @@ std::string printed_seats_in(const json::document& r) {
   std::string text;
   if (const auto* seats = r.find("seats"))
     for (const auto& seat : seats->items)
-      if (auto place = text_in(seat, "place"); !place.empty())
-        text.append(text.empty() ? "" : "; ")
-            .append(place)
-            .append(", row ")
-            .append(text_in(seat, "row"))
-            .append(", seat ")
-            .append(text_in(seat, "number"));
+      text.append(text.empty() ? "row " : "; row ")
+          .append(text_in(seat, "row"))
+          .append(", seat ")
+          .append(text_in(seat, "number"));
   return printable(text);
 }
 

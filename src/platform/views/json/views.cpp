@@ -506,11 +506,8 @@ void write_parts(json::json_writer& w, const plan_view& plan, const std::vector<
       if (seat.seat >= block.seats.size())
         continue;
       const auto& placed = block.seats[seat.seat];
-      w.begin_object().field("id", placed.id).field("block", block.id).field("place", plan.place_name(part.block));
-      w.field("row", placed.row)
-          .field("number", placed.number)
-          .field("category", category_id(plan, seat.category))
-          .field("price", seat.price);
+      w.begin_object().field("id", placed.id).field("block", block.id).field("row", placed.row);
+      w.field("number", placed.number).field("category", category_id(plan, seat.category)).field("price", seat.price);
       w.end_object();
     }
   }

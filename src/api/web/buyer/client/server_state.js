@@ -19,7 +19,7 @@ import * as store from './store.js';
  */
 export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas, organiser }, order, token) {
   const own = new Set(itemsOf(order).flatMap((item) => [item.area, item.block, item.category]));
-  const used = (/** @type {Named[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.name }));
+  const used = (/** @type {(Named & {place?: string})[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.place ?? one.name }));
   store.keepBooking({
     id: order.reservationId,
     order,

@@ -242,9 +242,10 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       await stock.start();
       if (signal.aborted || !stock.plan) return show();
       const mark = (/** @type {Seat} */ seat) => (choice.has(seat.id) ? 'chosen' : isGiven(seat.id) || known.booked.some((item) => item.seat === seat.id) ? 'own' : null);
+      const marked = () => [...choice.seats(), ...given, ...known.booked].flatMap((item) => item.seat ?? []);
       const price = (/** @type {string} */ id) => typesFor(event, [id], known.groups)[0]?.prices[id] ?? byId(event.categories, id)?.price;
       best = bestSeats(selection, { categories: stock.categoriesOnSale(), hasWheelchair: stock.plan.hasWheelchair });
-      map = new SeatMap(event, stock, { signal, mark, toggle, price, seat: choice.seats()[0]?.seat });
+      map = new SeatMap(event, stock, { signal, mark, marked, toggle, price, seat: choice.seats()[0]?.seat });
       if (takesItems(event)) hall.append(best.node, el('h2', { class: 'or', text: t`Or choose on the map` }));
       hall.append(map.node, lists);
       offerLists(stock.plan.categories);

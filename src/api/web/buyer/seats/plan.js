@@ -92,14 +92,11 @@ export class Plan {
     this.places = places.flatMap((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock) ?? []);
     /** @type {Shape[]} */
     this.shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
-    /** @type {Map<string, Seat>} */
-    this.byId = new Map();
-    const [categories, kinds] = [new Set(), new Set()];
-    for (const seat of this.seats) {
-      this.byId.set(seat.id, seat);
-      categories.add(seat.category);
-      kinds.add(seat.kind);
-    }
+    /** @type {Map<string, Seat> | null} */
+    this.index = null;
+    const rows = written.blocks.flatMap((/** @type {any} */ block) => block.rows);
+    const categories = new Set(rows.flatMap((/** @type {any} */ row) => row.categories ?? row.category));
+    const kinds = new Set(['wheelchair', 'companion'].filter((kind) => rows.some((/** @type {any} */ row) => row[kind]?.length)));
     /** @type {string[]} */
     this.categories = [...categories];
     /** @type {Set<string>} */
@@ -110,11 +107,19 @@ export class Plan {
     const extent = Math.max(seated.right - seated.left, seated.bottom - seated.top, 10 * seatSize);
     const margin = Math.max(2 * seatSize, extent / 36); // room for a line of text when the whole hall is shown
     const { x, y } = this.focal;
-    const isClear = contains(grown(seated, extent / 2), this.focal) && !this.seats.some((seat) => Math.abs(seat.x - x) < 2.5 * seatSize && Math.abs(seat.y - y) < 2.5 * seatSize);
+    const isClear = contains(grown(seated, extent / 2), this.focal) && !coversSeats(this.places, { x, y, angle: 0 }, 4.2 * seatSize, 4.2 * seatSize);
     const isMarked = isClear && !this.shapes.some((shape) => shape.isStage);
     /** Where the front is marked if no stage is drawn. A focal point among the seats, or far from them, is no front. */
     this.front = isMarked ? { x, y: y < seated.top ? Math.min(y, seated.top - 1.5 * margin) : y } : null;
     this.box = grown(boxOf([...cornersOf(seated), ...(this.front ? [this.front] : []), ...this.shapes.flatMap(extentOf)]), margin);
+  }
+
+  /** Made when it is first needed, since that takes a slow phone long for a stadium. */
+  get byId() {
+    if (this.index) return this.index;
+    this.index = new Map();
+    for (const seat of this.seats) this.index.set(seat.id, seat);
+    return this.index;
   }
 
   /** @param {Seat} seat */

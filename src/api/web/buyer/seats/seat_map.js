@@ -19,6 +19,7 @@ import { seatPixels, Viewport } from './viewport.js';
  * @typedef {object} Options
  * @property {AbortSignal} signal
  * @property {(seat: Seat) => string | null | undefined | false} [mark] 'chosen' or 'own', instead of the seat's status
+ * @property {() => string[]} [marked] the ids of the seats that have a mark
  * @property {(seat: Seat, look: string) => void} [toggle] the buyer pressed a seat, whatever its status
  * @property {(category: string) => number} [price] by default the category's
  * @property {string} [seat] whose place to show first
@@ -142,11 +143,12 @@ export class SeatMap {
   /** @param {Place} place */
   offerOf(place) {
     let available = 0;
+    let last = '';
     const ids = new Set();
     for (const seat of place.seats) {
       if (!this.stock.isAvailableAt(seat.index)) continue;
       ++available;
-      ids.add(seat.category);
+      if (seat.category !== last) ids.add((last = seat.category));
     }
     const offered = [...ids].flatMap((id) => this.categories.get(id) ?? []);
     offered.sort((a, b) => a.amount - b.amount);
@@ -162,11 +164,17 @@ export class SeatMap {
    * @param {Element} target
    */
   seatAt(pixel, target) {
-    const hit = this.plan.byId.get(target.getAttribute('data-seat') ?? '');
+    const hit = this.seatOf(target);
     if (hit || target.closest('.row-names')) return hit;
     const point = this.view.pointAt(pixel);
     const seat = nearest(this.seats.cells.keys(), point);
     return seat && distance(seat, point) < 0.7 * seatSize ? seat : undefined;
+  }
+
+  /** @param {Element} target */
+  seatOf(target) {
+    const id = target.getAttribute('data-seat');
+    return [...this.seats.cells.keys()].find((seat) => seat.id === id);
   }
 
   /** @param {Element} target */
@@ -193,7 +201,7 @@ export class SeatMap {
 
   paintMarks() {
     if (this.view.showsSeats) return;
-    const marked = this.plan.seats.filter((seat) => this.options.mark?.(seat));
+    const marked = (this.options.marked?.() ?? []).flatMap((id) => this.plan.byId.get(id) ?? []);
     this.marks.setAttribute('d', dotsPath(marked));
   }
 
@@ -250,7 +258,7 @@ export class SeatMap {
 
   /** The first view: the whole hall, unless the buyer has chosen a seat already. */
   open() {
-    const seat = this.plan.byId.get(this.options.seat);
+    const seat = this.options.seat && this.plan.byId.get(this.options.seat);
     if (seat && this.view.seatPixels < seatPixels.touchable) this.showPlace(this.plan.placeOf(seat), seat);
   }
 
@@ -346,7 +354,7 @@ export class SeatMap {
 
   /** @param {Element} target */
   focused(target) {
-    const seat = this.plan.byId.get(target.getAttribute('data-seat') ?? '');
+    const seat = this.seatOf(target);
     const place = this.view.showsSeats ? undefined : this.placeOf(target);
     if (seat) this.seats.setCurrent(seat);
     if (place) this.places.setCurrent(place);

@@ -8,6 +8,7 @@ import { follow } from '../client/stream.js';
 
 const pollEvery = 3_000;
 const statuses = ['AVAILABLE', 'HELD', 'CONFIRMED', 'BLOCKED']; // by code
+const offSale = statuses.indexOf('BLOCKED');
 
 /** @type {Plan | null} the last one that was loaded; the views of a purchase share it */
 let lastPlan = null;
@@ -109,11 +110,12 @@ export class Stock {
 
   /** @param {number} index of a seat in the plan */
   isOffSaleAt(index) {
-    return this.codes[index] === 3;
+    return this.codes[index] === offSale;
   }
 
   /** A category of which no seat is on sale, such as the fire brigade's, is no offer. */
   categoriesOnSale() {
+    if (!this.codes.includes(offSale)) return this.plan.categories;
     const ids = new Set();
     for (const seat of this.plan.seats) if (!this.isOffSaleAt(seat.index)) ids.add(seat.category);
     return [...ids];
