@@ -89,7 +89,7 @@ export class Plan {
     // A node of version 0.3 sends neither places nor shapes.
     const places = written.places ?? written.blocks.map((/** @type {any} */ b) => ({ id: b.id, name: b.name, blocks: [b.id] }));
     /** @type {Place[]} */
-    this.places = places.flatMap((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock) ?? []);
+    this.places = places.map((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock)).filter(Boolean);
     /** @type {Shape[]} */
     this.shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
     /** @type {Map<string, Seat> | null} */

@@ -23,7 +23,7 @@ function downloadButton(text, path, { token, signal, box, name }) {
     box.clear();
     const response = await fetch(api.absolute(path), { signal, headers: { 'X-Queue-Token': token } }).catch(() => null);
     // A hotspot's page is no file.
-    const file = response?.ok && !/html/.test(response.headers.get('Content-Type')) && (await response.blob().catch(() => null));
+    const file = response?.ok && !/html/.test(response.headers.get('Content-Type')) && (await response.blob().catch(() => {}));
     busy(node, false);
     if (!file) return signal.aborted || box.show({ text: t`The file could not be loaded.`, next: t`Try again in a moment.` });
     const href = URL.createObjectURL(file);
