@@ -12,7 +12,7 @@ import unittest
 import harness
 import webdriver
 from programs import PROGRAMS, free_port
-from stack import Stack
+from stack import Stack, http
 
 OUTPUT = pathlib.Path(os.environ.get("SLUICE_TEST_OUTPUT") or PROGRAMS.parent / "test-output" / "browser")
 CONTRAST = (pathlib.Path(__file__).parent / "contrast.js").read_text()
@@ -171,6 +171,14 @@ class PageTest(PageSteps):
         self.stack.put_event(**self.file)
         self.browser.open("about:blank")
         self.browser.open(f"{self.stack.url}/#/event/{self.event}")
+
+    def join(self, name="ada@example.org"):
+        """If the sale has filled up since the page was opened, first waits until the page offers the queue."""
+        self.wait_phase()
+        status = http("GET", f"{self.stack.url}/api/v1/events/{self.event}/status")[1]
+        if status.get("waitingUsers") or status.get("activeUsers", 0) >= status.get("maxActiveUsers", 1):
+            self.browser.wait(lambda: self.browser.run("return !document.querySelector('#name')?.parentNode.hidden"), "the form for the queue")
+        super().join(name)
 
     def change(self, **more):
         self.file.update(more)
