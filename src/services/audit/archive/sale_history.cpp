@@ -22,14 +22,16 @@ namespace {
 struct named_place {
   std::string id;
   std::string name;
+  std::string name_in_block; // without its floor and section
 
   named_place(const views::plan_view& plan, const domain::placed_block& b)
-      : id{b.id}, name{plan.place_name(b.number)} {}
+      : id{b.id}, name{plan.place_name(b.number)}, name_in_block{b.name.empty() ? b.id : b.name} {}
 
   named_place(const views::plan_view& plan, const domain::placed_block& b, const domain::placed_seat& s)
-      : id{s.id}, name{plan.place_name(b.number) + '-' + s.row + '-' + s.number} {}
+      : id{s.id}, name{plan.place_name(b.number) + '-' + s.row + '-' + s.number},
+        name_in_block{(b.name.empty() ? b.id : b.name) + '-' + s.row + '-' + s.number} {}
 
-  bool is(const std::string& word) const { return word == id || word == name; }
+  bool is(const std::string& word) const { return word == id || word == name || word == name_in_block; }
 };
 
 std::vector<named_place> places_of(const reconciliation::booking& b, const views::plan_view& plan) {
