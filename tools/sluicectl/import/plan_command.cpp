@@ -247,7 +247,7 @@ std::string misleading_ids_in(const domain::event_definition& d) {
         for (const auto& seat : row.seats)
           if ((seat.id + '-').find('-' + row.id + '-' + seat.number + '-') != std::string::npos)
             ++fitting;
-          else if (seat.id.find('~') == std::string::npos && ++others == 1)
+          else if (seat.id.find('~') == std::string::npos && row.id.find(' ') == std::string::npos && ++others == 1)
             example = seat.id + " is row " + row.id + ", seat " + seat.number;
   if (others == 0 || fitting <= others)
     return {};
