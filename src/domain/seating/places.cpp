@@ -89,10 +89,24 @@ hall_place place_of_blocks(const event_definition& d, const section_definition& 
   return place_called(d, section, is_shard ? without_shard_suffix(label) : label, std::move(blocks));
 }
 
+std::string_view own_name(const placed_block& block) {
+  return block.name.empty() ? block.id : block.name;
+}
+
+/// Whether `text` consists of these pieces, in any letter case.
+bool spells(std::string_view text, std::initializer_list<std::string_view> pieces) {
+  auto is_same = [](char a, char b) { return ascii_lower_case(a) == ascii_lower_case(b); };
+  for (auto piece : pieces) {
+    if (!std::ranges::equal(text.substr(0, piece.size()), piece, is_same))
+      return false;
+    text.remove_prefix(piece.size());
+  }
+  return text.empty();
+}
+
 /// Of an area, or of a block that the definition no longer has.
 std::string name_outside_places(const placed_block& block) {
-  const auto& label = block.name.empty() ? block.id : block.name;
-  return block.area ? label : std::string{without_shard_suffix(label)};
+  return std::string{block.area ? own_name(block) : without_shard_suffix(own_name(block))};
 }
 
 } // namespace
@@ -125,6 +139,15 @@ std::vector<std::string> place_names(const placed_event& placed) {
     names.push_back(found != by_block.end() ? std::move(found->second) : name_outside_places(block));
   }
   return names;
+}
+
+bool is_called(std::string_view text, std::string_view place, const placed_block& block) {
+  return spells(text, {block.id}) || spells(text, {place}) || spells(text, {own_name(block)});
+}
+
+bool is_called(std::string_view text, std::string_view place, const placed_block& block, const placed_seat& seat) {
+  return spells(text, {seat.id}) || spells(text, {place, "-", seat.row, "-", seat.number}) ||
+         spells(text, {own_name(block), "-", seat.row, "-", seat.number});
 }
 
 std::vector<block_number> blocks_named(const placed_event& placed, std::string_view id, shared_id meaning) {

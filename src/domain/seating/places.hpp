@@ -26,6 +26,11 @@ std::string place_name(const placed_event& placed, const placed_block& block);
 /// The same for each of the event's blocks.
 std::vector<std::string> place_names(const placed_event& placed);
 
+/// Whether `text` names the block or area, in any letter case: by its id, its own name, or `place`, the name of its place.
+bool is_called(std::string_view text, std::string_view place, const placed_block& block);
+/// The same for a seat: its id, or NAME-ROW-NUMBER with either name of its block.
+bool is_called(std::string_view text, std::string_view place, const placed_block& block, const placed_seat& seat);
+
 /// What an id means that both a block and a section have.
 enum class shared_id : std::uint8_t { block, section };
 

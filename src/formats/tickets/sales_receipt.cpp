@@ -1,6 +1,7 @@
 #include "formats/tickets/sales_receipt.hpp"
 
 #include "domain/billing/booking_number.hpp"
+#include "domain/billing/receipt_rule.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/session/reservation.hpp"
@@ -207,10 +208,7 @@ private:
 
 std::vector<sales_receipt> receipts_of(const domain::booking_tickets& booked) {
   const auto& booking = booked.booking;
-  bool is_invoiced =
-      booking.box_office && booking.box_office->paid_by == domain::tender::invoice; // and perhaps not paid
-  if (booked.tickets.empty() || booking.amount <= 0 || booking.method == domain::payment_method::external ||
-      is_invoiced)
+  if (booked.tickets.empty() || booking.amount <= 0 || !domain::has_receipts(booking.method, booking.box_office))
     return {};
   auto statement = domain::statement_of(bought_in(booked), booking.amount, booking.refunds);
   std::vector<sales_receipt> receipts;

@@ -1,6 +1,7 @@
 #include "services/reports/ledger.hpp"
 
 #include "domain/billing/booking_number.hpp"
+#include "domain/billing/receipt_rule.hpp"
 
 #include <algorithm>
 
@@ -20,7 +21,7 @@ std::vector<ledger_line> ledger_of(const booking_history& history) {
   const auto& booking = history.booking();
   if (booking.amount <= 0)
     return {};
-  bool has_receipts = booking.method != domain::payment_method::external && history.payment() != "invoice";
+  bool has_receipts = domain::has_receipts(booking.method, booking.box_office);
   auto receipt = [&](std::uint32_t refund) {
     return has_receipts ? domain::receipt_number_of(booking.reservation, refund) : "";
   };

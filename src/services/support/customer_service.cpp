@@ -7,6 +7,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "domain/seating/places.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "services/support/search_terms.hpp"
 
@@ -20,23 +21,13 @@ constexpr std::size_t waiting_calls_max = 2'000; // a request makes one for each
 constexpr std::size_t history_events_max = 100;  // an export has all
 constexpr std::string_view no_history = "null";
 
-/// By id or as BLOCK-ROW-NUMBER, in any letter case. Event files can have put a seat into several blocks.
+/// Event files can have put a seat into several blocks.
 std::vector<rpc::seat_ref> seats_called(const views::plan_view& plan, const std::string& text) {
-  auto wanted = ascii_lower_case(text);
-  auto is_wanted = [&](const std::string& name) {
-    return name.size() == wanted.size() && ascii_lower_case(name) == wanted;
-  };
   std::vector<rpc::seat_ref> found;
-  for (const auto& block : plan.placed().blocks) {
-    auto prefix = plan.place_name(block.number) + '-';
-    if (!wanted.starts_with(ascii_lower_case(prefix)))
-      prefix = (block.name.empty() ? block.id : block.name) + '-';
-    bool has_prefix = wanted.starts_with(ascii_lower_case(prefix));
+  for (const auto& block : plan.placed().blocks)
     for (seat_index i = 0; i < block.seats.size(); ++i)
-      if (const auto& seat = block.seats[i];
-          is_wanted(seat.id) || (has_prefix && is_wanted(prefix + seat.row + '-' + seat.number)))
+      if (domain::is_called(text, plan.place_name(block.number), block, block.seats[i]))
         found.push_back({block.number, i});
-  }
   return found;
 }
 

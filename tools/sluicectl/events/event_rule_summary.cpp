@@ -60,9 +60,6 @@ void add_seat_lines(const domain::event_definition& d, std::vector<std::string>&
       lines.push_back(std::string{domain::seat_kind_words[kind]} + " seats: " + grouped(kinds.at(kind)));
   for (std::size_t i = 0; i < d.off_sale.size(); ++i)
     lines.push_back("seats off sale as " + d.off_sale[i].name + ": " + grouped(off_sale[i + 1]));
-  if (d.focal_point)
-    lines.push_back("the best seats are those nearest to [" + std::to_string(d.focal_point->x) + ", " +
-                    std::to_string(d.focal_point->y) + "]");
 }
 
 } // namespace

@@ -115,6 +115,8 @@ std::string summary_of(const domain::event_definition& d) {
     line("… and more");
   for (const auto& what : rule_summary(d))
     line(what);
+  if (const auto& point = d.focal_point)
+    line("the best seats are those nearest to [" + std::to_string(point->x) + ", " + std::to_string(point->y) + "]");
   return text;
 }
 

@@ -7,13 +7,11 @@
 #include "sluicectl/events/earlier_event.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
-#include "sluicectl/import/hall_arrangement.hpp"
+#include "sluicectl/import/hall_defaults.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
-#include "sluicectl/import/row_order.hpp"
 #include "sluicectl/import/seat_file.hpp"
 #include "sluicectl/import/section_split.hpp"
-#include "sluicectl/import/stage.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <cerrno>
@@ -236,25 +234,6 @@ void put_import_json(const plan_command& c, const imported_event& made) {
   put_line(summary);
 }
 
-/// Editors keep a seat's seat_guid, such as Stalls-A-7, when its row or number is changed. Empty: no id misleads.
-std::string misleading_ids_in(const domain::event_definition& d) {
-  std::int64_t fitting = 0;
-  std::int64_t others = 0;
-  std::string example;
-  for (const auto& section : d.sections)
-    for (const auto& block : section.blocks)
-      for (const auto& row : block.rows)
-        for (const auto& seat : row.seats)
-          if ((seat.id + '-').find('-' + row.id + '-' + seat.number + '-') != std::string::npos)
-            ++fitting;
-          else if (seat.id.find('~') == std::string::npos && row.id.find(' ') == std::string::npos && ++others == 1)
-            example = seat.id + " is row " + row.id + ", seat " + seat.number;
-  if (others == 0 || fitting <= others)
-    return {};
-  return grouped(others) + " seats have an id that suggests another seat: " + example +
-         "; in the console, choose seats by section and row";
-}
-
 void put_import_summary(const plan_command& c, const imported_event& made, const std::optional<earlier_event>& earlier,
                         const std::string& stage) {
   const auto& d = made.definition;
@@ -279,8 +258,7 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
   else
     tell(stage + (c.picture.empty() ? "; --picture FILE.svg draws the hall" : "; check it in " + c.picture));
   for (const auto& line : rule_summary(d))
-    if (!line.starts_with("the best seats")) // `stage` has said it
-      tell(line);
+    tell(line);
   if (std::ranges::any_of(d.buyer_groups, [](const auto& group) { return group.codes.empty() && group.claim.empty(); }))
     tell("give each buyer group `codes`, or a `claim` with `values`, in this file or in one that includes it");
   tell("prices: " + prices + (d.currency == import_options{}.currency ? " (--currency names another currency)" : ""));
@@ -324,56 +302,6 @@ struct import_source {
   std::function<built_import(const domain::event_definition& earlier)> build;
 };
 
-std::int64_t highest_price(const plan_command& c, const seating& seats) {
-  std::int64_t highest = 0;
-  for (const auto* prices : {&c.options.prices, &seats.prices})
-    for (const auto& [name, price] : *prices)
-      highest = std::max(highest, price);
-  return highest;
-}
-
-/// Keeps a category such as "Not available" off sale, unless it was given a price of its own.
-category_marks marks_for(const plan_command& c, seating& seats) {
-  auto marks = c.marks;
-  for (const auto& name : seats.categories) {
-    if (!names_off_sale(name) || c.options.prices.contains(name) || seats.prices.contains(name))
-      continue;
-    if (!c.options.default_price)
-      seats.prices[name] = highest_price(c, seats); // in case an operator releases a seat
-    if (std::ranges::count(marks.off_sale, match_key(name), match_key) > 0)
-      continue;
-    marks.off_sale.push_back(name);
-    seats.notes.push_back("the category '" + name +
-                          "' is kept off sale; to sell it, give it a --price in the first import");
-  }
-  return marks;
-}
-
-/// Settles the positions and the focal point, and says how.
-std::string orient_hall(const plan_command& c, seating& seats, const domain::event_definition& earlier) {
-  constexpr const char* fix = " (--focal-point X,Y names another point)";
-  if (arrange_hall(seats)) {
-    if (earlier.focal_point && !seats.focal_point)
-      seats.focal_point = front_of_first_rows(seats); // the earlier one was in other units
-    const auto& zone = seats.zones.front();
-    return "no positions and no stage in the file: the hall is drawn from its sections and rows, with " + zone.name +
-           ", row " + zone.rows[rows_from_front(zone.rows).front()].name + " at the front";
-  }
-  if (!c.focal_point.empty()) {
-    seats.focal_point = focal_point_from(c.focal_point);
-    return "the best seats are nearest to " + point_text(*seats.focal_point) + ", as --focal-point says";
-  }
-  for (const auto& [shape, zone] : seats.shapes)
-    if (shape.is_stage)
-      return "stage: '" + shape.label + "' at " + point_text(shape.centre()) + ", to which the best seats are nearest";
-  if (earlier.focal_point)
-    return "found no stage: the best seats stay nearest to " + point_text(*earlier.focal_point) + fix;
-  seats.focal_point = front_of_first_rows(seats);
-  return "found no stage: the best seats are nearest to " +
-         (seats.focal_point ? point_text(*seats.focal_point) + ", in front of the first rows" : "the top of the plan") +
-         fix;
-}
-
 import_source read_seat_source(const plan_command& c) {
   auto columns =
       columns_from(c.columns, column_role_named,
@@ -382,14 +310,13 @@ import_source read_seat_source(const plan_command& c) {
                    ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns, c.verbatim})
                    : read_pretix_plan(plan_in(c.plan));
   if (seats.errors.empty()) {
-    mark_categories(seats, marks_for(c, seats));
+    mark_categories(seats, marks_for(seats, c.marks, c.options));
     split_sections(seats, c.sections);
   }
-  if (!c.focal_point.empty())
-    focal_point_from(c.focal_point); // a mistake shows before a node is asked
+  auto focal_point = c.focal_point.empty() ? std::nullopt : std::optional{focal_point_from(c.focal_point)};
   import_source source{seats.name, seats.notes, seats.errors, {}};
-  source.build = [&c, seats = std::move(seats)](const auto& earlier) mutable {
-    auto stage = orient_hall(c, seats, earlier);
+  source.build = [&c, focal_point, seats = std::move(seats)](const auto& earlier) mutable {
+    auto stage = orient_hall(seats, focal_point, earlier);
     return built_import{build_event(seats, c.options, earlier), std::move(stage)};
   };
   return source;

@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/seating/places.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "services/audit/archive/moment_finder.hpp"
@@ -20,18 +21,17 @@ namespace {
 
 /// A seat or an area. Ids that were made from names in other scripts tell people nothing, so either finds it.
 struct named_place {
-  std::string id;
-  std::string name;
-  std::string name_in_block; // without its floor and section
+  const std::string& place;
+  const domain::placed_block& block;
+  const domain::placed_seat* seat = nullptr;
 
-  named_place(const views::plan_view& plan, const domain::placed_block& b)
-      : id{b.id}, name{plan.place_name(b.number)}, name_in_block{b.name.empty() ? b.id : b.name} {}
+  const std::string& id() const { return seat != nullptr ? seat->id : block.id; }
 
-  named_place(const views::plan_view& plan, const domain::placed_block& b, const domain::placed_seat& s)
-      : id{s.id}, name{plan.place_name(b.number) + '-' + s.row + '-' + s.number},
-        name_in_block{(b.name.empty() ? b.id : b.name) + '-' + s.row + '-' + s.number} {}
+  std::string name() const { return seat != nullptr ? place + '-' + seat->row + '-' + seat->number : place; }
 
-  bool is(const std::string& word) const { return word == id || word == name || word == name_in_block; }
+  bool is(const std::string& word) const {
+    return seat != nullptr ? domain::is_called(word, place, block, *seat) : domain::is_called(word, place, block);
+  }
 };
 
 std::vector<named_place> places_of(const reconciliation::booking& b, const views::plan_view& plan) {
@@ -41,10 +41,10 @@ std::vector<named_place> places_of(const reconciliation::booking& b, const views
       continue;
     const auto& block = plan.block(part.block);
     if (part.area)
-      all.emplace_back(plan, block);
+      all.push_back({plan.place_name(part.block), block});
     for (const auto& seat : part.seats)
       if (seat.seat < block.seats.size())
-        all.emplace_back(plan, block, block.seats[seat.seat]);
+        all.push_back({plan.place_name(part.block), block, &block.seats[seat.seat]});
   }
   return all;
 }
@@ -53,7 +53,7 @@ std::vector<named_place> places_of(const reconciliation::booking& b, const views
 result<const domain::placed_block*> block_called(const views::plan_view& plan, const std::string& word) {
   std::map<std::string, const domain::placed_block*> by_id; // the newest of each
   for (const auto& block : plan.placed().blocks)
-    if (block.id == word || named_place{plan, block}.is(word))
+    if (domain::is_called(word, plan.place_name(block.number), block))
       by_id[block.id] = &block;
   if (by_id.empty())
     return error{errc::block_unknown, "the event never had a block or area with this id or name"};
@@ -77,10 +77,10 @@ void write_booking(json::json_writer& w, const reconciliation::booking& b, const
       .begin_array();
   auto places = places_of(b, plan);
   for (const auto& p : places)
-    w.string(p.id);
+    w.string(p.id());
   w.end_array().key("placeNames").begin_array();
   for (const auto& p : places)
-    w.string(p.name);
+    w.string(p.name());
   w.end_array();
   bool is_named = std::ranges::all_of(r.parts, [&](const auto& part) { return plan.has(part.block); });
   if (is_named && views::needs_items(plan, r.parts))
@@ -124,10 +124,10 @@ std::optional<archive::numbers> with_place(const archive& all, const views::plan
     found.merge(all.of_seat(block, seat));
   };
   for (const auto& block : plan.placed().blocks) {
-    if (block.area && named_place{plan, block}.is(word))
+    if (block.area && domain::is_called(word, plan.place_name(block.number), block))
       add(block.number, 0);
     for (seat_index i = 0; i < block.seats.size(); ++i)
-      if (named_place{plan, block, block.seats[i]}.is(word))
+      if (domain::is_called(word, plan.place_name(block.number), block, block.seats[i]))
         add(block.number, i);
   }
   return is_known ? std::optional{std::move(found)} : std::nullopt;
