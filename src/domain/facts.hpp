@@ -277,16 +277,22 @@ struct refund_moved {
 struct payment_noted {
   reservation_id reservation;
   std::string user;   // the owner, from here on
-  std::string what;   // "redirected", "rejected", "disputed", "dispute_won", "dispute_lost" or "assigned"
+  std::string what;   // "redirected", "rejected", "disputed", "dispute_won", "dispute_lost", "assigned",
+                      // "rebooked", "rebooking_failed" or "rebooking_resolved"
   std::string detail; // of "rejected": what did not match the reservation; of "assigned": the operator's reason
   std::string by = {};
   provider_ref ref = {};
   std::int64_t amount = 0; // of "dispute_lost": what all lost disputes have taken; 0: not known. Since feature level 6
+  std::optional<reservation_id> replaces = std::nullopt; // of a rebooking; likewise
 
   static constexpr std::uint32_t wire_number = 19;
 
+  /// In the feed.
+  std::string type() const { return (what == "assigned" || replaces ? "reservation." : "payment.") + what; }
+
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.user)(3, m.what)(4, m.detail)(5, m.by).unless(provider_ref{}, 6, m.ref)(7, m.amount);
+    f(8, m.replaces);
   }
 };
 

@@ -132,6 +132,10 @@ constexpr std::uint32_t places_level = 6;
 constexpr std::uint32_t billing_level = 6;
 /// Messages to holders; notices of a changed venue; a postponement undoes check-ins.
 constexpr std::uint32_t announcements_level = 6;
+/// Previews, overrides, places kept off sale, cash that is owed, and a shop's late orders.
+constexpr std::uint32_t counter_level = 6;
+/// A booking can replace items of another.
+constexpr std::uint32_t rebooking_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

@@ -52,10 +52,11 @@ struct placed_block {
   std::vector<std::string> sold_as{}; // of an area: other names that tickets for its places bear
   std::uint32_t kept = 0;             // of an area: places that are somebody's beyond its capacity
   std::uint32_t since = 0;            // of an area: the revision that has it, or took it out
+  std::uint32_t off_sale = 0;         // of an area: places that an operator has withheld; since feature level 6
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.id)(3, m.name)(4, m.section)(5, m.area)(6, m.category)(7, m.capacity)(8, m.retired);
-    f(9, m.seats)(10, m.sold_as)(11, m.kept)(12, m.since);
+    f(9, m.seats)(10, m.sold_as)(11, m.kept)(12, m.since)(240, m.off_sale);
   }
 
   friend bool operator==(const placed_block&, const placed_block&) = default;
@@ -157,6 +158,10 @@ struct board_update {
   std::uint32_t list_offered = 0;             // likewise, that have an offer
   type_counts types_taken = {};               // current for the ticket types that have a quota
   std::uint64_t checked_in = 0;               // tickets; since feature level 5
+  // The rest since feature level 6.
+  std::uint32_t payouts_due = 0;       // refunds of box office bookings that are OWED
+  std::int64_t payout_amount = 0;      // their sum
+  std::uint32_t rebookings_failed = 0; // and not resolved
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -173,7 +178,7 @@ struct board_update {
     f(42, m.cancellation)(43, m.admission_cap)(44, m.raffle_was_closed);
     f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns)(100, m.types_taken);
     f(120, m.list_waiting)(121, m.list_offered);
-    f(160, m.checked_in);
+    f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

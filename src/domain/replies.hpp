@@ -78,11 +78,13 @@ struct hold_reply {
   wall_time expires{};
   std::int64_t expires_in_ms = 0;
   bool is_offer = false; // from a waiting list
+  std::optional<replaced_items> replaces = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 5;
 
   static void fields(auto& m, auto& f) {
     f(1, m.hold)(2, m.parts)(3, m.amount)(4, m.currency)(5, m.expires)(6, m.expires_in_ms)(120, m.is_offer);
+    f(240, m.replaces);
   }
 
   friend bool operator==(const hold_reply&, const hold_reply&) = default;
@@ -111,6 +113,7 @@ struct reservation_reply {
   dispute_state dispute{};
   bool restored = false; // rebuilt from the provider's or the shop's records after a restore
   std::optional<box_office_sale> box_office = std::nullopt;
+  std::optional<rebooking> replaces = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 6;
 
@@ -119,7 +122,7 @@ struct reservation_reply {
     f(8, m.created)(9, m.changed)(10, m.silent_since);
     f(11, m.method).unless(payment_account{}, 12, m.account).unless(provider_ref{}, 13, m.ref)(14, m.redirect_url);
     f(15, m.pay_before)(16, m.continue_url)(17, m.order_id)(18, m.refunds)(19, m.dispute)(20, m.restored);
-    f(215, m.box_office);
+    f(215, m.box_office)(240, m.replaces);
   }
 
   friend bool operator==(const reservation_reply&, const reservation_reply&) = default;
@@ -224,6 +227,6 @@ using reply =
     large_variant<std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply,
                                reservations_reply, event_reply, registered_reply, joined_reply, consumers_reply,
                                owner_reply, tickets_reply, scan_reply, contact_reply, owners_reply, waiting_list_reply,
-                               erasure_reply, retention_reply, obstacles_reply, erasure_listed>>;
+                               erasure_reply, retention_reply, obstacles_reply, erasure_listed, change_preview>>;
 
 } // namespace sluice::domain

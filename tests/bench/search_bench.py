@@ -2,7 +2,7 @@
 
     tests/e2e/run search_bench [--events 2000] [--bookings 1000000] [--searches 50]
 
-sluice-bench fills the node with free bookings: a twentieth in many small events, and the rest in a few large ones, which sell much faster.
+sluice-bench fills the node with free bookings, each with a name and an address: a twentieth in many small events, and the rest in a few large ones, which sell much faster.
 Customers with every kind of id book before and after that.
 The searches run again after a restart, with cold caches. Exits with 1 if a search takes 200 ms or more."""
 import argparse
@@ -23,11 +23,13 @@ def book_known(node, numbers):
     """For each customer, the searches that must find them, by kind."""
     for n in numbers:
         buyer, seat = Customer(node, EVENT, f"known-{n}").enter(), f"A-{n + 1}-1"
-        paid = buyer.try_pay(buyer.hold(seat), {"method": "card", "card": "4242424242424242", "email": f"known-{n}@example.com"}, wait=20)
+        paid = buyer.try_pay(buyer.hold(seat), {"method": "card", "card": "4242424242424242", "email": f"known-{n}@example.com",
+                                                "name": f"Zoë Marchetti{n}x"}, wait=20)
         reservation = paid.json["reservationId"]
         code = node.admin("GET", f"/reservations/{reservation}/tickets")["tickets"][0]["shortCode"]
         yield buyer.user, {"user id": {"query": buyer.user}, "e-mail": {"query": f"Known-{n}@Example.com"}, "reservation": {"query": reservation},
-                           "short code": {"query": code}, "seat": {"query": seat, "event": EVENT}}
+                           "short code": {"query": code}, "seat": {"query": seat, "event": EVENT},
+                           "part of name": {"query": f"chetti{n}x zoe", "partial": True}}
 
 
 def fill(node, events, bookings):
@@ -36,7 +38,7 @@ def fill(node, events, bookings):
         lines = node.client(node.key).get("/metrics").body.decode().splitlines()
         return int(sum(float(line.split()[-1]) for line in lines if line.startswith("sluice_sold")))
     began = time.monotonic()
-    bench = node.bench("journey", "--free", "--events-per-run", events, "--connections", 2048, "--warm-up", 0, "--seconds", 3600)
+    bench = node.bench("journey", "--free", "--contacts", "--events-per-run", events, "--connections", 2048, "--warm-up", 0, "--seconds", 3600)
     try:
         while bench.poll() is None and sold() < bookings:
             time.sleep(4)
@@ -70,6 +72,7 @@ def measure(when, node, known):
             assert [c["userId"] for c in told["customers"]] == [user], (body, told)
             times.setdefault(kind, []).append(took)
         times.setdefault("no match", []).append(timed(node, "search", {"query": "not-" + user})[0])
+        times.setdefault("common part", []).append(timed(node, "search", {"query": "uyer", "partial": True})[0])
     longest = max(map(max, times.values()))
     times["(history)"] = [timed(node, "history", {"userId": user})[0] for user, _ in known]
     times["(export)"] = [timed(node, "export", {"userId": known[0][0]})[0]]
@@ -80,7 +83,7 @@ def measure(when, node, known):
 
 
 def run(node, options):
-    node.put_event(definition(EVENT, rows=options.searches, seats=1, tickets=True, contact="optional"))
+    node.put_event(definition(EVENT, rows=options.searches, seats=1, tickets=True, contact="optional", buyerName="optional"))
     known = list(book_known(node, range(options.searches // 2)))
     large = max(1, options.events // 200)
     fill(node, options.events - large, options.bookings // 20)

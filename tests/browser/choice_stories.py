@@ -119,5 +119,6 @@ class Choosing(PageTest):
         self.stack.complete(self.event, inside)
         self.browser.find('.view-change .seat.chosen[data-seat="room-2-2"]')
         self.browser.press(".basket button", "Exchange")
+        self.browser.press("button", "Yes, exchange")
         self.at_step("booking")
         self.browser.wait_text("Row 2, seat 2")

@@ -9,6 +9,8 @@ from programs import PROGRAMS
 AXE = PROGRAMS.parent / "outside" / "node_modules" / "axe-core" / "axe.min.js"
 VIOLATIONS = """return axe.run({resultTypes: ['violations']}).then((result) =>
   result.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html.slice(0, 200)}: ${n.failureSummary}`)))"""
+KEEP_DOWNLOADS = "const real = URL.createObjectURL; URL.createObjectURL = (blob) => real(window.saved = blob);"
+TOP = "dialog[open]:last-of-type"  # a preview lies above the dialog that it came from
 DESKTOP, PHONE = (1280, 900), (375, 740, True)
 
 
@@ -50,7 +52,7 @@ class ConsoleTest(unittest.TestCase):
         self.browser.find(".view:not(:empty)")
 
     def confirm(self):
-        self.browser.click("dialog[open] button[type=submit]")
+        self.browser.click(f"{TOP} button[type=submit]")
         self.browser.wait(lambda: not self.browser.all("dialog form"), "the dialog to close")
 
     def buttons(self, css="main"):

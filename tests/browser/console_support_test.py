@@ -2,7 +2,7 @@
 import json
 import re
 
-from console_case import ConsoleTest, main
+from console_case import KEEP_DOWNLOADS, TOP, ConsoleTest, main
 from programs import REPOSITORY
 from stack import CONCERT
 
@@ -15,7 +15,6 @@ window.fetch = async (url, options) => {
   window.fetch = real;
   throw new TypeError('lost');
 };"""
-KEEP_DOWNLOADS = "const real = URL.createObjectURL; URL.createObjectURL = (blob) => real(window.saved = blob);"
 
 
 class Support(ConsoleTest):
@@ -25,6 +24,14 @@ class Support(ConsoleTest):
         _, admission = self.stack.enter(event, user)
         hold = self.stack.hold(event, admission, {"seats": list(seats)})[1]["holdId"]
         return self.stack.pay(event, admission, hold, {"method": "card", "card": card, "email": email or f"{user}@example.com"})[1]["reservationId"]
+
+    def preview(self, within="dialog"):
+        self.browser.press(f"{within} button", "…")
+        self.browser.find(".counter-preview")
+
+    def commit(self, reason=""):
+        self.browser.type(f"{TOP} input[name=reason]", reason)
+        self.confirm()
 
     def search(self, text, language="en"):
         self.browser.type("input[name=query]", text)
@@ -42,11 +49,12 @@ class Support(ConsoleTest):
 
         self.browser.press("button", "Refund")
         self.browser.click("dialog input[name=item-1]")
-        self.browser.type("dialog input[name=reason]", "<b>cannot come</b>")
+        self.preview()
+        self.browser.type(f"{TOP} input[name=reason]", "<b>cannot come</b>")
         self.look("support-refund")
         self.browser.run(LOSE_AN_ANSWER)
-        self.browser.click("dialog[open] button[type=submit]")
-        self.browser.wait_text("The node does not answer", "dialog")
+        self.browser.click(f"{TOP} button[type=submit]")
+        self.browser.wait_text("The node does not answer", TOP)
         self.confirm()
         self.browser.wait_text("Was refunded €89.00")
         self.assertIn("<b>cannot come</b> · by operator", self.browser.text())
@@ -54,20 +62,19 @@ class Support(ConsoleTest):
 
         self.browser.press("button", "Exchange")
         self.browser.click("dialog input[name=item-0]")
-        self.browser.type("dialog input[name=seats-0]", "Z-9-9")
-        self.browser.type("dialog input[name=reason]", "restricted view")
+        self.browser.type("dialog input[name=seats]", "Z-9-9")
         self.browser.click("dialog[open] button[type=submit]")
         self.browser.wait_text("This event has no such seat: Z-9-9.", "dialog")
-        self.browser.type("dialog input[name=seats-0]", "A-3-9")
-        self.browser.click("dialog[open] button[type=submit]")
-        self.browser.wait_text("Kept off sale: Floor, Block A, row 3, seat 9. An exchange cannot take such a seat.", "dialog")
-        self.browser.click("dialog select[name=row] option[value='3']")
-        self.browser.click("dialog input[value=A-3-9]")
-        self.browser.click("dialog input[value=A-3-3]")
+        self.browser.type("dialog input[name=seats]", "A-3-9")
+        self.preview()
+        self.browser.wait_text("Take what is kept off sale", TOP)
+        self.browser.press(f"{TOP} button", "Cancel")
+        self.browser.type("dialog input[name=seats]", "A-3-3")
         self.look("support-exchange")
-        self.confirm()
+        self.preview()
+        self.commit("restricted view")
         self.browser.wait_text("Exchanged Floor, Block A, row 1, seat 1 for Floor, Block A, row 3, seat 3")
-        self.assertIn("A-3-3", self.browser.text(".support-booking .facts"))
+        self.assertIn("A-3-3", self.browser.text(".counter-booking .facts"))
 
         self.browser.press("button", "Resend tickets")
         self.browser.type("dialog input[name=email]", "anne@example.com")
@@ -103,14 +110,16 @@ class Support(ConsoleTest):
     def test_the_box_office_books_for_a_guest(self):
         booked = self.sell("desk", "di", "A-1-1")
         self.open("/events/desk/box-office")
-        self.browser.click("input[value=A-1-2]")
-        self.assertFalse(self.browser.all("input[value=A-1-1]"), "a sold seat is not offered")
-        self.browser.click("select[name=place] option[value=B]")
-        self.browser.click("input[value=B-1-3]")
+        self.browser.click(".place-picker option[value=A]")
+        self.browser.click("[data-seat=A-1-1]")
+        self.browser.wait_text("Not free: Floor, Block A, row 1, seat 1.", "#toast")
+        self.browser.click("[data-seat=A-1-2]")
+        self.browser.click(".place-picker option[value=B]")
+        self.browser.click("[data-seat=B-1-3]")
         self.browser.type("input[name=name]", "Eve Park")
         self.browser.type("input[name=email]", "di@example.com")
         self.look("box-office")
-        self.browser.press("button", "Book")
+        self.preview("main")
         self.browser.wait_text("€153.00", "dialog")
         self.assertIn("Floor, Block A, row 1, seat 2; Floor, Block B, row 1, seat 3", self.browser.text("dialog"))
         self.look("box-office-total")
@@ -131,25 +140,26 @@ class Support(ConsoleTest):
         for where, total in (("best:front", "€267.00"), ("area:pit", "€105.00")):
             self.browser.click(f"option[value='{where}']")
             self.browser.type("input[name=quantity-1]", "2")
-            self.browser.press("button", "Book")
+            self.preview("main")
             self.browser.wait_text(total, "dialog")
             self.confirm()
             self.browser.wait_text(total)
             self.browser.press(*(("button", "Next booking") if where == "best:front" else ("a", "Open in Support")))
         self.browser.press("button", "Refund")
         self.browser.type("dialog input[name=item-1]", "1")
-        self.browser.type("dialog input[name=reason]", "ill")
-        self.confirm()
+        self.preview()
+        self.commit("ill")
         self.browser.wait_text("Returned Standing in front of the stage × 1 (Child)")
         self.browser.press("button", "Refund")
         self.browser.press("dialog button", "Select all")
-        self.browser.type("dialog input[name=reason]", "ill too")
         for typed, answer in (("7,000", "This amount cannot be read"), ("€1,070.00", "Enter an amount of at most")):
             self.browser.type("dialog input[name=amount]", typed)
             self.browser.click("dialog[open] button[type=submit]")
             self.browser.wait_text(answer, "dialog")
         self.browser.type("dialog input[name=amount]", "70,00 EUR")
-        self.confirm()
+        self.preview()
+        self.browser.click(f"{TOP} input[name=paidOut]")
+        self.commit("ill too")
         self.browser.wait_text("Was refunded €70.00")
         self.assertIn("The booking was cancelled", self.browser.text())
 
@@ -158,13 +168,12 @@ class Support(ConsoleTest):
         types = [{"id": "adult", "name": "Adult"}, {"id": "child", "name": "Child", "prices": {"stalls": 1000}}]
         self.stack.put_event(**{**CONCERT, "id": "priced", "categories": categories, "ticketTypes": types})
         self.open("/events/priced/box-office")
-        self.browser.type("input[name=seats-0]", "B-1-1, L-1-1")
-        self.browser.click("select[name=type] option[value='1']")
-        self.browser.click("input[value=A-1-1]")
-        self.browser.press("button", "Book")
-        self.browser.wait_text("Floor, Block A, row 1, seat 1: the ticket type Child is not sold there.")
-        self.browser.type("input[name=seats-1]", "B-1-2")
-        self.browser.press("button", "Book")
+        self.browser.type("input[name=seats]", "A-1-1, B-1-1, B-1-2, L-1-1")
+        offered = self.browser.run("return [...document.querySelectorAll('.counter-types select')].map((s) => [s.name, s.length])")
+        self.assertEqual(offered, [["type-A-1-1", 1], ["type-B-1-1", 2], ["type-B-1-2", 2]])
+        self.browser.click("select[name=type-B-1-2] option[value=child]")
+        self.browser.type("input[name=seats]", "B-1-1, B-1-2, L-1-1")
+        self.preview("main")
         self.browser.wait_text("€116.00", "dialog")
         self.confirm()
         self.browser.wait_text("€116.00")
@@ -172,19 +181,14 @@ class Support(ConsoleTest):
     def test_the_box_office_says_in_korean_why_a_seat_is_refused(self):
         self.sell("house", "hal", "A-1-1")
         self.open("/events/house/box-office", language="ko")
-        self.browser.type("input[name=seats-0]", "A-1-1")
-        self.browser.press("button", "예매")
-        self.browser.click("dialog[open] button[type=submit]")
-        self.browser.wait_text("빈 좌석이 아닙니다: Floor, Block A 1열 1번.", "dialog")
-        self.browser.press("dialog button", "취소")
-        self.browser.click("input[value=A-1-1]")
-        self.browser.click("select[name=row] option[value='3']")
-        self.browser.click("input[value=A-3-9]")
-        self.browser.press("button", "예매")
-        self.browser.wait_text("판매 보류 좌석입니다: Floor, Block A 3열 9번. 예매하려면 “판매 보류 좌석 허용”을 선택하세요.")
-        self.browser.click("input[name=offSale]")
-        self.browser.press("button", "예매")
-        self.confirm()
+        self.browser.type("input[name=seats]", "A-1-1")
+        self.browser.press("button", "미리 보기")
+        self.browser.wait_text("빈 좌석이 아닙니다: Floor, Block A 1열 1번.")
+        self.browser.type("input[name=seats]", "A-3-9")
+        self.preview("main")
+        self.browser.wait_text("판매 보류분 배정", "dialog")
+        self.browser.click("dialog input[name=offSale]")
+        self.commit("초대")
         self.browser.wait_text("예매 완료")
 
     def test_all_customers_with_an_address_are_exported_and_erased(self):

@@ -76,9 +76,11 @@ class SignIn(ConsoleTest):
 
 class Events(ConsoleTest):
     def upload(self, text, name="event.yaml", encoding="utf-8"):
-        file = World.folder / name
-        file.write_text(text, encoding)
-        self.browser.call("POST", f"/element/{self.browser.find('input[type=file]')}/value", {"text": str(file)})
+        (World.folder / name).write_text(text, encoding)
+        self.choose(World.folder / name)
+
+    def choose(self, *files):
+        self.browser.call("POST", f"/element/{self.browser.find('input[type=file]')}/value", {"text": "\n".join(map(str, files))})
 
     def test_search_and_paging(self):
         for n in range(53):
@@ -105,7 +107,7 @@ class Events(ConsoleTest):
         self.browser.wait_text("(line 9)")
         self.look("upload-mistake")
         self.upload("include: hall.yaml\n")
-        self.browser.wait_text("sluicectl event apply")
+        self.browser.wait_text("hall.yaml: choose that file too")
         self.upload(TALK.format(id="talk", price="49.00"), encoding="euc-kr")
         self.browser.wait_text("not UTF-8")
         self.upload(TALK.format(id="talk", price="49.00") + ONE_DATE)
@@ -126,6 +128,23 @@ class Events(ConsoleTest):
         self.look("upload-ko")
         self.upload(json.dumps(self.stack.admin("GET", "/events/talk")), "event.json")
         self.browser.wait_text("변경 없음")
+
+    def test_includes_come_with_the_file_or_after_it_and_a_colleagues_change_is_not_undone(self):
+        self.open("/events/upload")
+        self.upload("include: parts/talk.yaml\n" + ONE_DATE)
+        self.browser.wait_text("choose that file too")
+        self.upload(TALK.format(id="parts", price=900), "talk.yaml")
+        self.browser.wait_text("Would be created")
+        self.browser.press("button", "Apply…")
+        self.confirm()
+        (World.folder / "talk.yaml").write_text(TALK.format(id="parts", price=1200), "utf-8")
+        self.choose(World.folder / "talk.yaml", World.folder / "event.yaml")
+        self.browser.wait_text("Would change")
+        self.stack.admin("PUT", "/events/parts", {**self.stack.admin("GET", "/events/parts"), "limitPerUser": 3})
+        self.browser.press("button", "Apply…")
+        self.browser.wait_text("The event was changed after the dry run")
+        self.assertIn("/limitPerUser", self.browser.text("table"))
+        self.assertEqual(self.stack.admin("GET", "/events/parts")["limitPerUser"], 3)
 
     def test_a_series(self):
         self.open("/events/upload")

@@ -168,7 +168,8 @@ class Examples(Running):
         self.left -= {"beginCheckout", "bookHold", "resendOrder", "refundOrder", "refundReservation", "resolveRefund",
                       "assignReservation", "resendOwnMail", "resendMail", "checkIn", "undoCheckIn",
                       "exchangeHold", "exchangeOwnReservation", "returnItems", "exchangeOrder", "exchangeReservation", "cancelArea",
-                      "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
+                      "previewOwnExchange", "previewReturn", "previewExchange", "previewRefund", "previewAreaCancellation", "resolveRebooking",
+                      "checkInAtCounter", "undoCheckInAtCounter", "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -195,6 +196,7 @@ class Walk(Running):
         self.redirects()
         self.shops()
         self.exchanges()
+        self.counter()
         self.tickets()
         self.mistakes()
         self.readers()
@@ -393,7 +395,9 @@ class Walk(Running):
         self.send_example(f"{event}/holds/{hold}/exchange", 200, admission, give=[{"area": "a"}], take=[{"area": "b"}])
         booked = self.stack.pay("term", admission, hold, {"method": "free"})[1]["reservationId"]
         own = "/api/v1/reservations/" + booked
-        self.send_example(own + "/exchange", 200, token, give=[{"area": "b"}], take=[{"area": "c"}])
+        expect = self.send_example(own + "/exchange/preview", 200, token, give=[{"area": "b"}], take=[{"area": "c"}])["expect"]
+        self.send_example(own + "/exchange", 200, token, give=[{"area": "b"}], take=[{"area": "c"}], expect=expect)
+        self.send_example(own + "/returns/preview", 200, token, items=[{"area": "c"}])
         self.send_example(own + "/exchange", 409, token, give=[{"area": "b"}], take=[{"area": "a"}])
         self.send_example(f"/admin/v1/reservations/{booked}/exchange", 200, key, give=[{"area": "c"}], take=[{"area": "a"}])
         waiter = self.stack.enter("term", "bo")[0]
@@ -407,12 +411,37 @@ class Walk(Running):
             self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
         self.ask("DELETE", event + "/waiting-list/1", 204, token=waiter)
         self.ask("DELETE", "/admin/v1/events/term/waiting-list/2", 204, token=key)
+        self.send_example("/admin/v1/events/term/areas/a/cancel/preview", 200, key)
         self.send_example("/admin/v1/events/term/areas/a/cancel", 204, key)
         self.send_example("/admin/v1/events/term/messages", 409, key)
         self.send_example("/admin/v1/events/term/reservations", 201, key, items=[{"area": "b"}], reason="tutor")
         self.send_example("/admin/v1/events/term/reservations", 409, key, items=[{"area": "b"}])
         for path in ("reservations", "reports/sales?by=category,payment", "reports/refunds", "reports/attendees?limit=1", "reports/ledger"):
             self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
+
+    def counter(self):
+        key, event = self.stack.key, "/admin/v1/events/desk"
+        self.stack.put_event(**{**CONCERT, "id": "desk", "tickets": True, "contact": "optional", "notices": "en"})
+        self.ask("POST", event + "/seats/withhold", 200, {"seats": ["B-1-1"], "places": [{"area": "pit", "quantity": 2}]}, key)
+        self.ask("GET", event + "/seats/off-sale", 200, token=key)
+        old = self.send_example(event + "/reservations", 201, key, items=[{"seat": "A-1-1"}, {"seat": "A-1-2"}], email="kim@example.org")["reservationId"]
+        one = f"/admin/v1/reservations/{old}"
+        self.send_example(one + "/exchange/preview", 200, key, give=[{"seat": "A-1-1"}], take=[{"seat": "B-1-1"}, {"seat": "A-1-3"}])
+        self.send_example(one + "/refunds/preview", 200, key, seats=["A-1-1"])
+        self.send_example(one + "/refunds", 409, key, seats=["A-1-1"], expect="0")
+        rebooking = {"items": [{"seat": "B-1-1"}], "overrides": ["offSale"], "replaces": {"reservationId": old}}
+        expect = self.send_example(event + "/reservations/preview", 200, key, **rebooking)["expect"]
+        new = self.send_example(event + "/reservations", 201, key, expect=expect, **rebooking)["reservationId"]
+        self.send_example(f"/admin/v1/reservations/{new}/rebooking/resolve", 200, key)
+        self.assertTrue(self.ask("GET", event + "/refunds?state=OWED", 200, token=key)["refunds"])
+        self.send_example(one + "/refunds/1/resolve", 200, key)
+        code = self.ask("GET", f"/admin/v1/reservations/{new}/tickets", 200, token=key)["tickets"][0]["code"]
+        for path in ("/check-ins", "/check-ins/undo"):
+            self.send_example(event + path, 200, key, code=code)
+        user = self.ask("POST", "/admin/v1/customers/search", 200, {"query": "minj", "partial": True, "event": "desk"}, key)["customers"][0]["userId"]
+        self.ask("POST", "/admin/v1/customers/history", 200, {"userId": user}, key)
+        self.ask("GET", event + "/reservations", 200, token=key)
+        self.send_example(event + "/actions/cancel/preview", 200, key)
 
     def tickets(self):
         key = self.stack.key

@@ -53,6 +53,11 @@ struct searched_feed : test::written_feed {
     return described(search.find({partition, text, {event}, std::move(seats)}, secret));
   }
 
+  texts find_part(const std::string& text, std::uint32_t event = 0) {
+    REQUIRE(indexes.catch_up(partition, std::chrono::hours{1}));
+    return described(search.find({.partition = partition, .text = text, .event = {event}, .is_partial = true}, secret));
+  }
+
   texts scan(const std::string& user, std::uint32_t event = 0) {
     return described(search.scan({partition, user, {event}}, std::atomic<bool>{false}));
   }
@@ -60,9 +65,9 @@ struct searched_feed : test::written_feed {
   std::string index_bytes() {
     indexes.catch_up(partition, std::chrono::hours{1});
     std::string all;
-    indexes.section_of(support::customer_index{}, partition).scan({}, {}, [&](auto key, auto value) {
-      return all.append(key).append(value), true;
-    });
+    auto append = [&](auto key, auto value) { return all.append(key).append(value), true; };
+    indexes.section_of(support::customer_index{}, partition).scan({}, {}, append);
+    indexes.section_of(support::contact_index{}, partition).scan({}, {}, append);
     return all;
   }
 
@@ -143,6 +148,21 @@ TEST_CASE("search: exchanged tickets, earlier owners of a seat, and restored boo
   }
 }
 
+TEST_CASE("search: parts of a name or address, in any order, letter case and accents", "[support]") {
+  searched_feed feed;
+  feed.append({{{1}, contact_noted{"zoe", id_in(1, 5), "zm@example.com", "Zoë Müller-Weiß"}},
+               {{2}, contact_noted{"kim", id_in(2, 5), "minsu@example.kr", "김민수"}},
+               {{2}, contact_noted{"max", id_in(2, 6), "", "Max Mull"}}});
+  for (const char* text : {"zoe", "MÜLLER", "weiss, zo", "zm@"})
+    CHECK(feed.find_part(text) == texts{"zoe 1 part"});
+  CHECK(feed.find_part("민수") == texts{"kim 2 part"});
+  CHECK(feed.find_part("mull") == texts{"max 2 part", "zoe 1 part"});
+  CHECK(feed.find_part("mull", 2) == texts{"max 2 part"});
+  for (const char* text : {"zoe max", "미", "2", ","})
+    CHECK(feed.find_part(text).empty());
+  CHECK(feed.find("mull").empty());
+}
+
 TEST_CASE("search: a join writes nothing to the index, and a scan finds it", "[support]") {
   searched_feed feed;
   feed.append({{{1}, user_joined{{1}, "ann", {"bob"}}}, {{2}, user_joined{{1}, "anna"}}});
@@ -169,6 +189,7 @@ TEST_CASE("search: erased and expired records leave nothing in the index", "[sup
     feed.store.put_feed(partition, erased);
     CHECK(feed.find("ann").empty());
     CHECK(feed.find("ann@example.com").empty());
+    CHECK(feed.find_part("nn@exa").empty());
   }
   SECTION("the index equals one that never had the customer") {
     feed.indexes.replace(partition, erased);

@@ -23,6 +23,7 @@
 #include "sim/recovery/backup_drill.hpp"
 #include "sim/recovery/entry_faults.hpp"
 #include "sim/sales/box_office.hpp"
+#include "sim/sales/counter_clerk.hpp"
 #include "sim/sales/door_staff.hpp"
 #include "sim/sales/guest_desk.hpp"
 #include "sim/sales/sales_buyer.hpp"
@@ -101,6 +102,7 @@ private:
       second_tabs_.emplace_back(run_, checkers_, net_, u).begin();
     box_office_.begin();
     guest_desk_.begin();
+    clerks_.begin();
     door_.begin();
   }
 
@@ -245,6 +247,7 @@ private:
   historian historian_{run_, checkers_, home_};
   box_office box_office_{run_, checkers_, net_, operators_};
   guest_desk guest_desk_{run_, checkers_, net_, operators_};
+  counter_clerk clerks_{run_, checkers_, net_, operators_};
   erasure_operator erasures_{run_, checkers_, net_, home_};
   door_staff door_{run_, checkers_, net_};
   entry_faults entry_faults_{run_, checkers_, home_};

@@ -5,21 +5,27 @@
 
 namespace sluice::http {
 
-void answer_download(bridge& b, const call_ptr& c, download file) {
+void work_on_file(bridge& b, const call_ptr& c, std::function<result<std::string>()> work,
+                  std::function<void(std::string&)> done) {
   constexpr std::size_t waiting_max = 100;
-  auto done = routes::or_fail<std::string>(b, c, [&b, c, name = file.name, type = file.media_type](std::string& bytes) {
+  auto task = [finish = routes::or_fail<std::string>(b, c, std::move(done)), work = std::move(work)] {
+    finish(work());
+  };
+  auto* queue = b.services().node.downloads;
+  if (queue == nullptr)
+    task();
+  else if (!queue->run(std::move(task), waiting_max))
+    b.fail(c, errc::overloaded, "too many files are being written; try again in a moment");
+}
+
+void answer_download(bridge& b, const call_ptr& c, download file) {
+  work_on_file(b, c, std::move(file.write), [&b, c, name = file.name, type = file.media_type](std::string& bytes) {
     net::response r;
     r.content_type = type;
     r.body = std::move(bytes);
     r.field("Content-Disposition", "attachment; filename=\"" + name + "\"");
     b.answer(c, std::move(r));
   });
-  auto task = [done, write = std::move(file.write)] { done(write()); };
-  auto* queue = b.services().node.downloads;
-  if (queue == nullptr)
-    task();
-  else if (!queue->run(std::move(task), waiting_max))
-    b.fail(c, errc::overloaded, "too many files are being written; try again in a moment");
 }
 
 } // namespace sluice::http

@@ -14,7 +14,10 @@ struct download {
   std::function<result<std::string>()> write; // runs on another thread, so it must own what it uses
 };
 
-/// Refuses with 503 while too many files wait.
+/// Runs `work` on another thread, and then `done` on the bridge's. Refuses with 503 while too many files wait.
+void work_on_file(bridge& b, const call_ptr& c, std::function<result<std::string>()> work,
+                  std::function<void(std::string&)> done);
+
 void answer_download(bridge& b, const call_ptr& c, download file);
 
 } // namespace sluice::http

@@ -8,20 +8,8 @@
 
 namespace sluice::http::routes {
 
-std::string read_reason(json::object_reader& r, bool is_required) {
-  const auto* given = r.take("reason", json::document::kind::string, is_required);
-  if (given == nullptr)
-    return {};
-  const auto& reason = given->text;
-  if ((is_required && reason.find_first_not_of(' ') == std::string::npos) || reason.size() > domain::reason_max)
-    r.fail("reason", "must say why, for the audit log, in at most 500 bytes");
-  else if (auto odd = control_in(reason))
-    r.fail("reason", complaint_about(*odd));
-  return reason;
-}
-
 std::optional<domain::exchange_items> exchange_in_request(bridge& b, const call_ptr& c, domain::refund_source source) {
-  auto key = idempotency_key(c->req);
+  auto key = key_of_change(c);
   if (!key)
     return reject(b, c, key.why());
   auto body = json_body(c->req, b.limits());
@@ -36,8 +24,10 @@ std::optional<domain::exchange_items> exchange_in_request(bridge& b, const call_
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
   views::read_exchange(*c->plan, r, command);
+  bool is_operator = source == domain::refund_source::admin;
+  command.change = read_change_terms(r, c, {.overrides = is_operator, .returns = is_operator});
   if (source != domain::refund_source::buyer)
-    command.reason = read_reason(r, source == domain::refund_source::admin);
+    command.reason = read_reason(r, is_operator && !is_preview(c));
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return std::nullopt;

@@ -108,6 +108,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::wrong_event, "WRONG_EVENT"},
     {errc::scan_undone, "SCAN_UNDONE"},
     {errc::not_checked_in, "NOT_CHECKED_IN"},
+    {errc::preview_outdated, "PREVIEW_OUTDATED"},
     {errc::erasure_blocked, "ERASURE_BLOCKED"},
     {errc::method_not_allowed, "METHOD_NOT_ALLOWED"},
     {errc::not_acceptable, "NOT_ACCEPTABLE"},

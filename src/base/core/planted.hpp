@@ -75,6 +75,13 @@ enum class planted : std::uint8_t {
   // the box office
   box_office_books_twice, // a key that is repeated for another guest books again
   box_office_hides_owner, // the event does not learn who has the booking
+  // previews, overrides and rebooking
+  preview_takes_stock,   // an area keeps the places of a preview
+  ignores_preview,       // a change is made although its preview showed something else
+  overrides_unasked,     // an operator's booking exceeds a capacity without the override
+  restocks_written_off,  // a return that should stay off sale is sold again
+  replaces_if_cancelled, // the old seats are returned although the new date is cancelled
+  replaces_before_paid,  // the old seats are returned when the payment begins
   // exchanges and waiting lists
   exchange_keeps_old,   // the old items of an exchange never go back on sale
   exchange_refunds_all, // an exchange refunds the whole price of the old items
@@ -231,6 +238,8 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(erasure_skips_partners), SLUICE_PLANTED(erasure_forgets_owner),
     SLUICE_PLANTED(erasure_keeps_address), SLUICE_PLANTED(erasure_keeps_reason),
     SLUICE_PLANTED(box_office_books_twice), SLUICE_PLANTED(box_office_hides_owner),
+    SLUICE_PLANTED(preview_takes_stock), SLUICE_PLANTED(ignores_preview), SLUICE_PLANTED(overrides_unasked),
+    SLUICE_PLANTED(restocks_written_off), SLUICE_PLANTED(replaces_if_cancelled), SLUICE_PLANTED(replaces_before_paid),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),

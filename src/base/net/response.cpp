@@ -150,6 +150,7 @@ unsigned status_of(errc e) {
   case errc::scan_undone:
   case errc::not_checked_in:
   case errc::erasure_blocked:
+  case errc::preview_outdated:
     return 409;
   case errc::hold_lapsed:
   case errc::cards_declined:

@@ -1,7 +1,9 @@
 #include "domain/box_office/box_office_handler.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/changes/change_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/hold_placer.hpp"
 
@@ -23,7 +25,7 @@ std::optional<refusal> why_malformed_booking(const book_at_box_office& c) {
   if (c.sale.reason.size() > reason_max || c.contact.name.size() > guest_name_bytes_max ||
       c.contact.email.size() > email_bytes_max)
     return refuse("the reason, the name or the e-mail address is too long");
-  return std::nullopt;
+  return c.replaces ? why_malformed(*c.replaces) : std::nullopt;
 }
 
 } // namespace
@@ -47,7 +49,17 @@ void box_office_handler::on(const dependencies& d, const book_at_box_office& c) 
   hold_spec spec{c.hold, hold_purpose::booking, c.parts, c.best};
   spec.deadline = ctx.now.log + std::chrono::minutes{1}; // it ends within this entry
   spec.terms = terms_for_operator(c.sale);
-  spec.booking = booking_terms{c.reservation, c.amount, c.takes_off_sale, c.is_after_restore};
+  spec.terms.allowed = c.change.allowed();
+  spec.terms.allowed.off_sale = spec.terms.allowed.off_sale || c.takes_off_sale;
+  spec.terms.is_trial = c.change.is_preview;
+  spec.booking = booking_terms{c.reservation, c.amount, c.is_after_restore};
+  if (c.replaces && d.reservations.contains(c.replaces->reservation)) {
+    auto own = items_to_replace(d.buyer, *c.replaces, refund_source::admin);
+    if (auto* why = std::get_if<refusal>(&own))
+      return ctx.respond(std::move(*why));
+    spec.replaces = std::move(std::get<std::vector<priced_part>>(own));
+    spec.terms.reservation = c.replaces->reservation;
+  }
   running_.emplace(c.hold, c);
   d.placer.place(std::move(spec));
 }
@@ -58,20 +70,27 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
   if (auto* why = std::get_if<refusal>(&settled.outcome))
     return refuse_keyed(ctx, key_of(c), std::move(*why));
   auto& held = std::get<session_hold>(settled.outcome);
+  const auto& needs = settled.spec.needs;
+  if (auto answer = stop_before_commit(c.change, {.takes = held.parts,
+                                                  .charge = held.amount,
+                                                  .currency = held.currency,
+                                                  .method = payment_method::box_office,
+                                                  .needs = needs})) {
+    d.placer.release(settled.spec, held.parts);
+    return answer_keyed(ctx, key_of(c), std::move(*answer));
+  }
   d.placer.record(settled.spec, held);
-  auto r = d.reservations.add(ctx, c.reservation);
-  r->hold = c.hold;
-  r->fence = ctx.index;
-  r->parts = std::move(held.parts);
-  r->amount = held.amount;
-  r->currency = std::move(held.currency);
-  r->created = ctx.now.wall;
+  auto r = d.reservations.add_pinned(ctx, c.reservation, c.hold, std::move(held));
   r->pay.method = payment_method::box_office;
   r->order_id = c.order_id;
   r->contact = c.contact;
   r->booking_digest = digest_of(c);
   r->box_office = c.sale;
   r->box_office->by = clipped(c.sale.by, reason_max);
+  r->box_office->ignores_limits = c.sale.ignores_limits || needs.which.limits;
+  r->box_office->overrides = ctx.now.level >= counter_level ? needs.which : override_set{};
+  if (c.replaces)
+    r->replaces = rebooking{std::move(*c.replaces)};
   if (!is_planted(planted::box_office_hides_owner))
     ctx.tell_event(owner_changed{c.reservation, std::nullopt, ctx.user});
   r.confirm_seats();

@@ -3,10 +3,13 @@
 
 #include "base/core/ids.hpp"
 #include "domain/box_office/box_office_sale.hpp"
+#include "domain/changes/change_terms.hpp"
+#include "domain/rebooking/rebooking_types.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/stock/parts.hpp"
 #include "domain/tickets/contact.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -25,17 +28,20 @@ struct book_at_box_office {
   buyer_contact contact = {};
   std::string order_id = {};                         // of the receipt or invoice
   std::optional<std::int64_t> amount = std::nullopt; // if given, must be the total
-  bool takes_off_sale = false;                       // `parts` may name seats that are kept off sale
+  bool takes_off_sale = false;                       // the override, as feature level 5 has it
   bool is_after_restore = false;                     // blocks may be stopped
+  change_terms change = {};
+  std::optional<replaced_items> replaces = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 215;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.best).unless(box_office_sale{}, 5, m.sale);
     f.unless(buyer_contact{}, 6, m.contact)(7, m.order_id)(8, m.amount)(9, m.takes_off_sale)(10, m.is_after_restore);
+    f.unless(change_terms{}, 240, m.change)(241, m.replaces);
   }
 
-  static std::uint32_t level() { return box_office_level; }
+  std::uint32_t level() const { return std::max(replaces ? rebooking_level : box_office_level, change.level()); }
 };
 
 } // namespace sluice::domain

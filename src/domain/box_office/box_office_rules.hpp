@@ -17,13 +17,10 @@ struct placed_event;
 constexpr std::size_t box_office_bookings_max = 100'000;
 
 /// Why no booking can be made under this id. `is_granted`: another session was granted a hold for it in this entry.
-std::optional<refusal> why_id_is_unusable(const owner_directory& owners, const booking_terms& terms, bool is_granted);
+std::optional<refusal> why_id_is_unusable(const owner_directory& owners, const hold_spec& wish, bool is_granted);
 
 /// Why these parts cannot be booked. The definition must have them.
-std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard& guard, const booking_terms& terms,
-                                    const std::vector<priced_part>& parts);
-
-/// The parts without seats that are kept off sale, which neither the seat finder nor a waiting list counts.
-std::vector<priced_part> without_off_sale(const placed_event& placed, std::vector<priced_part> parts);
+std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard& guard, const hold_spec& wish,
+                                    const std::vector<priced_part>& parts, override_set& needed);
 
 } // namespace sluice::domain

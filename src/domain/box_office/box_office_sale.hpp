@@ -1,6 +1,7 @@
 // What a reservation records if an operator booked it. Feature level 5.
 #pragma once
 
+#include "domain/changes/overrides.hpp"
 #include "domain/feature_level.hpp"
 
 #include <cstdint>
@@ -22,11 +23,14 @@ std::optional<tender> tender_from(std::string_view word);
 
 struct box_office_sale {
   tender paid_by{};
-  bool ignores_limits = false; // the rules per buyer did not apply, and do not apply to its exchanges
+  bool ignores_limits = false; // the rules per buyer did not apply; nor do they to exchanges that name no overrides
   std::string by = {};         // name of the admin key
   std::string reason = {};
+  override_set overrides = {}; // that it needed; since feature level 6
 
-  static void fields(auto& m, auto& f) { f(1, m.paid_by)(2, m.ignores_limits)(3, m.by)(4, m.reason); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.paid_by)(2, m.ignores_limits)(3, m.by)(4, m.reason).unless(override_set{}, 5, m.overrides);
+  }
 
   friend bool operator==(const box_office_sale&, const box_office_sale&) = default;
 };

@@ -1,5 +1,6 @@
 #include "domain/cancellation/area_cancellation.hpp"
 
+#include "domain/changes/change_rules.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 
@@ -15,7 +16,8 @@ void record_area(event_context& ctx, const char* what, const cancelled_area& are
 
 } // namespace
 
-bool area_cancellation::accept(event_context& ctx, const cancel_area& c, bool is_definition_pending) {
+bool area_cancellation::accept(event_context& ctx, const cancel_area& c, const inventory& stock,
+                               bool is_definition_pending) {
   auto refuse = [&](errc why, std::string detail) {
     ctx.refuse(why, std::move(detail));
     return false;
@@ -27,6 +29,9 @@ bool area_cancellation::accept(event_context& ctx, const cancel_area& c, bool is
     return refuse(errc::block_unknown, "the event has no such area");
   if (is_definition_pending)
     return refuse(errc::action_not_allowed, "an event file is being applied; try again");
+  const auto* counts = stock.find(area_named(ctx.placed(), c.area)->number);
+  if (c.expected && !area->cancelled && *c.expected != sales_fingerprint(counts != nullptr ? counts->confirmed : 0, 0))
+    return refuse(errc::preview_outdated, outdated_refusal().detail);
   ctx.respond(done{});
   return !area->cancelled;
 }

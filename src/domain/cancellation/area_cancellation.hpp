@@ -38,7 +38,7 @@ public:
   bool is_in_progress() const { return walk_.has_value(); }
 
   /// Answers the command. True: the definition has the area, and must now mark it as cancelled.
-  static bool accept(event_context& ctx, const cancel_area& c, bool is_definition_pending);
+  static bool accept(event_context& ctx, const cancel_area& c, const inventory& stock, bool is_definition_pending);
   /// Why the definition must not sell a cancelled area again; empty: it does not, or it may.
   std::string why_not_reopen(const placed_event& placed, const define_event& c) const;
 

@@ -1,6 +1,7 @@
 #include "domain/cancellation/event_cancellation.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/changes/change_rules.hpp"
 
 namespace sluice::domain {
 
@@ -16,6 +17,10 @@ bool may_have_session(ticket_state state, bool has_used_waiting_lists) {
 bool event_cancellation::start(event_context& ctx, const cancel_event& c, const refund_sources& from) {
   if (c.reason.empty() || c.reason.size() > reason_max) {
     ctx.refuse(errc::bad_value, "reason must be 1 to " + std::to_string(reason_max) + " bytes");
+    return false;
+  }
+  if (c.expected && !walk_ && *c.expected != sales_fingerprint(from.sales.sold(), from.sales.revenue())) {
+    ctx.respond(outdated_refusal());
     return false;
   }
   ctx.respond(done{});

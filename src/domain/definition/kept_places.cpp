@@ -56,6 +56,7 @@ void share_rooms(placed_event& made) {
     for (auto* area : heirs) {
       auto taken = std::min(area->capacity, rest);
       area->capacity -= taken;
+      area->off_sale = std::min(area->off_sale, area->capacity);
       rest -= taken;
     }
   }

@@ -136,6 +136,9 @@ private:
   /// Once, for an event from below `seat_ownership_level`: finds the seats that were sold and then left out or moved.
   void start_self_check(event_context& ctx);
   void finish_self_check(event_context& ctx, const taken_stock& taken);
+  /// False: nothing has changed. `note` follows the count in the audit log.
+  bool change_off_sale(event_context& ctx, const std::vector<wanted_part>& items, bool off_sale, const std::string& by,
+                       const std::string& note);
   /// Records what went on or off sale, and tracks single seats if a waiting list needs them.
   void follow_seating(event_context& ctx, const placed_event* before, const std::string& by);
   /// Starts tracking single seats if need be. False: some block has yet to report.

@@ -118,7 +118,7 @@ void event::on(event_context& ctx, const set_admission& c) {
 }
 
 void event::on(event_context& ctx, const cancel_area& c) {
-  if (!area_cancellation::accept(ctx, c, review_.is_pending()))
+  if (!area_cancellation::accept(ctx, c, stock_, review_.is_pending()))
     return;
   auto before = placement_.current();
   placement_.mark_cancelled(c.area);
@@ -131,19 +131,28 @@ void event::on(event_context& ctx, const cancel_area& c) {
 }
 
 void event::on(event_context& ctx, const set_off_sale& c) {
-  auto seats = seats_named_by(ctx.placed(), c);
-  if (!seats)
-    return ctx.refuse(seats.why().code, seats.why().detail);
+  auto items = items_named_by(ctx.placed(), c);
+  if (!items)
+    return ctx.refuse(items.why().code, items.why().detail);
+  auto note =
+      (c.group.empty() ? "" : " of " + c.group) + (c.reason.empty() ? "" : ": " + clipped(c.reason, reason_max));
+  bool has_changed = change_off_sale(ctx, *items, c.off_sale, c.by, note);
+  ctx.respond(event_reply{number_, ctx.placed().revision, has_changed});
+}
+
+bool event::change_off_sale(event_context& ctx, const std::vector<wanted_part>& items, bool off_sale,
+                            const std::string& by, const std::string& note) {
   auto before = placement_.current();
-  auto count = placement_.mark_off_sale(*seats, c.off_sale);
-  if (count > 0) {
-    blocks_.send_placement(ctx, before.get(), sale_flags());
-    auto detail = std::to_string(count) + (count == 1 ? " seat" : " seats") + (c.group.empty() ? "" : " of " + c.group);
-    ctx.record_change(c.off_sale ? "withhold" : "release", c.by, std::move(detail));
-    follow_seating(ctx, before.get(), c.by);
-    publish_placement(ctx);
-  }
-  ctx.respond(event_reply{number_, ctx.placed().revision, count > 0});
+  auto count = placement_.mark_off_sale(items, off_sale);
+  if (count == 0)
+    return false;
+  blocks_.send_placement(ctx, before.get(), sale_flags());
+  const char* noun = std::ranges::any_of(items, &wanted_part::area) ? " place" : " seat";
+  ctx.record_change(off_sale ? "withhold" : "release", by,
+                    std::to_string(count) + noun + (count == 1 ? "" : "s") + note);
+  follow_seating(ctx, before.get(), by);
+  publish_placement(ctx);
+  return true;
 }
 
 void event::follow_seating(event_context& ctx, const placed_event* before, const std::string& by) {

@@ -5,6 +5,7 @@
 #include "base/core/planted.hpp"
 #include "domain/event/deferral.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/rebooking/rebooking_relay.hpp"
 
 #include <algorithm>
 #include <concepts>
@@ -38,7 +39,8 @@ void refuse_unknown_event(event_context& ctx, const event_message& m) {
                        !message_among<Body, pulse, check_ins_changed, stock_changed, stock_taken, holding_changed,
                                       visit_done, sale_settled, charges_changed, count_received, types_changed,
                                       owner_changed, served_changed, offer_settled, offer_ended, reconsider_user,
-                                      buyer_standing, session_released, person_served>;
+                                      buyer_standing, session_released, person_served, items_withheld,
+                                      begin_replacement, replace_items, replacement_settled>;
                    if constexpr (has_asker)
                      ctx.refuse(errc::event_unknown);
                  },
@@ -107,6 +109,11 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const count_received& t) { ranking_.acknowledge(t.sequence); },
       [&](const check_assignment& t) { owners_.resolve_assignment(ctx, t); },
       [&](const message_holders& c) { messages_.on(ctx, c, cancellation_.is_cancelled()); },
+      [&](const items_withheld& t) { change_off_sale(ctx, t.parts, true, t.by, ", after a return"); },
+      // Rebooking
+      [&](const message_among<begin_replacement, replace_items, replacement_settled> auto& t) {
+        rebooking_relay{ctx, owners_, queue_.book(), guard_, cancellation_.is_cancelled()}.on(t);
+      },
       // Waiting lists
       [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book()); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
@@ -245,6 +252,9 @@ std::string event::why_not_remove(bool force) const {
     return "payments or refunds are under way; wait for them";
   if (force)
     return {};
+  if (payments.payouts_due > 0)
+    return std::to_string(payments.payouts_due) +
+           " box office refunds are owed; record their payout (sluicectl refund list EVENT --owed), or forget them (force)";
   if (payments.charges_resting > 0)
     return std::to_string(payments.charges_resting) +
            " payments were abandoned without a response and are still checked, in case the provider authorises them late; deleting the event ends those checks, and leaves it to the provider to expire such an authorisation (force)";

@@ -17,6 +17,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/seating/seating_messages.hpp"
 #include "domain/tickets/ticket_messages.hpp"
@@ -39,11 +40,13 @@ struct define_event {
   std::string request_id = {};  // random, from the bridge: repeated with the same one, a command acts once; likewise
   bool force = false;           // although seats have owners: those keep what they have
   bool after_restore = false;   // the lost cluster may have sold under this definition; see restores.hpp
+  std::optional<std::uint32_t> expected_revision = std::nullopt; // that the preview was made for; 0: no event
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
     f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force)(6, m.after_restore);
+    f(7, m.expected_revision);
   }
 
   std::uint32_t level() const {
@@ -53,7 +56,7 @@ struct define_event {
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
                      after_restore ? accounts_level : 1u, has_floors_or_shapes(definition) ? places_level : 1u,
-                     has_billing_settings(definition) ? billing_level : 1u,
+                     has_billing_settings(definition) ? billing_level : 1u, expected_revision ? counter_level : 1u,
                      definition.retention_seconds == 0 ? 1u : erasure_level,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});
@@ -360,6 +363,10 @@ struct charges_changed {
   std::uint32_t begun = 0;    // 1 for a new payment
   std::int32_t failed = 0;    // 1, -1 or 0, of refunds that are owed
   std::int64_t owed = 0;      // their amount
+  // The rest since feature level 6.
+  std::int32_t payouts = 0;    // 1, -1 or 0, of refunds that the box office is to hand over
+  std::int64_t payout = 0;     // their amount
+  std::int32_t rebookings = 0; // likewise, of rebookings that have failed
 };
 
 /// Tell of a session. Only the event knows the current deadline and what is frozen; it replies with `refund_checked`.
@@ -393,7 +400,8 @@ using event_message = large_variant<std::variant<
     note_warm_up, check_refund, cancel_event, cap_admission, route_hold, types_changed, check_restore, owner_changed,
     check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
     leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users, deferred_erasure,
-    session_released, note_retention, end_visits, message_holders>>;
+    session_released, note_retention, end_visits, message_holders, items_withheld, begin_replacement, replace_items,
+    replacement_settled>>;
 
 /// The user's own ticket.
 struct ask_ticket {

@@ -1,5 +1,6 @@
 #include "domain/event/event_placement.hpp"
 
+#include "domain/changes/change_rules.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -9,6 +10,12 @@ namespace sluice::domain {
 bool event_placement::define(event_context& ctx, const define_event& c, const inventory& stock,
                              const taken_stock* taken) {
   const auto* before = current().get();
+  // A repeat finds its own revision, and changes nothing.
+  if (c.expected_revision && *c.expected_revision != (before ? before->revision : 0) &&
+      !(before && before->definition == c.definition)) {
+    ctx.respond(outdated_refusal());
+    return false;
+  }
   auto next = place(ctx.number(), before, stock.state(), c.definition, taken, c.force);
   if (!next) {
     ctx.refuse(next.why().code, next.why().detail);
@@ -63,12 +70,18 @@ void event_placement::mark_cancelled(std::string_view area) {
   replace(std::move(next));
 }
 
-std::size_t event_placement::mark_off_sale(const std::vector<seat_ref>& seats, bool off_sale) {
+std::size_t event_placement::mark_off_sale(const std::vector<wanted_part>& parts, bool off_sale) {
   auto next = *current();
   std::size_t count = 0;
-  for (auto seat : seats)
-    if (std::exchange(next.blocks[seat.block.value - 1].seats[seat.seat].off_sale, off_sale) != off_sale)
-      ++count;
+  for (const auto& part : parts) {
+    auto& block = next.blocks[part.block.value - 1];
+    for (auto index : part.seats)
+      if (auto& seat = block.seats[index]; !seat.retired && std::exchange(seat.off_sale, off_sale) != off_sale)
+        ++count;
+    auto places = std::min(part.quantity, off_sale ? block.capacity - block.off_sale : block.off_sale);
+    block.off_sale = off_sale ? block.off_sale + places : block.off_sale - places;
+    count += places;
+  }
   if (count > 0) {
     ++next.revision;
     replace(std::move(next));

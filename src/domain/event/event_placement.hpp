@@ -41,7 +41,7 @@ public:
   /// The definition must have the area.
   void mark_cancelled(std::string_view area);
   /// Returns how many of the seats changed.
-  std::size_t mark_off_sale(const std::vector<seat_ref>& seats, bool off_sale);
+  std::size_t mark_off_sale(const std::vector<wanted_part>& parts, bool off_sale);
   void clear();
 
 private:

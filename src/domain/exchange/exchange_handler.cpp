@@ -13,7 +13,9 @@ namespace {
 
 std::optional<refusal> why_malformed_exchange(const exchange_items& c) {
   auto refuse = [](std::string detail) { return refusal{errc::bad_value, std::move(detail), {}}; };
-  if (c.key.empty())
+  if (c.change.is_for_operator() && c.source != refund_source::admin)
+    return refuse("only an operator can use overrides, keep items off sale or record a payout");
+  if (c.key.empty() && !c.change.is_preview)
     return refusal{errc::idempotency_key_missing, "an exchange needs an idempotency key", {}};
   if (c.key.size() > refund_key_max)
     return refusal{errc::idempotency_key_invalid, "must be at most " + std::to_string(refund_key_max) + " bytes", {}};
@@ -47,7 +49,7 @@ void exchange_handler::on(const dependencies& d, const exchange_items& c) {
     return; // its first copy answers the same client
   if (auto why = why_malformed_exchange(c))
     return ctx.respond(std::move(*why));
-  if (auto before = replay(d, c))
+  if (auto before = c.change.is_preview ? std::nullopt : replay(d, c))
     return ctx.respond(std::move(*before));
   if (c.of_hold && buyer.holds.contains(*c.of_hold) && !buyer.offers.contains(*c.of_hold) &&
       !buyer.visit.admits(ctx.now.log, c.admission))
@@ -65,7 +67,10 @@ void exchange_handler::on(const dependencies& d, const exchange_items& c) {
   if (const auto& sale = c.reservation ? buyer.reservations.at(*c.reservation).box_office : std::nullopt) {
     spec.terms = terms_for_operator(*sale);
     spec.terms.is_booking = true;
+    spec.terms.ignores_limits = sale->ignores_limits && !c.change.overrides && !c.change.is_preview;
   }
+  spec.terms.allowed = c.source == refund_source::admin ? c.change.allowed() : override_set{};
+  spec.terms.is_trial = c.change.is_preview;
   spec.terms.reservation = c.reservation.value_or(reservation_id{});
   running_.emplace(c.hold, c);
   d.placer.place(std::move(spec));
@@ -73,7 +78,7 @@ void exchange_handler::on(const dependencies& d, const exchange_items& c) {
 
 std::optional<reply> exchange_handler::replay(const dependencies& d, const exchange_items& c) const {
   for (const auto& [hold, other] : running_)
-    if (other.key == c.key)
+    if (other.key == c.key && !other.change.is_preview)
       return key_in_use_refusal();
   if (c.reservation && !d.buyer.reservations.contains(*c.reservation))
     return refusal{errc::reservation_unknown, {}, {}};
@@ -87,13 +92,10 @@ std::optional<reply> exchange_handler::replay(const dependencies& d, const excha
 
 keyed_refusal exchange_handler::settle(const dependencies& d, settled_hold&& settled) {
   auto c = std::move(running_.extract(settled.spec.hold).mapped());
-  const auto* taken = std::get_if<session_hold>(&settled.outcome);
-  auto why = taken != nullptr ? d.exchanger.complete(c, settled.spec, taken->parts)
-                              : std::optional{std::move(std::get<refusal>(settled.outcome))};
-  if (why)
+  if (auto* why = std::get_if<refusal>(&settled.outcome))
     return refuse_keyed(d.ctx, key_of(c), std::move(*why));
-  d.ctx.respond(describe_exchanged(d.buyer, d.ctx.now, c));
-  return std::nullopt;
+  auto stopped = d.exchanger.complete(c, settled.spec, std::get<session_hold>(settled.outcome).parts);
+  return answer_keyed(d.ctx, key_of(c), stopped ? std::move(*stopped) : describe_exchanged(d.buyer, d.ctx.now, c));
 }
 
 } // namespace sluice::domain

@@ -3,12 +3,14 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/changes/change_terms.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/stock/parts.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -32,15 +34,16 @@ struct exchange_items {
   refund_source source = refund_source::buyer; // or, for a reservation, `admin` or `shop`
   std::string reason = {};
   std::string by = {};
+  change_terms change = {};
 
   static constexpr std::uint32_t wire_number = 120;
 
   static void fields(auto& m, auto& f) {
     f(1, m.key)(2, m.admission)(3, m.hold)(4, m.of_hold)(5, m.reservation)(6, m.give)(7, m.take)(8, m.best);
-    f(9, m.source)(10, m.reason)(11, m.by);
+    f(9, m.source)(10, m.reason)(11, m.by).unless(change_terms{}, 240, m.change);
   }
 
-  static std::uint32_t level() { return exchange_level; }
+  std::uint32_t level() const { return std::max(exchange_level, change.level()); }
 };
 
 /// The seats of one block, or the places of one area, without their prices.
@@ -71,12 +74,13 @@ struct cancel_area {
   std::string reason;
   std::string by = {};
   std::string request_id = {};
+  std::optional<std::uint64_t> expected = std::nullopt; // `sales_fingerprint` of its booked places, without revenue
 
   static constexpr std::uint32_t wire_number = 124;
 
-  static void fields(auto& m, auto& f) { f(1, m.area)(2, m.reason)(3, m.by)(4, m.request_id); }
+  static void fields(auto& m, auto& f) { f(1, m.area)(2, m.reason)(3, m.by)(4, m.request_id)(5, m.expected); }
 
-  static std::uint32_t level() { return exchange_level; }
+  std::uint32_t level() const { return expected ? counter_level : exchange_level; }
 };
 
 struct cancelled_area {

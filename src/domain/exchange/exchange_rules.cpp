@@ -24,14 +24,15 @@ part_stock stock_in(const priced_part& part) {
 
 std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector<priced_part>& taken,
                                         const std::optional<wall_time>& cancel_deadline, wall_time now) {
-  if (!wish.terms.is_booking)
+  if (!wish.terms.is_booking && wish.replaces.empty())
     return std::nullopt;
-  auto difference = price_of(wish.gives) - price_of(taken);
-  if (difference < 0)
+  const auto& leaving = wish.terms.is_booking ? wish.gives : wish.replaces;
+  auto difference = price_of(leaving) - price_of(taken);
+  if (difference < 0 && wish.terms.is_booking)
     return refusal{errc::exchange_costs_more,
-                   "the new items cost more than the old ones; buy them separately, and return the old ones",
+                   "the new items cost more than the old ones; book them as a replacement for the old ones",
                    {}};
-  bool is_for_less = difference > 0 || count_of(taken) < count_of(wish.gives);
+  bool is_for_less = difference > 0 || count_of(taken) < count_of(leaving);
   return is_for_less && wish.terms.is_by_buyer ? why_too_late(cancel_deadline, now) : std::nullopt;
 }
 

@@ -10,7 +10,7 @@
 
 namespace sluice::domain {
 
-/// Refuses the exchange of booked items for dearer ones, and a buyer's exchange for less after `cancel_deadline`.
+/// Refuses the exchange of booked items for dearer ones, and a buyer's exchange or rebooking for less after `cancel_deadline`.
 std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector<priced_part>& taken,
                                         const std::optional<wall_time>& cancel_deadline, wall_time now);
 

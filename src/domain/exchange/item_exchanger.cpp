@@ -2,8 +2,10 @@
 
 #include "base/core/planted.hpp"
 #include "domain/billing/tax_statement.hpp"
+#include "domain/changes/change_rules.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/refund_ledger.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -50,6 +52,8 @@ std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items&
       return payment_running_refusal();
     if (buyer_.offers.contains(*c.of_hold))
       return refusal{errc::not_exchangeable, "an offer from a waiting list can only be accepted or declined", {}};
+    if (h->replaces)
+      return refusal{errc::not_exchangeable, "this hold replaces a booking; release it, and hold the other items", {}};
     parts = &h->parts;
   } else {
     booking = reservations_.find(*c.reservation);
@@ -57,6 +61,8 @@ std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items&
       return refusal{errc::reservation_unknown, {}, {}};
     if (auto why = why_booking_is_fixed(*booking, c.source))
       return std::move(*why);
+    if (c.source == refund_source::buyer && is_being_replaced(buyer_, *c.reservation))
+      return being_replaced_refusal();
     parts = &booking->parts;
   }
   if (history_.of(booking != nullptr ? booking->hold : *c.of_hold).size() >= exchanges_max)
@@ -69,17 +75,20 @@ std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items&
   return std::move(*divided);
 }
 
-std::optional<refusal> item_exchanger::complete(const exchange_items& c, const hold_spec& spec,
-                                                const std::vector<priced_part>& taken) const {
+std::optional<reply> item_exchanger::complete(const exchange_items& c, const hold_spec& spec,
+                                              const std::vector<priced_part>& taken) const {
   // Other commands of this entry may have paid for the hold, or returned or checked in the items.
   auto divided = split(c, wanted_of(spec.gives));
   if (const auto* parts = std::get_if<divided_parts>(&divided);
       parts != nullptr && price_of(parts->returned) != price_of(spec.gives))
     divided = item_not_owned();
-  if (auto* why = std::get_if<refusal>(&divided)) {
-    for (const auto& part : net_parts(taken, spec.gives))
-      ctx_.tell_stock(part, release_hold_part{spec.hold, 0});
-    return std::move(*why);
+  const auto* why = std::get_if<refusal>(&divided);
+  auto outcome = why != nullptr ? change_preview{} : outcome_of(c, spec, std::get<divided_parts>(divided), taken);
+  if (auto answer = why != nullptr ? std::optional<reply>{*why} : stop_before_commit(c.change, outcome)) {
+    if (!spec.terms.is_trial)
+      for (const auto& part : net_parts(taken, spec.gives))
+        ctx_.tell_stock(part, release_hold_part{spec.hold, 0});
+    return answer;
   }
   auto& [gave, kept] = std::get<divided_parts>(divided);
   items_exchanged change{c.reservation, {}, ctx_.user, std::move(gave), taken, joined(kept, taken)};
@@ -87,12 +96,28 @@ std::optional<refusal> item_exchanger::complete(const exchange_items& c, const h
   change.reason = c.reason;
   change.by = clipped(c.by, reason_max);
   change.hold = c.of_hold ? *c.of_hold : reservations_.at(*c.reservation).hold;
+  change.overrides = {spec.needs.which, {}, spec.needs.waived};
   history_.add(change.hold, c);
   if (c.of_hold)
     change_hold(std::move(change), spec.hold);
   else
-    change_booking(std::move(change), spec);
+    change_booking(std::move(change), spec, outcome.refund, c.change);
   return std::nullopt;
+}
+
+change_preview item_exchanger::outcome_of(const exchange_items& c, const hold_spec& spec, const divided_parts& parts,
+                                          const std::vector<priced_part>& taken) const {
+  if (c.of_hold)
+    return {.gives = parts.returned, .takes = taken, .keeps = parts.kept, .currency = holds_.at(*c.of_hold).currency};
+  const auto& r = reservations_.at(*c.reservation);
+  auto outcome = preview_of_return(r, parts);
+  outcome.takes = taken;
+  outcome.needs = spec.needs;
+  auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(taken);
+  // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
+  bool is_refunded = spec.terms.is_frozen && r.pays_out(c.source);
+  outcome.refund = is_refunded ? 0 : std::min(price_of(parts.returned) - new_price, r.left());
+  return outcome;
 }
 
 void item_exchanger::change_hold(items_exchanged change, const std::optional<hold_id>& from) const {
@@ -103,8 +128,11 @@ void item_exchanger::change_hold(items_exchanged change, const std::optional<hol
   ctx_.record(std::move(change));
 }
 
-void item_exchanger::change_booking(items_exchanged change, const hold_spec& spec) const {
+void item_exchanger::change_booking(items_exchanged change, const hold_spec& spec, std::int64_t amount,
+                                    const change_terms& terms) const {
   auto r = reservations_.open(ctx_, *change.reservation);
+  if (terms.keeps_off_sale)
+    keep_off_sale(ctx_, net_parts(change.gave, change.took), change.by);
   replace_parts({r->hold, r->fence, {}, ctx_.user, {}, {}, spec.hold}, r->parts, change.parts);
   if (auto more = std::int64_t{count_of(change.parts)} - r->count(); more != 0)
     ctx_.tell_event(sale_settled{more, 0, {}, 0});
@@ -114,10 +142,8 @@ void item_exchanger::change_booking(items_exchanged change, const hold_spec& spe
   r->parts = change.parts;
   r->changed = ctx_.now.wall;
   refund_record refund;
-  auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(change.took);
-  // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
-  bool is_refunded = spec.terms.is_frozen && r->pays_out(change.source);
-  refund.amount = is_refunded ? 0 : std::min(price_of(change.gave) - new_price, r->left());
+  refund.amount = amount;
+  refund.state = first_state(*r, terms.is_paid_out);
   refund.given_up = shares_given_up(change.gave, change.took);
   refund.source = change.source;
   refund.reason = change.reason;

@@ -18,14 +18,18 @@ public:
 
   /// Divides the command's hold or booking into `give` and the rest, or says why it cannot be changed.
   std::variant<divided_parts, refusal> split(const exchange_items& c, const std::vector<wanted_part>& give) const;
-  /// Replaces `spec.gives` by `taken`, which the blocks hold under `spec.hold`; or releases that, and says why.
-  std::optional<refusal> complete(const exchange_items& c, const hold_spec& spec,
-                                  const std::vector<priced_part>& taken) const;
+  /// Replaces `spec.gives` by `taken`, which the blocks hold under `spec.hold`; or releases that, and returns
+  /// the refusal or the preview.
+  std::optional<reply> complete(const exchange_items& c, const hold_spec& spec,
+                                const std::vector<priced_part>& taken) const;
   /// Gives a hold `change.parts`. `from`: the temporary hold of the new items, if there are any.
   void change_hold(items_exchanged change, const std::optional<hold_id>& from) const;
 
 private:
-  void change_booking(items_exchanged change, const hold_spec& spec) const;
+  change_preview outcome_of(const exchange_items& c, const hold_spec& spec, const divided_parts& parts,
+                            const std::vector<priced_part>& taken) const;
+  void change_booking(items_exchanged change, const hold_spec& spec, std::int64_t amount,
+                      const change_terms& terms) const;
   /// Tells `change` to each block in which `before` and `after` differ.
   void replace_parts(replace_part change, const std::vector<priced_part>& before,
                      const std::vector<priced_part>& after) const;

@@ -39,6 +39,10 @@ reply key_store::ask(const ask_repeat& q, const refusal_memory& refusals, const 
                                                              : key_reused_refusal();
 }
 
+bool key_store::has_made(const hold_id& hold) const {
+  return std::ranges::any_of(keys_, [&](const auto& key) { return key.second.hold && key.second.hold->hold == hold; });
+}
+
 void key_store::remember_hold(log_time now, const idempotency& once, const hold_reply& hold) {
   if (!is_planted(planted::forgets_key))
     keys_.emplace(once.key, remembered{once, now, hold, std::nullopt, {}});
@@ -76,6 +80,8 @@ reply first_answer(const remembered& r, const reservation_table& reservations) {
     first.parts = made.bought;
   first.ref = {};
   first.refunds.clear();
+  if (first.replaces)
+    first.replaces = rebooking{first.replaces->old};
   first.dispute = dispute_state::none;
   first.state = r.first_state;
   first.reason.clear();
@@ -102,6 +108,13 @@ keyed_refusal refuse_keyed(const session_context& ctx, std::optional<idempotency
   auto refused = refusal_under(ctx, std::move(key), why);
   ctx.respond(std::move(why));
   return refused;
+}
+
+keyed_refusal answer_keyed(const session_context& ctx, std::optional<idempotency> key, reply answer) {
+  if (auto* why = std::get_if<refusal>(&answer))
+    return refuse_keyed(ctx, std::move(key), std::move(*why));
+  ctx.respond(std::move(answer));
+  return std::nullopt;
 }
 
 } // namespace sluice::domain

@@ -39,6 +39,9 @@ public:
   std::optional<reply> replay(log_time now, const idempotency& once, const buyer_view& buyer);
   reply ask(const ask_repeat& q, const refusal_memory& refusals, const reservation_table& reservations) const;
 
+  /// Whether a key still remembers making this hold.
+  bool has_made(const hold_id& hold) const;
+
   void remember_hold(log_time now, const idempotency& once, const hold_reply& hold);
   const remembered& remember_payment(log_time now, const idempotency& once, const reservation_id& id,
                                      reservation_state state);
@@ -70,5 +73,7 @@ keyed_refusal refusal_under(const session_context& ctx, std::optional<idempotenc
 
 /// Refuses a keyed command in a later superstep than its own.
 [[nodiscard]] keyed_refusal refuse_keyed(const session_context& ctx, std::optional<idempotency> key, refusal why);
+/// The same for an answer that may be a refusal.
+[[nodiscard]] keyed_refusal answer_keyed(const session_context& ctx, std::optional<idempotency> key, reply answer);
 
 } // namespace sluice::domain

@@ -46,18 +46,22 @@ std::optional<idempotency> key_of(const extend_hold& c) {
 }
 
 std::optional<idempotency> key_of(const exchange_items& c) {
+  if (c.change.is_preview)
+    return std::nullopt;
   return c.of_hold ? key_within("exchange", *c.of_hold, c.key, digest_of(c))
                    : key_within("exchange", c.reservation.value_or(reservation_id{}), c.key, digest_of(c));
 }
 
 std::optional<idempotency> key_of(const refund_reservation& c) {
+  if (c.change.is_preview)
+    return std::nullopt;
   return key_within("refund", c.reservation, c.key, digest_of(c));
 }
 
 /// The tickets follow from the client's key, which is often a receipt's number. A corrected booking may therefore use the key
 /// again, and so may one that is entered again after a restore.
 std::optional<idempotency> key_of(const book_at_box_office& c) {
-  if (c.is_after_restore)
+  if (c.is_after_restore || c.change.is_preview)
     return std::nullopt;
   return key_within("book", c.reservation, std::to_string(digest_of(c)));
 }

@@ -64,15 +64,18 @@ struct book_external {
   std::int64_t amount = 0;   // must be the hold's
   std::string currency = {}; // if given, must be the hold's
   buyer_contact contact = {};
+  std::vector<wanted_part> late_items = {}; // booked instead if the hold has ended and they are available
 
   static constexpr std::uint32_t wire_number = 76;
 
   static void fields(auto& m, auto& f) {
     f(1, m.hold)(2, m.reservation)(3, m.order_id)(4, m.amount)(5, m.currency);
-    f.unless(buyer_contact{}, 160, m.contact);
+    f.unless(buyer_contact{}, 160, m.contact)(240, m.late_items);
   }
 
-  std::uint32_t level() const { return contact.name.empty() ? accounts_level : billing_level; }
+  std::uint32_t level() const {
+    return !late_items.empty() ? counter_level : contact.name.empty() ? accounts_level : billing_level;
+  }
 };
 
 /// Command of the shop's server: the checkout ended without a payment. The hold goes on if it has time left.

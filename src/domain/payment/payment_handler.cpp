@@ -113,23 +113,18 @@ keyed_refusal payment_handler::refuse(const pending_pin& pin) {
 reservation_handle payment_handler::reserve(pending_pin& pin) {
   auto& c = pin.request;
   auto h = holds_.take(c.hold);
-  reservation r;
-  r.hold = c.hold;
-  r.fence = ctx_.index;
-  r.state = reservation_state::paying;
-  r.parts = std::move(h.parts);
-  r.amount = h.amount;
-  r.currency = std::move(h.currency);
-  r.created = r.changed = ctx_.now.wall;
-  r.pay.method = c.method;
-  r.pay.card = std::move(c.card);
-  r.pay.account = std::move(c.account);
-  r.order_id = std::move(pin.order_id);
-  r.contact = {clipped(c.contact.email, email_bytes_max), c.contact.muted,
-               clipped(c.contact.name, guest_name_bytes_max)};
+  kept_hold kept{h.deadline, h.expires, std::move(h.extended_by), h.declined};
+  auto r = reservations_.add_pinned(ctx_, c.reservation, c.hold, std::move(h));
+  r->state = reservation_state::paying;
+  r->changed = ctx_.now.wall;
+  r->pay.method = c.method;
+  r->pay.card = std::move(c.card);
+  r->pay.account = std::move(c.account);
+  r->order_id = std::move(pin.order_id);
+  r->contact = clipped(c.contact);
   if (ctx_.now.level >= payment_recovery_level)
-    r.pay.hold = kept_hold{h.deadline, h.expires, std::move(h.extended_by), h.declined};
-  return reservations_.add(ctx_, c.reservation, std::move(r));
+    r->pay.hold = std::move(kept);
+  return r;
 }
 
 } // namespace sluice::domain

@@ -147,7 +147,7 @@ bool payment_saga::restore_hold(reservation& r) const {
     ctx_.tell_stock(part, std::move(back));
   }
   holds_.add(r.hold, {r.parts, r.amount, r.currency, kept->deadline, kept->expires, std::move(kept->extended_by),
-                      kept->declined});
+                      kept->declined, r.replaces ? std::optional{r.replaces->old} : std::nullopt});
   return true;
 }
 

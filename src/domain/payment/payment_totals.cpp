@@ -11,6 +11,9 @@ void payment_totals::add(event_context& ctx, const charges_changed& t) {
   state_.checkouts_total += t.begun;
   state_.refunds_failed += static_cast<std::uint32_t>(t.failed);
   state_.money_owed += t.owed;
+  state_.payouts_due += static_cast<std::uint32_t>(t.payouts);
+  state_.payout_amount += t.payout;
+  state_.rebookings_failed += static_cast<std::uint32_t>(t.rebookings);
   // A payment that got stuck below `payment_recovery_level` was not counted.
   state_.payments_stuck =
       static_cast<std::uint32_t>(std::max<std::int64_t>(std::int64_t{state_.payments_stuck} + t.stuck, 0));
@@ -24,6 +27,9 @@ void payment_totals::describe(board_update& board) const {
   board.checkouts_total = state_.checkouts_total;
   board.refunds_failed = state_.refunds_failed;
   board.money_owed = state_.money_owed;
+  board.payouts_due = state_.payouts_due;
+  board.payout_amount = state_.payout_amount;
+  board.rebookings_failed = state_.rebookings_failed;
 }
 
 } // namespace sluice::domain

@@ -18,6 +18,9 @@ public:
     std::uint64_t checkouts_total = 0;
     std::uint32_t refunds_failed = 0;
     std::int64_t money_owed = 0;
+    std::uint32_t payouts_due = 0;
+    std::int64_t payout_amount = 0;
+    std::uint32_t rebookings_failed = 0;
   };
 
   payment_totals() = default;

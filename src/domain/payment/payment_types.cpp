@@ -42,7 +42,7 @@ std::string_view word_of(call_fault f) {
 }
 
 std::string_view word_of(refund_state s) {
-  return word_at(s, {"", "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"});
+  return word_at(s, {"", "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED", "OWED"});
 }
 
 std::string_view word_of(refund_source s) {

@@ -130,15 +130,16 @@ struct checkout_terms {
 };
 
 enum class refund_state : std::uint8_t {
-  pending = 1,   // not yet sent, or accepted by the provider and not yet paid out
-  succeeded = 2, // can still fail weeks later
-  failed = 3,    // money is owed
-  uncertain = 4, // it may have been paid, and sending it again could pay twice: an operator must check
-  resolved = 5,  // failed or uncertain, and an operator has settled it in another way
+  pending = 1,    // not yet sent, or accepted by the provider and not yet paid out
+  succeeded = 2,  // can still fail weeks later
+  failed = 3,     // money is owed
+  uncertain = 4,  // it may have been paid, and sending it again could pay twice: an operator must check
+  resolved = 5,   // failed or uncertain, and an operator has settled it in another way
+  payout_due = 6, // of a box office booking, until an operator records the payout; since feature level 6
 };
 
 constexpr bool is_known(refund_state s) {
-  return s >= refund_state::pending && s <= refund_state::resolved;
+  return s >= refund_state::pending && s <= refund_state::payout_due;
 }
 
 enum class refund_source : std::uint8_t {
@@ -175,6 +176,17 @@ constexpr bool forbids_refunds(dispute_state s) {
   return s == dispute_state::open || s == dispute_state::lost;
 }
 
+/// An operator has handed over a refund that was OWED.
+struct payout_record {
+  wall_time at{};
+  std::string by;
+  std::uint64_t request = 0; // tells a repeat from a colleague's command
+
+  static void fields(auto& m, auto& f) { f(1, m.at)(2, m.by).fixed(3, m.request); }
+
+  friend bool operator==(const payout_record&, const payout_record&) = default;
+};
+
 struct refund_record {
   std::uint32_t number = 0; // within its reservation, from 1; part of the provider's idempotency key
   std::int64_t amount = 0;
@@ -191,15 +203,21 @@ struct refund_record {
   /// Part of its id, because a restored cluster uses numbers again: when it was made, or when the event or area was cancelled.
   /// Zero below feature level 6.
   wall_time stamp{};
-  wall_time replacement_stamp{};           // of `replaced_by`
-  std::vector<amount_share> given_up = {}; // of an exchange of items with tax or a fee: what it refunds
+  wall_time replacement_stamp{};                      // of `replaced_by`
+  std::vector<amount_share> given_up = {};            // of an exchange of items with tax or a fee: what it refunds
+  std::optional<payout_record> payout = std::nullopt; // if it was OWED before
+  std::optional<reservation_id> rebooked_to = std::nullopt; // the booking that has replaced `parts`
 
+  /// The provider has not paid it, or may not have.
   bool is_owed() const { return state == refund_state::failed || state == refund_state::uncertain; }
+
+  /// The buyer waits for an operator to act.
+  bool is_unpaid() const { return is_owed() || state == refund_state::payout_due; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
     f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);
-    f(15, m.given_up);
+    f(15, m.given_up)(16, m.payout)(17, m.rebooked_to);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;
@@ -267,7 +285,7 @@ struct charge_details {
 std::string_view word_of(payment_method m); // "free", "card", "redirect", "external", "box_office"
 std::string_view word_of(account_mode m);   // "unknown", "test", "live"
 std::string_view word_of(call_fault f);     // "none", "busy", "key_refused", "invalid", "stored_error"
-std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED"
+std::string_view word_of(refund_state s);   // "PENDING", "SUCCEEDED", "FAILED", "UNCERTAIN", "RESOLVED", "OWED"
 std::string_view word_of(refund_source s);  // "buyer", "operator", "event", "provider", "shop"
 std::string_view word_of(dispute_state s);  // "NONE", "OPEN", "WON", "LOST", "INQUIRY"
 

@@ -26,6 +26,8 @@ bool is_news(const refund_record& refund, refund_state reported) {
     return refund.provider_id.empty(); // the provider had never named it
   case refund_state::resolved:         // an operator took it for paid, and it has failed since
     return reported == refund_state::failed && refund.failure == uncertain_failure && refund.replaced_by == 0;
+  case refund_state::payout_due: // no provider has it
+    return false;
   }
   return false;
 }

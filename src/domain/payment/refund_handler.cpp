@@ -1,13 +1,15 @@
 #include "domain/payment/refund_handler.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/changes/change_rules.hpp"
 #include "domain/definition/cancel_policy.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
-#include "domain/money.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/refund_ledger.hpp"
+#include "domain/payment/refund_rules.hpp"
 #include "domain/payment/restores.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/session_context.hpp"
 
 #include <algorithm>
@@ -17,14 +19,10 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr const char* disputed_text =
-    "the payment is disputed, so a refund could pay the buyer twice; answer the dispute "
-    "at the provider, or return the seats with an amount of 0";
-
-constexpr const char* box_office_text = "this reservation was made by the organiser; ask the organiser to change it";
-
 std::optional<refusal> why_malformed(const refund_reservation& c) {
-  if (c.key.empty())
+  if (c.change.overrides || (c.change.is_for_operator() && c.source != refund_source::admin))
+    return refusal{errc::bad_value, "a refund has no overrides, and only an operator can withhold or pay out", {}};
+  if (c.key.empty() && !c.change.is_preview)
     return refusal{errc::idempotency_key_missing, "a refund needs an idempotency key", {}};
   if (c.key.size() > refund_key_max)
     return refusal{errc::idempotency_key_invalid, "must be at most " + std::to_string(refund_key_max) + " bytes", {}};
@@ -40,67 +38,24 @@ std::optional<refusal> why_malformed(const refund_reservation& c) {
   return std::nullopt;
 }
 
-std::optional<refusal> why_buyer_cannot_return(const reservation& r, const refund_reservation& c) {
-  if (r.pay.method == payment_method::external)
-    return refusal{
-        errc::cancellation_closed, "this reservation was made through a shop; ask the shop to change it", {}};
-  if (r.box_office)
-    return refusal{errc::cancellation_closed, box_office_text, {}};
-  if (r.state != reservation_state::confirmed)
-    return refusal{errc::not_cancellable,
-                   "only items of a confirmed reservation can be returned; this one is " +
-                       std::string{word_of(r.state)},
-                   {}};
-  if (r.is_disputed())
-    return refusal{errc::not_cancellable, "the payment is disputed; contact the organiser", {}};
-  auto parts = divide(r.parts, c.parts);
-  if (!parts)
-    return refusal{errc::item_not_owned, "the reservation does not have all of these items any more", {}};
-  if (r.tickets.would_void_used(r.parts, parts->kept))
-    return refusal{errc::already_checked_in, "a ticket that is checked in cannot be returned", {}};
-  return std::nullopt;
-}
-
 /// A freeze stops an operator's refund only if that pays money out.
 bool may_be_frozen(const session_context& ctx, const reservation& r, refund_source source, std::int64_t amount) {
   return ctx.now.level >= freeze_level && amount > 0 && r.pays_out(source);
 }
 
-struct refund_plan {
-  divided_parts parts;
-  std::int64_t amount = 0;
-};
-
-std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c) {
-  auto refuse = [](errc why, std::string detail) { return refusal{why, std::move(detail), {}}; };
-  if (c.source == refund_source::shop && r.pay.method != payment_method::external)
-    return refuse(errc::not_refundable, "the reservation was not booked by the shop; an operator can refund it");
-  bool is_confirmed = r.state == reservation_state::confirmed;
-  if (!is_confirmed && r.cancelled_by == 0)
-    return refuse(errc::not_refundable,
-                  "the reservation is " + std::string{word_of(r.state)} + ", and has nothing to refund");
-  if (!is_confirmed && !c.parts.empty())
-    return refuse(errc::not_refundable, "the reservation is cancelled and has no seats");
-  auto parts = is_confirmed ? divide(r.parts, c.parts) : std::optional{divided_parts{}};
-  if (!parts)
-    return missing_items_refusal();
-  if (c.all_seats || (c.parts.empty() && !c.amount))
-    std::swap(parts->returned, parts->kept);
-  auto left = is_planted(planted::refunds_too_much) ? r.amount : r.left();
-  auto amount = c.amount.value_or(c.parts.empty() ? left : std::min(price_of(parts->returned), left));
-  if (amount > left)
-    return refuse(errc::refund_too_large,
-                  "only " + amount_text(left, r.currency) + " " + r.currency + " is left to refund");
-  if (amount == 0 && parts->returned.empty())
-    return is_confirmed
-               ? refuse(errc::bad_value, "a refund without seats needs an amount above 0")
-               : refuse(errc::not_refundable, "the reservation is cancelled, and nothing more is to be refunded");
-  if (amount > 0 && r.is_disputed())
-    return refuse(errc::not_refundable, disputed_text);
-  if (r.refunds.size() >= refunds_max && !(is_confirmed && parts->kept.empty()))
-    return refuse(errc::not_refundable, "the reservation has " + std::to_string(refunds_max) +
-                                            " refunds; it can only be cancelled as a whole");
-  return refund_plan{std::move(*parts), amount};
+std::optional<refusal> record_payout(reservation_handle r, const resolve_refund& c) {
+  auto& refund = r->refunds[c.number - 1];
+  if (c.retry)
+    return refusal{
+        errc::action_not_allowed, "no provider has this payment; hand the money over, and resolve the refund", {}};
+  if (refund.payout && refund.payout->request != c.request)
+    return refusal{errc::action_not_allowed, "this refund was already paid out, by " + refund.payout->by, {}};
+  if (refund.payout)
+    return std::nullopt;
+  refund.payout = payout_record{r.context().now.wall, clipped(c.by, reason_max), c.request};
+  move_refund(r, c.number, refund_state::succeeded, &c);
+  advance_refunds(r);
+  return std::nullopt;
 }
 
 } // namespace
@@ -171,13 +126,15 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
     return ctx_.respond(std::move(*why));
   auto digest = digest_of(c);
   for (const auto& known : r->digests)
-    if (r->refunds.at(known.number - 1).key == c.key)
+    if (r->refunds.at(known.number - 1).key == c.key && !c.change.is_preview)
       return known.hash == digest
                  ? r.respond()
                  : ctx_.refuse(errc::idempotency_key_reused, "the key was used for another refund of this reservation");
   if (c.source == refund_source::buyer) {
-    if (auto why = why_buyer_cannot_return(*r, c))
+    if (auto why = why_buyer_cannot_return(*r, c.parts))
       return ctx_.respond(std::move(*why));
+    if (is_being_replaced(buyer_, c.reservation))
+      return ctx_.respond(being_replaced_refusal());
     if (!clear_with_event(c, checked))
       return;
     if (auto why = why_too_late(checked->deadline, ctx_.now.wall))
@@ -189,7 +146,14 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   auto& plan = std::get<refund_plan>(planned);
   if (may_be_frozen(ctx_, *r, c.source, plan.amount) && !clear_with_event(c, checked))
     return;
+  auto outcome = preview_of_return(*r, plan.parts);
+  outcome.refund = plan.amount;
+  if (auto answer = stop_before_commit(c.change, std::move(outcome)))
+    return ctx_.respond(std::move(*answer));
+  if (c.change.keeps_off_sale)
+    keep_off_sale(ctx_, plan.parts.returned, c.by);
   auto record = refund_by(c.source, c.reason, c.by);
+  record.state = first_state(*r, c.change.is_paid_out);
   record.amount = plan.amount;
   record.key = c.key;
   if (!is_planted(planted::refunds_twice))
@@ -207,7 +171,10 @@ void refund_handler::execute(const resolve_refund& c, const refund_checked* chec
   if (c.reason.size() > reason_max)
     return ctx_.refuse(errc::bad_value, "reason must be at most " + std::to_string(reason_max) + " bytes");
   auto& owed = r->refunds[c.number - 1];
-  if (owed.state == refund_state::resolved) {
+  if (owed.state == refund_state::payout_due || owed.payout) {
+    if (auto why = record_payout(r, c))
+      return ctx_.respond(std::move(*why));
+  } else if (owed.state == refund_state::resolved) {
     if (c.retry != (owed.replaced_by != 0))
       return ctx_.refuse(errc::action_not_allowed,
                          c.retry ? "the refund was resolved without a retry"
@@ -219,8 +186,9 @@ void refund_handler::execute(const resolve_refund& c, const refund_checked* chec
       advance_refunds(r);
     }
   } else if (!owed.is_owed()) {
-    return ctx_.refuse(errc::action_not_allowed, "only a FAILED or UNCERTAIN refund can be resolved; this one is " +
-                                                     std::string{word_of(owed.state)});
+    return ctx_.refuse(errc::action_not_allowed,
+                       "only an OWED, FAILED or UNCERTAIN refund can be resolved; this one is " +
+                           std::string{word_of(owed.state)});
   } else if (c.retry && r->is_disputed()) {
     return ctx_.refuse(errc::not_refundable, "the payment is disputed, so a retry could pay the buyer twice");
   } else if (c.retry && r->refunds.size() >= 2 * refunds_max) {

@@ -6,10 +6,12 @@
 
 namespace sluice::domain {
 
+struct buyer_view;
+
 class refund_handler {
 public:
-  refund_handler(const session_context& ctx, reservation_table& reservations)
-      : ctx_{ctx}, reservations_{reservations} {}
+  refund_handler(const session_context& ctx, const buyer_view& buyer, reservation_table& reservations)
+      : ctx_{ctx}, buyer_{buyer}, reservations_{reservations} {}
 
   void on(const cancel_reservation& c);
 
@@ -28,6 +30,7 @@ private:
   bool clear_with_event(refund_request wish, const refund_checked* checked);
 
   const session_context& ctx_;
+  const buyer_view& buyer_;
   reservation_table& reservations_;
 };
 

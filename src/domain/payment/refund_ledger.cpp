@@ -61,6 +61,10 @@ refund_record refund_by(refund_source source, std::string_view reason, std::stri
   return refund;
 }
 
+refund_state first_state(const reservation& r, bool is_paid_out) {
+  return r.box_office && is_paid_out ? refund_state::succeeded : refund_state::pending;
+}
+
 void cancel_booking(reservation_handle r, refund_record refund) {
   const auto& ctx = r.context();
   if (ctx.now.level >= accounts_level) {
@@ -104,8 +108,12 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   bool has_stamp_of_cancellation = refund.source == refund_source::event && !refund.parts.empty() && !r->restored;
   if (!has_stamp_of_cancellation)
     refund.stamp = refund_stamp(ctx.now);
-  if (refund.amount == 0 || is_paid_outside(r->pay.method))
+  if (refund.amount > 0 && r->box_office && refund.state == refund_state::pending && ctx.now.level >= counter_level) {
+    refund.state = refund_state::payout_due;
+    ctx.tell_event(charges_changed{.payouts = 1, .payout = refund.amount});
+  } else if (refund.amount == 0 || is_paid_outside(r->pay.method)) {
     refund.state = refund_state::succeeded; // there is nothing to send
+  }
   if (refund.is_owed())
     ctx.tell_event(charges_changed{.failed = 1, .owed = refund.amount});
   bool cancels = refund.number == r->cancelled_by;
@@ -129,6 +137,8 @@ void move_refund(reservation_handle r, std::uint32_t number, refund_state state,
   auto before = std::exchange(refund.state, state);
   if (refund.is_owed() != was_owed)
     ctx.tell_event(charges_changed{.failed = was_owed ? -1 : 1, .owed = was_owed ? -refund.amount : refund.amount});
+  if (before == refund_state::payout_due)
+    ctx.tell_event(charges_changed{.payouts = -1, .payout = -refund.amount});
   auto moved = refund_fact(r, number);
   moved.before = before;
   if (resolution != nullptr) {

@@ -12,6 +12,9 @@ namespace sluice::domain {
 
 refund_record refund_by(refund_source source, std::string_view reason = {}, std::string_view by = {});
 
+/// The state that a new refund is given to `add_refund` in. `is_paid_out`: the box office hands the money over now.
+refund_state first_state(const reservation& r, bool is_paid_out);
+
 /// Returns the seats of a confirmed reservation and refunds what is left.
 void cancel_booking(reservation_handle r, refund_record refund);
 /// Returns `parts.returned`, and records and sends the refund. It cancels the reservation if no seat is kept.

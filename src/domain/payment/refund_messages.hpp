@@ -2,7 +2,10 @@
 // answered with the reservation.
 #pragma once
 
+#include "domain/changes/change_terms.hpp"
 #include "domain/payment/payment_types.hpp"
+
+#include <algorithm>
 
 namespace sluice::domain {
 
@@ -21,30 +24,35 @@ struct refund_reservation {
   refund_source source = refund_source::admin; // or `shop`, or `buyer`
   std::string reason = {};
   std::string by = {};
+  change_terms change = {};
 
   static constexpr std::uint32_t wire_number = 78;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.key)(3, m.parts)(4, m.amount)(5, m.all_seats)(6, m.source)(7, m.reason)(8, m.by);
+    f.unless(change_terms{}, 240, m.change);
   }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const { return std::max(accounts_level, change.level()); }
 };
 
 /// Command of an operator about a failed or uncertain refund: marks it resolved and, with `retry`, sends its amount again as
-/// a new refund. A repeat changes nothing.
+/// a new refund. For a refund that is OWED, it records the payout. A repeat changes nothing.
 struct resolve_refund {
   reservation_id reservation;
   std::uint32_t number = 0;
   bool retry = false;
   std::string reason = {};
   std::string by = {};
+  std::uint64_t request = 0; // of a payout: another request for the same refund is refused
 
   static constexpr std::uint32_t wire_number = 79;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.number)(3, m.retry)(4, m.reason)(5, m.by); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.number)(3, m.retry)(4, m.reason)(5, m.by).fixed(6, m.request);
+  }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const { return request != 0 ? counter_level : accounts_level; }
 };
 
 /// Command of a node: the reconciler read the payment. The session records refunds that it did not make, refunds that
@@ -119,12 +127,13 @@ struct cancel_event {
   std::string reason;
   std::string by = {};
   std::string request_id = {};
+  std::optional<std::uint64_t> expected = std::nullopt; // a `sales_fingerprint`
 
   static constexpr std::uint32_t wire_number = 71;
 
-  static void fields(auto& m, auto& f) { f(1, m.reason)(2, m.by)(3, m.request_id); }
+  static void fields(auto& m, auto& f) { f(1, m.reason)(2, m.by)(3, m.request_id)(4, m.expected); }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const { return expected ? counter_level : accounts_level; }
 };
 
 struct cancellation_progress {

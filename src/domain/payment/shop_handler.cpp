@@ -71,8 +71,7 @@ void shop_handler::execute(const book_external& c) {
     return ctx_.respond(std::move(*why));
   if (!is_booked) {
     r->order_id = c.order_id;
-    r->contact = {clipped(c.contact.email, email_bytes_max), c.contact.muted,
-                  clipped(c.contact.name, guest_name_bytes_max)};
+    r->contact = clipped(c.contact);
     r->pay.checkout.reset();
     ctx_.tell_event(charges_changed{.checkouts = -1});
     r.confirm_seats();

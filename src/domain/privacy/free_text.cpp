@@ -52,7 +52,9 @@ bool drop_free_text(fact& record) {
                           return erase_text(m.note) || had_reason;
                         },
                         [](items_exchanged& m) { return erase_text(m.reason); },
-                        [](payment_noted& m) { return m.what == "assigned" && erase_text(m.detail); },
+                        [](payment_noted& m) {
+                          return (m.what == "assigned" || m.what == "rebooking_resolved") && erase_text(m.detail);
+                        },
                         [](cluster_changed& m) {
                           if (m.what != webhook_paused_text)
                             return false;

@@ -112,7 +112,7 @@ obstacles_reply obstacles_in(const session_state& state) {
                           [&](const auto& hold) { return !state.offers.contains(hold.first); });
   for (const auto& [id, r] : state.reservations) {
     auto is_open = [](const refund_record& refund) {
-      return refund.state == refund_state::pending || refund.is_owed();
+      return refund.state == refund_state::pending || refund.is_unpaid();
     };
     bool refunds = r.pay.step == charge_step::refund || std::ranges::any_of(r.refunds, is_open);
     open.refund = open.refund || refunds;

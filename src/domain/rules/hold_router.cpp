@@ -43,7 +43,8 @@ void hold_router::prepare(const std::shared_ptr<const placed_event>& placed, log
 }
 
 buyer_position hold_router::position_of(const route_hold& t) const {
-  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups, t.wish.terms.ignores_limits};
+  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups, t.wish.terms.ignores_limits,
+                       items_of(t.wish.replaces)};
   auto add = [&](const std::vector<line_item>& items) {
     buyer.has.insert(buyer.has.end(), items.begin(), items.end());
   };
@@ -66,9 +67,11 @@ buyer_position hold_router::position_of(const route_hold& t) const {
 
 std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_terms& terms) const {
   auto gives = live_count(rules_, items_of(t.wish.gives));
-  if (!t.total || t.wish.count() <= gives || t.wish.terms.ignores_limits)
+  auto replaced = live_count(rules_, items_of(t.wish.replaces));
+  if (!t.total || t.wish.count() <= gives + replaced || t.wish.terms.ignores_limits)
     return std::nullopt;
   auto total = t.total;
+  total->seats -= std::min(total->seats, replaced);
   if (!t.is_shared) {
     auto cancelled = count_of(t.has) - live_count(rules_, items_of(t.has));
     auto cancelled_given = count_of(t.wish.gives) - gives;

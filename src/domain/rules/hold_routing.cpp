@@ -1,6 +1,7 @@
 #include "domain/rules/hold_routing.hpp"
 
 #include "domain/box_office/box_office_rules.hpp"
+#include "domain/changes/override_rules.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
@@ -24,12 +25,14 @@ std::vector<seat_ref> seats_among(const std::vector<wanted_part>& parts) {
 }
 
 /// Spares the other blocks of a hold that is bound to fail: they would keep stock from the entry's later holds.
-std::optional<refusal> why_area_is_full(const hold_routing::sources& from, const std::vector<priced_part>& parts) {
+std::optional<refusal> why_area_is_full(const event_context& ctx, const hold_routing::sources& from,
+                                        const std::vector<priced_part>& parts, const override_set& allowed) {
   if (parts.size() < 2 || !from.guard.stopped().empty())
     return std::nullopt;
   for (const auto& part : parts)
-    if (const auto* counts = from.stock.find(part.block);
-        part.area && counts != nullptr && counts->available < part.quantity)
+    if (const auto* counts = from.stock.find(part.block); part.area && counts != nullptr &&
+                                                          counts->available < part.quantity &&
+                                                          !may_exceed_available(ctx.placed(), part.block, allowed))
       return refusal{
           errc::seat_not_available, {}, {}, broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
   return std::nullopt;
@@ -77,7 +80,7 @@ bool is_box_office(const hold_routing::sources& from, const hold_spec& wish) {
 }
 
 bool changes_frozen_booking(const event_context& ctx, const hold_routing::sources& from, const hold_spec& wish) {
-  return wish.terms.is_booking && from.guard.is_frozen(ctx.now(), wish.terms.reservation);
+  return (wish.terms.is_booking || !wish.replaces.empty()) && from.guard.is_frozen(ctx.now(), wish.terms.reservation);
 }
 
 std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase phase, const hold_spec& wish,
@@ -90,7 +93,7 @@ std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase ph
 
 /// The last checks of a hold, since one that passes claims public stock. `taken` is all that it wants, with prices.
 std::optional<refusal> clear_for_grant(const event_context& ctx, const hold_routing::sources& from, const route_hold& t,
-                                       const std::vector<priced_part>& taken) {
+                                       const std::vector<priced_part>& taken, override_set& needed) {
   if (t.wish.terms.is_by_buyer && changes_frozen_booking(ctx, from, t.wish))
     return frozen_refusal();
   if (auto why = why_not_exchange(ctx, from.phase, t.wish, taken))
@@ -103,7 +106,7 @@ std::optional<refusal> clear_for_grant(const event_context& ctx, const hold_rout
     return std::nullopt;
   if (is_box_office(from, t.wish) && (from.phase == event_phase::closed || !from.guard.stopped().empty()))
     return std::nullopt; // no offers are made, so the stock would stay reserved
-  return from.waitlists.claim_public_stock(ctx, t, taken);
+  return from.waitlists.claim_public_stock(ctx, t, taken, needed);
 }
 
 } // namespace
@@ -124,34 +127,49 @@ void hold_routing::postpone(event_context& ctx, const route_hold& t) {
 
 void hold_routing::route(event_context& ctx, const sources& from, const route_hold& t) {
   router_.prepare(ctx.placement(), ctx.entry());
-  hold_routed routed{t.wish.hold};
-  std::vector<priced_part> net;
-  const auto& booking = t.wish.booking;
-  auto why =
-      booking ? why_id_is_unusable(from.owners, *booking, router_.has_granted(booking->reservation)) : std::nullopt;
-  if (!why)
-    why = price(ctx, from, t, routed.parts);
-  if (!why && booking)
-    why = why_not_book(ctx.placed(), from.guard, *booking, routed.parts);
-  if (!why) {
-    net = net_parts(routed.parts, t.wish.gives);
-    why = why_area_is_full(from, net);
-  }
-  if (!why && needs_seats(ctx, t))
-    why = booking ? why_taken(ctx, from, without_off_sale(ctx.placed(), net)) : why_taken(ctx, from, net);
-  if (!why)
-    why = booking ? clear_for_grant(ctx, from, t, without_off_sale(ctx.placed(), routed.parts))
-                  : clear_for_grant(ctx, from, t, routed.parts);
-  if (why) {
+  hold_routed routed{.hold = t.wish.hold, .is_trial = t.wish.terms.is_trial};
+  if (auto why = decide(ctx, from, t, routed)) {
     routed.parts.clear();
     routed.refused = std::make_shared<const refusal>(std::move(*why));
   } else {
+    auto net = net_parts(routed.parts, t.wish.gives);
     routed.currency = ctx.definition().currency;
     routed.is_frozen = changes_frozen_booking(ctx, from, t.wish);
     routed.asked = net.size();
     grant(ctx, from, t, routed.parts, wanted_of(net));
   }
   ctx.send_to_session(t.user, std::move(routed));
+}
+
+std::optional<refusal> hold_routing::decide(const event_context& ctx, const sources& from, const route_hold& t,
+                                            hold_routed& routed) {
+  const auto& wish = t.wish;
+  const auto& allowed = wish.terms.allowed;
+  auto& needed = routed.needs.which;
+  if (wish.booking)
+    if (auto why = why_id_is_unusable(from.owners, wish, router_.has_granted(wish.booking->reservation)))
+      return why;
+  if (auto why = price(ctx, from, t, routed)) {
+    if (!allowed.limits || wish.terms.ignores_limits)
+      return why;
+    auto exempt = t;
+    exempt.wish.terms.ignores_limits = true;
+    routed.needs = {{.limits = true}, std::move(why->detail)};
+    if (auto still = price(ctx, from, exempt, routed))
+      return still;
+  }
+  auto net = net_parts(routed.parts, wish.gives);
+  bool may_be_off_sale = wish.booking || allowed.off_sale;
+  if (may_be_off_sale)
+    if (auto why = wish.booking ? why_not_book(ctx.placed(), from.guard, wish, net, needed)
+                                : why_not_on_sale(ctx.placed(), net, allowed, needed))
+      return why;
+  if (auto why = why_area_is_full(ctx, from, net, allowed))
+    return why;
+  if (needs_seats(ctx, t))
+    if (auto why = why_taken(ctx, from, may_be_off_sale ? without_off_sale(ctx.placed(), net) : net))
+      return why;
+  return clear_for_grant(ctx, from, t, routed.parts, needed);
 }
 
 std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, const sources& from,
@@ -161,11 +179,11 @@ std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, cons
   if (const auto* code = std::get_if<errc>(&request))
     return *code == errc::ok ? std::nullopt : std::optional{refusal{*code, {}, {}}};
   router_.prepare(ctx.placement(), ctx.entry());
-  std::vector<priced_part> priced;
-  auto why = price(ctx, from, std::get<route_hold>(request), priced);
+  hold_routed routed;
+  auto why = price(ctx, from, std::get<route_hold>(request), routed);
   if (why && is_about_stock(why->why))
     return std::nullopt;
-  return why ? why : clear_for_grant(ctx, from, std::get<route_hold>(request), priced);
+  return why ? why : clear_for_grant(ctx, from, std::get<route_hold>(request), routed.parts, routed.needs.which);
 }
 
 std::vector<priced_part> hold_routing::price_restored(const event_context& ctx, const std::vector<wanted_part>& parts) {
@@ -176,9 +194,9 @@ std::vector<priced_part> hold_routing::price_restored(const event_context& ctx, 
 }
 
 std::optional<refusal> hold_routing::price(const event_context& ctx, const sources& from, const route_hold& t,
-                                           std::vector<priced_part>& priced) const {
+                                           hold_routed& routed) const {
   if (!is_box_office(from, t.wish) && (!from.blocks.is_open() || from.phase == event_phase::closed))
-    return refusal{errc::event_closed, t.wish.booking ? "the event is cancelled" : "", {}};
+    return refusal{errc::event_closed, t.wish.booking && from.is_cancelled ? "the event is cancelled" : "", {}};
   auto items = router_.items_in(t.wish.parts);
   if (!items)
     return refusal{errc::seat_unknown, "the event does not have all of these seats and areas", {}};
@@ -200,10 +218,15 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
     }
   if (t.wish.terms.is_booking) {
     *items = at_paid_prices(std::move(*items), buyer.gives);
+    if (auto more = price_of(parts_of(*items)) - price_of(t.wish.gives); more > 0 && t.wish.terms.allowed.price) {
+      *items = discounted_to(price_of(t.wish.gives), *items);
+      routed.needs.which.price = true;
+      routed.needs.waived = more;
+    }
     if (auto why = router_.prices().why_tax_differs(buyer.gives, *items))
       return why;
   }
-  priced = parts_of(std::move(*items));
+  routed.parts = parts_of(std::move(*items));
   return std::nullopt;
 }
 
@@ -250,14 +273,22 @@ void hold_routing::grant(event_context& ctx, const sources& from, const route_ho
   const auto& wish = t.wish;
   bool pins = wish.booking.has_value();
   bool by_box_office = is_box_office(from, wish);
-  for (const auto& part : net)
-    if (part.area)
-      ctx.send(entity_ref::of_area(ctx.number(), part.block),
-               hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins});
-    else
+  const auto& terms = wish.terms;
+  for (const auto& part : net) {
+    if (!part.area) {
       ctx.send(entity_ref::of_seat_block(ctx.number(), part.block),
                hold_seats{wish.hold, t.user, part.seats, wish.deadline, std::nullopt, true, by_box_office, pins,
-                          pins && wish.booking->takes_off_sale});
+                          terms.allowed.off_sale, terms.is_trial});
+      continue;
+    }
+    auto allowed = ctx.placed().blocks[part.block.value - 1].retired ? override_set{} : terms.allowed;
+    allowed.capacity = allowed.capacity || (terms.is_by_operator && is_planted(planted::overrides_unasked));
+    ctx.send(entity_ref::of_area(ctx.number(), part.block),
+             hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins,
+                         allowed, terms.is_trial});
+  }
+  if (terms.is_trial)
+    return;
   from.seats.claim(ctx, from.guard, seats_among(net));
   router_.note_granted(t, items_of(priced));
   types_changed taken;

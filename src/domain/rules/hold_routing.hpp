@@ -64,9 +64,12 @@ public:
   void describe(board_update& board) const { board.types_taken = types_taken_; }
 
 private:
+  /// Fills in the parts and the needed overrides, or says why the hold is refused.
+  std::optional<refusal> decide(const event_context& ctx, const sources& from, const route_hold& t,
+                                hold_routed& routed);
   /// Checks the rules, chooses the seats of `best`, and sets ticket types and prices.
   std::optional<refusal> price(const event_context& ctx, const sources& from, const route_hold& t,
-                               std::vector<priced_part>& priced) const;
+                               hold_routed& routed) const;
   std::optional<refusal> add_best_seats(const event_context& ctx, const sources& from, const route_hold& t,
                                         const buyer_position& buyer, std::vector<line_item>& items) const;
   std::optional<refusal> why_taken(const event_context& ctx, const sources& from,

@@ -12,7 +12,8 @@ void quota_usage::report(const session_context& ctx, const buyer_view& buyer) {
   for (const auto& [id, h] : buyer.holds)
     add_tickets(has, h.parts);
   for (const auto& [id, pending] : buyer.requested)
-    add_tickets(has, pending.routed.parts);
+    if (!pending.spec.terms.is_trial)
+      add_tickets(has, pending.routed.parts);
   for (const auto& [id, r] : buyer.reservations)
     if (counts_against_limit(r))
       add_tickets(has, !r.bought.empty() && is_planted(planted::quota_keeps_returned) ? r.bought : r.parts);

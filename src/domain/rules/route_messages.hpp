@@ -24,7 +24,7 @@ enum class hold_purpose : std::uint8_t {
   hold = 0,
   exchange = 1, // the rules are checked without what the buyer gives up
   offer = 2,    // from a waiting list: nobody waits for an answer, and the buyer needs no visit
-  booking = 3,  // at the box office: the blocks pin it at once, and the guest needs no visit
+  booking = 3,  // at the box office, or a shop's late order: the blocks pin it at once, and it needs no visit
 };
 
 constexpr bool is_known(hold_purpose purpose) {
@@ -59,6 +59,8 @@ struct exchange_terms {
   bool is_complimentary = false;   // every item is free
   reservation_id reservation = {}; // with `is_booking`
   bool is_frozen = false;          // set from `hold_routed`
+  override_set allowed = {};
+  bool is_trial = false; // for a preview: every check is made, and nothing is held or counted
 };
 
 /// For a box office booking, and for its exchanges.
@@ -72,8 +74,9 @@ inline exchange_terms terms_for_operator(const box_office_sale& sale) {
 struct booking_terms {
   reservation_id reservation;
   std::optional<std::int64_t> amount = std::nullopt;
-  bool takes_off_sale = false;
   bool is_after_restore = false;
+  bool is_late_order = false; // of a shop; see `book_external`
+  std::string currency = {};  // if given, must be the event's
 };
 
 /// What a buyer wants to hold, all of it or nothing.
@@ -86,6 +89,8 @@ struct hold_spec {
   log_time deadline{};
   exchange_terms terms = {};
   std::optional<booking_terms> booking = std::nullopt; // with the purpose `booking`
+  std::vector<priced_part> replaces = {}; // that the buyer returns once it is booked; they count against no limit
+  needed_overrides needs = {};            // set from the replies
 
   /// Seats and places wanted.
   std::uint64_t count() const;
@@ -122,6 +127,8 @@ struct hold_routed {
   std::size_t asked = 0; // blocks; see `net_parts`
   std::shared_ptr<const refusal> refused = nullptr;
   bool is_frozen = false; // the booking that is exchanged
+  bool is_trial = false;
+  needed_overrides needs = {};
 };
 
 /// Tell of the event: the user joined with these buyer groups.

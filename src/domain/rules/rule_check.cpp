@@ -41,8 +41,9 @@ public:
       : rules_{rules}, groups_{buyer.groups},
         is_exempt_{buyer.is_exempt}, kept_{with_rules(rules, buyer.has)}, wanted_{with_rules(rules, wants)} {
     std::erase_if(kept_, [](const ruled_item& item) { return item.area != nullptr && item.area->cancelled; });
-    for (const auto& given : with_rules(rules, buyer.gives))
-      give_up(given);
+    for (const auto* leaving : {&buyer.gives, &buyer.replaces})
+      for (const auto& given : with_rules(rules, *leaving))
+        give_up(given);
     std::erase_if(kept_, [](const ruled_item& item) { return item.count == 0; });
   }
 

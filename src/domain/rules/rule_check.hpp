@@ -16,6 +16,7 @@ struct buyer_position {
   std::vector<line_item> gives = {}; // of `has`
   std::vector<std::string> groups = {};
   bool is_exempt = false; // from all rules per buyer; a ticket type that is not open to them must be named
+  std::vector<line_item> replaces = {}; // of `has`: like `gives`, but they still count against quotas
 };
 
 bool is_eligible(const std::vector<std::string>& eligible, const std::vector<std::string>& groups);

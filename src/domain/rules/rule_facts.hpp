@@ -15,14 +15,16 @@ struct items_held {
   std::string user;
   hold_purpose purpose = hold_purpose::hold;
   std::vector<priced_part> parts = {};
-  std::vector<priced_part> gives = {};  // that the buyer gives up for it
-  std::vector<std::string> groups = {}; // the buyer's, as the rules were checked
-  bool ignores_limits = false;          // of a box office booking
+  std::vector<priced_part> gives = {};    // that the buyer gives up for it
+  std::vector<std::string> groups = {};   // the buyer's, as the rules were checked
+  bool ignores_limits = false;            // by an operator's override
+  std::vector<priced_part> replaces = {}; // see `hold_spec`; since feature level 6
 
   static constexpr std::uint32_t wire_number = 100;
 
   static void fields(auto& m, auto& f) {
     f(1, m.hold)(2, m.user)(3, m.purpose)(4, m.parts)(5, m.gives)(6, m.groups)(215, m.ignores_limits);
+    f(240, m.replaces);
   }
 };
 

@@ -2,7 +2,9 @@
 
 #include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 
+#include <algorithm>
 #include <set>
 #include <string_view>
 
@@ -58,6 +60,8 @@ void place_off_sale(const placed_event* before, placed_event& made) {
   auto were_off_sale = now_off_sale(before);
   auto were_kept = only_kept(before);
   for (auto& block : made.blocks)
+    block.off_sale = std::min(block.off_sale, block.capacity);
+  for (auto& block : made.blocks)
     for (auto& seat : block.seats) {
       bool is_listed = listed.contains(seat.id);
       bool follows_file = is_listed != were_listed.contains(seat.id) || were_kept.contains(seat.id) ||
@@ -66,7 +70,7 @@ void place_off_sale(const placed_event* before, placed_event& made) {
     }
 }
 
-result<std::vector<seat_ref>> seats_named_by(const placed_event& placed, const set_off_sale& command) {
+result<std::vector<wanted_part>> items_named_by(const placed_event& placed, const set_off_sale& command) {
   seat_id_set ids;
   if (!command.group.empty()) {
     const auto& groups = placed.definition.off_sale;
@@ -78,14 +82,26 @@ result<std::vector<seat_ref>> seats_named_by(const placed_event& placed, const s
       ids.erase(id);
   }
   ids.insert(command.seats.begin(), command.seats.end());
-  std::vector<seat_ref> seats;
+  std::vector<wanted_part> parts;
   for (const auto& block : placed.blocks)
     for (seat_index s = 0; s < block.seats.size(); ++s)
       if (!block.seats[s].retired && ids.erase(block.seats[s].id) == 1)
-        seats.push_back({block.number, s});
+        add_wanted(parts, {block.number, false, s});
   if (!ids.empty())
     return error{errc::seat_unknown, "the event has no seat '" + std::string{*ids.begin()} + "'"};
-  return seats;
+  for (const auto& [id, quantity] : command.places) {
+    const auto* area = area_named(placed, id);
+    if (area == nullptr)
+      return error{errc::area_unknown, "the event has no area '" + clipped(id, reason_max) + "'"};
+    auto most = command.off_sale ? area->capacity - area->off_sale : area->off_sale;
+    if (quantity == 0 || std::ranges::count(parts, area->number, &wanted_part::block) > 0)
+      return error{errc::bad_value, "name each area once, with a quantity of at least 1"};
+    if (quantity > most)
+      return error{errc::bad_value, "area '" + id + "' has only " + std::to_string(most) + " places " +
+                                        (command.off_sale ? "that are not off sale" : "off sale")};
+    add_wanted(parts, {area->number, true, 0, quantity});
+  }
+  return parts;
 }
 
 std::vector<off_sale_changed> off_sale_changes(const placed_event* before, const placed_event& after,
@@ -96,7 +112,10 @@ std::vector<off_sale_changed> off_sale_changes(const placed_event* before, const
     for (const auto& seat : block.seats)
       if (!seat.retired && seat.off_sale != were_off_sale.contains(seat.id))
         records[seat.off_sale ? 0 : 1].seats.push_back(seat.id);
-  std::erase_if(records, [](const auto& record) { return record.seats.empty(); });
+  for (std::size_t i = 0; before != nullptr && i < before->blocks.size(); ++i)
+    if (auto was = before->blocks[i].off_sale, is = after.blocks[i].off_sale; was != is)
+      records[is > was ? 0 : 1].places.push_back({after.blocks[i].id, is > was ? is - was : was - is});
+  std::erase_if(records, [](const auto& record) { return record.seats.empty() && record.places.empty(); });
   return records;
 }
 

@@ -13,8 +13,8 @@ namespace sluice::domain {
 /// changes whether it is listed. Otherwise it stays as it was, so that applying a file again undoes no release.
 void place_off_sale(const placed_event* before, placed_event& made);
 
-/// The seats that the command names, ascending and each once. Fails if a seat or the group does not exist.
-result<std::vector<seat_ref>> seats_named_by(const placed_event& placed, const set_off_sale& command);
+/// What the command names. Fails if a seat, an area or the group does not exist, or if an area has too few such places.
+result<std::vector<wanted_part>> items_named_by(const placed_event& placed, const set_off_sale& command);
 
 /// The feed records for a new placement: none, or one for each direction. `before` may be null.
 std::vector<off_sale_changed> off_sale_changes(const placed_event* before, const placed_event& after,

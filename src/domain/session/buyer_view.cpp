@@ -13,7 +13,7 @@ void each_taken(const buyer_view& buyer, const Visitor& take) {
   for (const auto& [id, h] : buyer.holds)
     take(id, h.count());
   for (const auto& [id, pending] : buyer.requested)
-    take(id, pending.spec.growth());
+    take(id, pending.spec.terms.is_trial ? 0 : pending.spec.growth());
   for (const auto& [id, r] : buyer.reservations)
     if (counts_against_limit(r))
       take(r.hold, r.count());
@@ -40,7 +40,7 @@ bool buyer_view::is_being_paid(const hold_id& id) const {
 
 hold_reply buyer_view::describe(const hold_id& id, const session_hold& h, const entry_time& now) const {
   auto left = std::max<std::int64_t>((h.deadline - now.log).count(), 0);
-  return {id, h.parts, h.amount, h.currency, h.expires, left, offers.contains(id)};
+  return {id, h.parts, h.amount, h.currency, h.expires, left, offers.contains(id), h.replaces};
 }
 
 reply buyer_view::describe(const hold_id& id, const entry_time& now) const {

@@ -1,6 +1,7 @@
 #include "domain/session/hold_handler.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>
@@ -15,7 +16,15 @@ void hold_handler::on(const request_hold& c) {
     return ctx_.respond(std::move(*before));
   if (auto why = why_not_hold(c))
     return ctx_.respond(std::move(*why));
-  placer_.place(c);
+  if (!c.replaces || c.replaces->event != ctx_.event)
+    return placer_.place(c);
+  // A party's seats are charged to its members, whom the leader's return would not relieve.
+  if (!buyer_.visit->members.empty())
+    return ctx_.refuse(errc::in_a_party, "a party cannot rebook; join the queue alone");
+  auto own = items_to_replace(buyer_, *c.replaces, refund_source::buyer);
+  if (auto* why = std::get_if<refusal>(&own))
+    return ctx_.respond(std::move(*why));
+  placer_.place(c, std::move(std::get<std::vector<priced_part>>(own)));
 }
 
 std::optional<refusal> hold_handler::why_not_hold(const request_hold& c) const {
@@ -27,6 +36,10 @@ std::optional<refusal> hold_handler::why_not_hold(const request_hold& c) const {
     return refusal{errc::bad_value, "a hold names a seat or block twice, or nothing", {}};
   if (c.best && !c.best->is_well_formed())
     return refusal{errc::bad_value, "best: the quantity, wheelchair spaces and ticket types do not fit together", {}};
+  if (auto why = c.replaces ? why_malformed(*c.replaces) : std::nullopt)
+    return why;
+  if (c.replaces && (!c.replaces->by.empty() || c.replaces->amount))
+    return refusal{errc::bad_value, "only an operator can set the refund of a rebooking", {}};
   auto limit = buyer_.visit->terms.limit_per_user;
   if (ctx_.now.level < hold_terms_level &&
       buyer_.seats_taken() + hold_spec{c.hold, hold_purpose::hold, c.parts}.count() > limit)

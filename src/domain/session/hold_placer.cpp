@@ -10,12 +10,20 @@
 
 namespace sluice::domain {
 
-void hold_placer::place(const request_hold& c) const {
+void hold_placer::place(const request_hold& c, std::vector<priced_part> replaced) const {
   // A hold never outlives the visit: its expiry is a promise, and after the visit nobody could pay for it.
   auto deadline = std::min(ctx_.now.log + visit_->terms.hold_ttl, visit_->expires);
   pending_hold hold;
   hold.spec = {c.hold, hold_purpose::hold, c.parts, c.best, {}, deadline};
   hold.once = c.once;
+  hold.replaces = c.replaces;
+  if (hold.replaces && !replaced.empty()) {
+    const auto& old = buyer_.reservations.at(hold.replaces->reservation);
+    hold.replaces->refund = std::min(price_of(replaced), old.left());
+    hold.replaces->currency = old.currency;
+    hold.spec.terms = {.is_by_buyer = true, .reservation = hold.replaces->reservation};
+    hold.spec.replaces = std::move(replaced);
+  }
   // Blocks know the current limit; the visit's may be from an earlier definition.
   if (ctx_.now.level >= hold_terms_level)
     hold.total = limit_.charge_party(ctx_, buyer_, hold.spec);
@@ -60,11 +68,7 @@ void hold_placer::route(pending_hold&& hold) const {
 std::optional<settled_hold> hold_placer::settle(pending_hold&& replies) const {
   auto outcome = outcome_of(replies);
   if (std::holds_alternative<refusal>(outcome))
-    for (const auto& part : replies.held) {
-      ctx_.tell_stock(part, release_hold_part{replies.spec.hold, replies.spec.booking ? ctx_.index : 0});
-      if (is_planted(planted::releases_one_part))
-        break;
-    }
+    release(replies.spec, replies.held);
   if (replies.needs_route && visit_) { // the visit is older than the setting
     visit_.require_routing();
     route({std::move(replies.spec), std::move(replies.once), replies.total});
@@ -72,6 +76,16 @@ std::optional<settled_hold> hold_placer::settle(pending_hold&& replies) const {
   }
   return settled_hold{std::move(replies.spec), std::move(replies.once), replies.stage == hold_stage::routed,
                       std::move(outcome)};
+}
+
+void hold_placer::release(const hold_spec& spec, const std::vector<priced_part>& parts) const {
+  if (spec.terms.is_trial)
+    return;
+  for (const auto& part : parts) {
+    ctx_.tell_stock(part, release_hold_part{spec.hold, spec.booking ? ctx_.index : 0});
+    if (is_planted(planted::releases_one_part))
+      break;
+  }
 }
 
 std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) const {
@@ -99,12 +113,13 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   h.deadline = p.spec.deadline;
   h.expires = ctx_.now.wall + (h.deadline - ctx_.now.log);
   h.amount = price_of(h.parts);
+  h.replaces = std::move(p.replaces);
   return h;
 }
 
 void hold_placer::record(const hold_spec& spec, const session_hold& h) const {
-  ctx_.record(
-      items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, groups_.names(), spec.terms.ignores_limits});
+  ctx_.record(items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, groups_.names(),
+                         spec.terms.ignores_limits || spec.needs.which.limits, spec.replaces});
 }
 
 } // namespace sluice::domain

@@ -29,12 +29,14 @@ public:
               active_visit& current, purchase_limit& limit, pending_holds& pending)
       : ctx_{ctx}, buyer_{buyer}, groups_{groups}, visit_{current}, limit_{limit}, pending_{pending} {}
 
-  /// Begins a buyer's hold. Needs a visit.
-  void place(const request_hold& c) const;
+  /// Begins a buyer's hold. Needs a visit. `replaced`: the items of `c.replaces`, if they are this session's.
+  void place(const request_hold& c, std::vector<priced_part> replaced = {}) const;
   /// Begins an exchange, an offer or a box office booking, which goes through the event. Needs no visit.
   void place(hold_spec spec) const;
   /// Decides a hold that has all its replies. Empty: it must go through the event, and is pending again.
   std::optional<settled_hold> settle(pending_hold&& replies) const;
+  /// Frees parts that the blocks have granted.
+  void release(const hold_spec& spec, const std::vector<priced_part>& parts) const;
   /// Records a routed hold in the feed.
   void record(const hold_spec& spec, const session_hold& h) const;
 

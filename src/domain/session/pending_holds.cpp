@@ -24,7 +24,8 @@ void pending_holds::add(pending_hold&& hold) {
 std::optional<pending_hold> pending_holds::on(const part_held& t) {
   auto found = holds_.find(t.hold);
   SLUICE_ASSERT(found != holds_.end(), "a block held what nobody asked for");
-  found->second.held.push_back({t.block, t.seats.empty(), t.seats, t.quantity, t.category, t.price});
+  found->second.spec.needs.which |= t.needed;
+  found->second.held.push_back({t.block, t.quantity > 0, t.seats, t.quantity, t.category, t.price});
   found->second.currency = t.currency;
   return count_reply(found);
 }
@@ -51,6 +52,7 @@ std::optional<pending_hold> pending_holds::on(const hold_routed& t) {
   p.stage = hold_stage::routed;
   p.routed = t;
   p.spec.terms.is_frozen = t.is_frozen;
+  p.spec.needs = t.needs;
   p.outstanding = t.asked + 1;
   return count_reply(found);
 }

@@ -21,12 +21,14 @@ std::optional<log_time> reservation::next_deadline() const {
   if (pay.step == charge_step::authorise)
     return pay.give_up;
   auto next = pay.step ? pay.retry_at : std::nullopt;
-  if (!pay.checkout)
-    return next;
   auto consider = [&](const std::optional<log_time>& due) {
     if (due && (!next || *due < *next))
       next = due;
   };
+  if (replaces)
+    consider(replaces->due);
+  if (!pay.checkout)
+    return next;
   const auto& checkout = *pay.checkout;
   if (checkout.stage == checkout_stage::waiting)
     consider(checkout.deadline);
@@ -79,14 +81,20 @@ reservation_state reservation::cancelled_state() const {
     return state == reservation_state::stuck ? state : reservation_state::refund_pending;
   if (std::any_of(refunds.begin(), refunds.end(), [](const auto& refund) { return refund.is_owed(); }))
     return reservation_state::refund_failed;
-  if (std::any_of(refunds.begin(), refunds.end(), [](const auto& r) { return r.state == refund_state::pending; }))
+  auto is_open = [](const auto& r) { return r.state == refund_state::pending || r.state == refund_state::payout_due; };
+  if (std::any_of(refunds.begin(), refunds.end(), is_open))
     return reservation_state::refund_pending;
   // With external checkout, only the shop can say that it has returned the money.
   // At the box office, only an operator can.
   auto payer = box_office ? refund_source::admin : refund_source::shop;
+  const auto& last = refunds.back();
   bool is_refunded =
-      is_paid_outside(pay.method) ? refunds.back().source == payer && refunds.back().amount > 0 : left() < amount;
+      is_paid_outside(pay.method) ? last.payout || (last.source == payer && last.amount > 0) : left() < amount;
   return is_refunded ? reservation_state::refunded : reservation_state::cancelled;
+}
+
+buyer_contact clipped(const buyer_contact& contact) {
+  return {clipped(contact.email, email_bytes_max), contact.muted, clipped(contact.name, guest_name_bytes_max)};
 }
 
 std::uint32_t count_of(const std::vector<priced_part>& parts) {

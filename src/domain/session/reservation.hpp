@@ -3,6 +3,7 @@
 
 #include "domain/box_office/box_office_sale.hpp"
 #include "domain/payment/payment_types.hpp"
+#include "domain/rebooking/rebooking_types.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/contact.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
@@ -150,6 +151,7 @@ struct reservation {
   std::uint64_t booking_digest = 0;   // of its `book_at_box_office`, to recognise a repeat
   std::uint32_t refunds_reviewed = 0; // what a lost dispute withheld from this many refunds has been recorded as owed
   wall_time confirmed{};              // zero below feature level 6
+  std::optional<rebooking> replaces = std::nullopt;
 
   std::uint32_t count() const;
 
@@ -191,11 +193,14 @@ struct reservation {
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
     f(47, m.refunds_reviewed)(48, m.confirmed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
-    f(215, m.box_office).fixed(216, m.booking_digest);
+    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;
 };
+
+/// Cut to the lengths that a session stores.
+buyer_contact clipped(const buyer_contact& contact);
 
 std::uint32_t count_of(const std::vector<priced_part>& parts);
 std::int64_t price_of(const std::vector<priced_part>& parts);

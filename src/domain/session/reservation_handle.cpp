@@ -23,6 +23,7 @@ reservation_reply describe_reservation(const reservation_id& id, const reservati
   described.dispute = r.dispute;
   described.restored = r.restored;
   described.box_office = r.box_office;
+  described.replaces = r.replaces;
   return described;
 }
 

@@ -1,6 +1,7 @@
 #include "domain/session/reservation_table.hpp"
 
 #include "domain/session/session_context.hpp"
+#include "domain/session/session_holds.hpp"
 
 #include <utility>
 
@@ -54,6 +55,20 @@ reservation_handle reservation_table::open_or_refuse(const session_context& ctx,
 reservation_handle reservation_table::add(const session_context& ctx, const reservation_id& id, reservation&& r) {
   auto& entry = *records_.try_emplace(id, std::move(r)).first;
   return {ctx, entry.first, entry.second};
+}
+
+reservation_handle reservation_table::add_pinned(const session_context& ctx, const reservation_id& id,
+                                                 const hold_id& hold, session_hold&& held) {
+  auto r = add(ctx, id);
+  r->hold = hold;
+  r->fence = ctx.index;
+  r->parts = std::move(held.parts);
+  r->amount = held.amount;
+  r->currency = std::move(held.currency);
+  r->created = ctx.now.wall;
+  if (held.replaces)
+    r->replaces = rebooking{std::move(*held.replaces)};
+  return r;
 }
 
 reservation reservation_table::take(const reservation_id& id) {

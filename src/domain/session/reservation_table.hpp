@@ -8,6 +8,8 @@
 
 namespace sluice::domain {
 
+struct session_hold;
+
 class reservation_table {
 public:
   /// For the calls of shops and operators, which the number of idempotency keys does not bound.
@@ -47,6 +49,9 @@ public:
 
   /// Adds and opens a reservation. If the id is known, it opens that one instead.
   reservation_handle add(const session_context& ctx, const reservation_id& id, reservation&& r = {});
+  /// The same for a hold that its blocks have pinned in this entry.
+  reservation_handle add_pinned(const session_context& ctx, const reservation_id& id, const hold_id& hold,
+                                session_hold&& held);
   /// Removes a reservation that moves to another session.
   reservation take(const reservation_id& id);
 

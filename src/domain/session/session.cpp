@@ -13,6 +13,7 @@
 #include "domain/payment/shop_handler.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/session_transfer.hpp"
+#include "domain/rebooking/rebooking_handler.hpp"
 #include "domain/session/hold_handler.hpp"
 #include "domain/session/stock_demand.hpp"
 #include "domain/tickets/ticket_handler.hpp"
@@ -68,6 +69,7 @@ public:
 
   void finish() {
     state_.cancelled_areas.advance(for_areas());
+    rebookings().advance();
     offer_handler::report_ended(for_offers());
     state_.standing.report(for_standing());
     state_.exchanges.prune(buyer_);
@@ -93,7 +95,9 @@ private:
 
   shop_handler shop() { return {ctx_, buyer_, state_.reservations, requests_.pins, saga_, checkout()}; }
 
-  refund_handler refunds() { return {ctx_, state_.reservations}; }
+  refund_handler refunds() { return {ctx_, buyer_, state_.reservations}; }
+
+  rebooking_handler rebookings() { return {ctx_, state_.reservations}; }
 
   ticket_handler tickets() { return {ctx_, state_.reservations}; }
 
@@ -113,6 +117,10 @@ private:
 
   box_office_handler::dependencies for_box_office() { return {ctx_, buyer_, state_.reservations, placer_}; }
 
+  late_order_handler::dependencies for_late_orders() {
+    return {ctx_, buyer_, state_.keys, state_.reservations, placer_, saga_};
+  }
+
   // ---- routing ----
 
   // clang-format off
@@ -126,9 +134,10 @@ private:
   void on(const pay_hold& c) { payments().on(c); }
   void on(const one_of<charge_settled, retry_charge> auto& c) { charges().on(c); }
   void on(const one_of<payment_hint, abandon_payment> auto& c) { checkout().on(c); }
-  void on(const one_of<begin_external_checkout, book_external, release_external> auto& c) { shop().on(c); }
+  void on(const one_of<begin_external_checkout, release_external> auto& c) { shop().on(c); }
   void on(const one_of<cancel_reservation, refund_reservation, resolve_refund> auto& c) { refunds().on(c); }
   void on(const refund_checked& t) { refunds().on(t); }
+  void on(const one_of<return_replaced, finish_rebooking, resolve_rebooking> auto& m) { rebookings().on(m); }
   void on(const restore_payment& c) { restore_handler::on(for_restores(), c); }
   void on(const restore_checked& t) { requests_.restores.on(for_restores(), t); }
   void on(const one_of<assign_reservation, adopt_reservation, report_reservation> auto& m) { assignments().on(m); }
@@ -153,6 +162,13 @@ private:
       apply_provider_change(r, c);
   }
 
+  void on(const book_external& c) {
+    if (late_order_handler::is_late(for_late_orders(), c))
+      requests_.late_orders.on(for_late_orders(), c);
+    else
+      shop().on(c);
+  }
+
   // ---- coordination ----
 
   void on(const close_visit& t) {
@@ -168,7 +184,8 @@ private:
   }
 
   void on(const hold_routed& t) {
-    state_.quotas.add(t.parts);
+    if (!t.is_trial)
+      state_.quotas.add(t.parts);
     if (auto replies = requests_.holds.on(t))
       settle_hold(std::move(*replies));
   }
@@ -186,6 +203,8 @@ private:
     case hold_purpose::offer:
       return report_refused(requests_.offers.settle(for_offers(), std::move(*settled)));
     case hold_purpose::booking:
+      if (requests_.late_orders.is_running(settled->spec.hold))
+        return requests_.late_orders.settle(for_late_orders(), std::move(*settled));
       return remember(requests_.box_office.settle(for_box_office(), std::move(*settled)));
     }
   }

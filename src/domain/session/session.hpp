@@ -4,6 +4,7 @@
 #include "domain/box_office/box_office_handler.hpp"
 #include "domain/effects.hpp"
 #include "domain/exchange/exchange_handler.hpp"
+#include "domain/payment/late_order_handler.hpp"
 #include "domain/payment/pending_pins.hpp"
 #include "domain/payment/restore_handler.hpp"
 #include "domain/session/pending_holds.hpp"
@@ -21,10 +22,11 @@ struct session_requests {
   pending_holds holds;
   pending_pins pins;
   restore_handler restores;
-  // Each request of these three is also one of `holds`.
+  // Each request of these four is also one of `holds`.
   exchange_handler exchanges;
   offer_handler offers;
   box_office_handler box_office;
+  late_order_handler late_orders;
 
   bool empty() const { return holds.empty() && pins.empty() && !restores.is_running(); }
 };

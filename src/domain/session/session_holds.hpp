@@ -3,10 +3,12 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/rebooking/rebooking_types.hpp"
 #include "domain/stock/parts.hpp"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,11 +25,13 @@ struct session_hold {
   wall_time expires{};
   std::vector<std::string> extended_by; // request ids: each extends once, however late it is repeated
   std::uint32_t declined = 0;           // cards
+  std::optional<replaced_items> replaces = std::nullopt;
 
   std::uint32_t count() const;
 
   static void fields(auto& m, auto& f) {
     f(2, m.parts)(3, m.amount)(4, m.currency)(5, m.deadline)(6, m.expires)(7, m.extended_by)(8, m.declined);
+    f(240, m.replaces);
   }
 
   friend bool operator==(const session_hold&, const session_hold&) = default;

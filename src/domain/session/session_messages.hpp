@@ -15,6 +15,7 @@
 #include "domain/payment/refund_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/stock/parts.hpp"
 #include "domain/tickets/ticket_messages.hpp"
@@ -122,12 +123,15 @@ struct request_hold {
   hold_id hold; // random, from the bridge
   std::vector<wanted_part> parts;
   std::optional<best_wish> best = std::nullopt;
+  std::optional<replaced_items> replaces = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 20;
 
-  static void fields(auto& m, auto& f) { f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best)(240, m.replaces);
+  }
 
-  std::uint32_t level() const { return best || names_types(parts) ? rules_level : 1; }
+  std::uint32_t level() const { return replaces ? rebooking_level : best || names_types(parts) ? rules_level : 1; }
 };
 
 struct extend_hold {
@@ -158,6 +162,7 @@ struct part_held {
   std::uint32_t category = 0;
   std::int64_t price = 0;    // of each place
   std::string currency = {}; // of the prices; empty: that of the visit
+  override_set needed = {};  // of an area
 };
 
 /// Tell of a block or area: nothing of the part is held.
@@ -328,7 +333,8 @@ using session_message = large_variant<std::variant<
     restore_checked, report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
     check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact, exchange_items,
     book_at_box_office, areas_cancelled, join_waiting_list, try_offer, withdraw_offer, watch_buyer, prepare_erasure,
-    release_session, adopt_session, rename_partners, deliver_message>>;
+    release_session, adopt_session, rename_partners, deliver_message, return_replaced, finish_rebooking,
+    resolve_rebooking>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -14,7 +14,7 @@ area::area(event_number event, block_number number, area_state state)
       for (const auto& [hold, h] : *chunk)
         if (h.fence == 0)
           deadlines_.add(h.deadline, hold);
-  recorded_capacity_ = counts().capacity();
+  recorded_ = counts();
 }
 
 void area::begin(const moment& at, effects& out) {
@@ -34,9 +34,9 @@ void area::apply(const moment& at, const area_message& m, effects& out) {
 void area::finish(const moment&, effects& out) {
   if (!stock_changed_)
     return;
-  if (counts().capacity() != recorded_capacity_) {
-    recorded_capacity_ = counts().capacity();
-    out.push_back(fact{stock_defined{number_, recorded_capacity_, 0}});
+  if (auto now = counts(); now.capacity() != recorded_.capacity() || now.blocked != recorded_.blocked) {
+    recorded_ = now;
+    out.push_back(fact{stock_defined{number_, now.capacity(), now.blocked}});
   }
   out.push_back(tell{entity_ref::of_event(event_),
                      stock_changed{number_, counts(), std::nullopt, std::exchange(new_holders_, {})}});
@@ -55,7 +55,7 @@ void area::publish_all(const entry_time&, effects& out) {
 }
 
 stock_counts area::counts() const {
-  return {available(), state_.held, state_.confirmed, 0};
+  return {available(), state_.held, state_.confirmed, untaken() - available()};
 }
 
 bool area::take_changed() {
@@ -66,6 +66,12 @@ void area::on(const moment&, const define_area& t, effects&) {
   state_.target = t.capacity;
   state_.category = t.category;
   state_.price = t.price;
+  state_.off_sale = std::min(t.off_sale, t.capacity);
+  changed_ = stock_changed_ = true;
+}
+
+void area::on(const moment&, const withhold_part& t, effects&) {
+  state_.off_sale += std::min(t.quantity, state_.target - state_.off_sale);
   changed_ = stock_changed_ = true;
 }
 
@@ -95,7 +101,9 @@ void area::on(const moment&, const definition_decided&, effects&) {
 
 void area::on(const moment& at, const hold_places& t, effects& out) {
   if (is_asked_ && !is_planted(planted::holds_withdrawn)) {
-    out.push_back(tell{entity_ref::of_area(event_, number_), t}); // again, when the event has decided
+    auto again = t; // when the event has decided, which may take the area out of the plan
+    again.allowed = {};
+    out.push_back(tell{entity_ref::of_area(event_, number_), std::move(again)});
     return;
   }
   auto holder = entity_ref::of_session(event_, t.user);
@@ -115,9 +123,16 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     return;
   }
   auto places = available() + (is_planted(planted::area_oversells) ? 1 : 0);
-  if (!is_open || t.quantity > places) {
+  part_held held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency};
+  held.needed.off_sale = t.quantity > places && untaken() > places;
+  held.needed.capacity = t.quantity > std::max(places, untaken());
+  if (!is_open || (held.needed.off_sale && !t.allowed.off_sale) || (held.needed.capacity && !t.allowed.capacity)) {
     auto why = is_open ? errc::seat_not_available : errc::event_closed;
     out.push_back(tell{holder, part_refused{t.hold, number_, why, {}}});
+    return;
+  }
+  if (t.is_trial && !is_planted(planted::preview_takes_stock)) {
+    out.push_back(tell{holder, std::move(held)});
     return;
   }
   state_.held += t.quantity;
@@ -129,8 +144,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     record(t.hold, stock_move::pinned, t.quantity, out);
   else
     deadlines_.add(t.deadline, t.hold);
-  out.push_back(
-      tell{holder, part_held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency}});
+  out.push_back(tell{holder, std::move(held)});
 }
 
 void area::on(const moment&, const extend_hold_part& t, effects&) {
@@ -233,9 +247,12 @@ void area::record(const hold_id& hold, stock_move move, std::uint32_t quantity, 
   out.push_back(fact{stock_moved{number_, hold, move, {}, quantity}});
 }
 
+std::uint32_t area::untaken() const {
+  return state_.target - std::min(state_.target, state_.held + state_.confirmed);
+}
+
 std::uint32_t area::available() const {
-  auto taken = state_.held + state_.confirmed;
-  return state_.target > taken ? state_.target - taken : 0;
+  return untaken() - std::min(untaken(), state_.off_sale);
 }
 
 } // namespace sluice::domain

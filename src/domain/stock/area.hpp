@@ -17,15 +17,16 @@ struct area_state {
   std::int64_t price = 0;
   hold_book holds;
   bool sale_open = false;
-  sale_terms terms;     // what holds are made under
-  bool stopped = false; // see sale_stop
+  sale_terms terms;           // what holds are made under
+  bool stopped = false;       // see sale_stop
+  std::uint32_t off_sale = 0; // of `target`; they are blocked as far as nobody has them
 
   friend bool operator==(const area_state&, const area_state&) = default;
 };
 
 /// The area machine: the same messages as a seat block, counted instead of named. Confirmed holds are not kept: the
 /// session, in the same placement group, gives each of a hold's places back at most once.
-/// Invariant: held + confirmed <= capacity = max(target, held + confirmed).
+/// Invariant: held + confirmed + blocked <= capacity = max(target, held + confirmed).
 /// Owned by one entity actor, hence unsynchronised. Deterministic.
 class area {
 public:
@@ -67,18 +68,20 @@ private:
   void on(const moment& at, const confirm_hold_part& t, effects& out);
   void on(const moment& at, const give_back& t, effects& out);
   void on(const moment& at, const replace_part& t, effects& out); // exchange/stock_exchange.cpp
+  void on(const moment& at, const withhold_part& t, effects& out);
   void on(const moment& at, const sale_stop& t, effects& out);
   void on(const moment& at, const book_lost_sale& t, effects& out);
   void on(const moment& at, const hold_lost_sale& t, effects& out);
 
   void record(const hold_id& hold, stock_move move, std::uint32_t quantity, effects& out);
+  std::uint32_t untaken() const;
   std::uint32_t available() const;
 
   event_number event_;
   block_number number_;
   area_state state_;
   hold_deadlines deadlines_;             // of unpinned holds
-  std::uint32_t recorded_capacity_ = 0;  // as the last stock_defined fact says
+  stock_counts recorded_;                // as the last stock_defined fact says
   bool is_asked_ = false;                // until the event decided, within one entry
   std::vector<std::string> new_holders_; // until `finish`
   bool stock_changed_ = false;

@@ -54,7 +54,7 @@ void block_sync::send_placement(event_context& ctx, const placed_event* before, 
     if (block.area) {
       auto capacity = std::binary_search(cancelled.begin(), cancelled.end(), block.number) ? 0 : block.capacity;
       ctx.send(entity_ref::of_area(ctx.number(), block.number),
-               define_area{capacity, block.category, block.retired ? 0 : prices.at(block.category)});
+               define_area{capacity, block.category, block.retired ? 0 : prices.at(block.category), block.off_sale});
     } else {
       define_seats seats;
       seats.seats.reserve(block.seats.size());

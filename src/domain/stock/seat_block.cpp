@@ -110,6 +110,12 @@ void seat_block::on(const moment&, const define_seats& t, effects&) {
   stock_changed_ = true;
 }
 
+void seat_block::on(const moment&, const withhold_part& t, effects&) {
+  for (auto s : t.seats)
+    state_.seats.at(s).terms.retired = true;
+  changed_ = true;
+}
+
 void seat_block::on(const moment&, const sale_window& t, effects&) {
   state_.sale_open = t.open;
   changed_ = true;
@@ -184,6 +190,10 @@ void seat_block::on(const moment& at, const hold_seats& t, effects& out) {
   if (!taken.empty())
     return refuse(errc::seat_not_available, std::move(taken));
   part_held held{t.hold, number_, {}, 0, 0, 0, state_.terms.currency};
+  if (t.is_trial) {
+    out.push_back(tell{holder, std::move(held)}); // the event has sent the seats and their prices
+    return;
+  }
   block_hold h{t.user, t.seats, t.deadline, t.pins ? at.index : 0};
   std::sort(h.seats.begin(), h.seats.end());
   SLUICE_ASSERT(std::adjacent_find(h.seats.begin(), h.seats.end()) == h.seats.end(), "a hold names a seat twice");

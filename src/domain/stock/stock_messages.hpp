@@ -38,6 +38,13 @@ struct define_area {
   std::uint32_t capacity = 0; // never becomes less than what is held or confirmed
   std::uint32_t category = 0;
   std::int64_t price = 0;
+  std::uint32_t off_sale = 0; // places of `capacity`
+};
+
+/// Of a session, before it returns them: these stay off sale. The event confirms it later in the entry.
+struct withhold_part {
+  std::vector<seat_index> seats; // of a seat block
+  std::uint32_t quantity = 0;    // of an area
 };
 
 /// Of the event: the sale opened or closed.
@@ -108,6 +115,7 @@ struct hold_seats {
   bool is_forced = false;               // by the box office, although the block is closed or stopped
   bool pins = false;                    // at once; the fence is the entry's index
   bool takes_blocked = false;           // the event has checked that a blocked seat is only kept off sale
+  bool is_trial = false;                // replies as usual, and holds nothing
 };
 
 /// Of a session. All of the places or none.
@@ -120,6 +128,8 @@ struct hold_places {
   bool routed = false;
   bool is_forced = false;
   bool pins = false;
+  override_set allowed = {};
+  bool is_trial = false;
 };
 
 /// Of a session.
@@ -181,11 +191,11 @@ struct give_back {
 using seat_block_message =
     large_variant<std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
                                extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
-                               sale_stop, book_lost_sale, hold_lost_sale, track_seats, replace_part>>;
+                               sale_stop, book_lost_sale, hold_lost_sale, track_seats, replace_part, withhold_part>>;
 
 using area_message =
     large_variant<std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided, hold_places,
                                extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
-                               sale_stop, book_lost_sale, hold_lost_sale, replace_part>>;
+                               sale_stop, book_lost_sale, hold_lost_sale, replace_part, withhold_part>>;
 
 } // namespace sluice::domain

@@ -1,6 +1,7 @@
 #include "domain/waitlist/event_waitlists.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/changes/override_rules.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/feature_level.hpp"
@@ -163,23 +164,29 @@ bool event_waitlists::restricts(const route_hold& t) const {
 }
 
 std::optional<refusal> event_waitlists::claim_public_stock(const event_context& ctx, const route_hold& t,
-                                                           const std::vector<priced_part>& taken) {
+                                                           const std::vector<priced_part>& taken,
+                                                           override_set& needed) {
   if (std::exchange(claimed_in_, ctx.entry()) != ctx.entry())
     claimed_.clear();
+  const auto& allowed = t.wish.terms.allowed;
   auto wanted = net_parts(taken, t.wish.gives);
+  if (allowed.off_sale)
+    wanted = without_off_sale(ctx.placed(), std::move(wanted));
   for (const auto& part : wanted) {
-    for (const auto& seat : part.seats)
-      if (reserves_category(seat.category, t))
-        return reserved_for_list();
-    const auto* pool = part.area ? lists().pool({part.block}) : nullptr;
-    if (pool == nullptr || !lists().is_awaited(*pool))
-      continue;
-    if (pool->next)
+    bool goes_ahead = std::ranges::any_of(part.seats, [&](const auto& s) { return reserves_category(s.category, t); });
+    if (const auto* pool = part.area ? lists().pool({part.block}) : nullptr; pool && lists().is_awaited(*pool)) {
+      // The area may have more than the event has heard of: a hold that expires in this very entry, for example.
+      bool is_short = claimed_[part.block] + std::uint64_t{part.quantity} > pool->available;
+      if (is_short && !pool->next && !may_exceed_available(ctx.placed(), part.block, allowed))
+        return refusal{errc::seat_not_available, {}, {}};
+      goes_ahead = pool->next || is_short;
+    }
+    if (goes_ahead && !allowed.waiting_list)
       return reserved_for_list();
-    // The area may have more than the event has heard of: a hold that expires in this very entry, for example.
-    if (claimed_[part.block] + std::uint64_t{part.quantity} > pool->available)
-      return refusal{errc::seat_not_available, {}, {}};
+    needed.waiting_list = needed.waiting_list || goes_ahead;
   }
+  if (t.wish.terms.is_trial)
+    return std::nullopt;
   for (const auto& part : wanted)
     if (part.area)
       claimed_[part.block] += part.quantity;

@@ -58,9 +58,9 @@ public:
   bool reserves_category(std::uint32_t category, const route_hold& t) const;
   /// Whether the lists can keep anything from this hold.
   bool restricts(const route_hold& t) const;
-  /// Refuses a hold that takes reserved stock. Otherwise its places count as taken for the rest of the entry.
+  /// Refuses a hold that takes reserved stock without the override. Otherwise its places count as taken for the rest of the entry.
   std::optional<refusal> claim_public_stock(const event_context& ctx, const route_hold& t,
-                                            const std::vector<priced_part>& taken);
+                                            const std::vector<priced_part>& taken, override_set& needed);
 
   // Entries
 

@@ -64,7 +64,7 @@ std::optional<offer_settled> offer_handler::settle(const dependencies& d, settle
   } else if (auto why = d.exchanger.complete(exchange_for(t.wish, t.hold), spec, h.parts)) {
     // Another command of this entry has changed the booking. The next attempt starts from what it has then.
     d.ctx.tell_event(reconsider_user{d.ctx.user});
-    return refused_offer(t.entry, why->why);
+    return refused_offer(t.entry, std::get<refusal>(*why).why);
   }
   d.ctx.tell_event(std::move(made));
   return std::nullopt;

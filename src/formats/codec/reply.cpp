@@ -90,6 +90,10 @@ bool makes_sense(const domain::erasure_listed&) {
   return true;
 }
 
+bool makes_sense(const domain::change_preview& r) {
+  return make_sense(r.gives) && make_sense(r.takes) && make_sense(r.keeps);
+}
+
 bool makes_sense(const domain::joined_reply& r) {
   return r.node && r.generation != 0 && r.replication != 0;
 }

@@ -42,6 +42,7 @@ struct written_head {
     f(160, sales.checked_in);
     f(225, h.retention).unless(domain::owner_index{}, 240, h.owners.index);
     f.unless(domain::holder_messenger::stored{}, 241, h.messages);
+    f(242, payments.payouts_due)(243, payments.payout_amount)(244, payments.rebookings_failed);
   }
 };
 

@@ -227,7 +227,8 @@ std::vector<sales_receipt> receipts_of(const domain::booking_tickets& booked) {
   add(0, paid_at(booked), std::move(statement.payment), bought_in(booked));
   for (std::size_t i = 0; i < booking.refunds.size(); ++i)
     if (const auto& refund = booking.refunds[i]; refund.amount > 0 && refund.state <= domain::refund_state::succeeded)
-      add(refund.number, refund.created, std::move(statement.refunds[i]), refund.parts);
+      add(refund.number, refund.payout ? refund.payout->at : refund.created, std::move(statement.refunds[i]),
+          refund.parts);
   return receipts;
 }
 

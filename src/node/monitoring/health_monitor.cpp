@@ -63,6 +63,7 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
     return diagnosis::sale_observation{.id = definition.id,
                                        .payments_stuck = f.payments_stuck,
                                        .refunds_failed = f.refunds_failed,
+                                       .rebookings_failed = f.rebookings_failed,
                                        .has_mismatches = f.found.count > 0,
                                        .has_stopped_blocks = !f.found.stopped.empty(),
                                        .awaits_list = f.found.awaits_list,

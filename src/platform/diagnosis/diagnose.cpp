@@ -188,6 +188,10 @@ void check_sale(const sale_observation& sale, findings& out) {
     report(code::money_owed,
            " owes buyers money: " + counted(sale.refunds_failed, "refund") + " failed or may have failed",
            "see: sluicectl refund list " + sale.id + " --owed");
+  if (sale.rebookings_failed > 0)
+    report(code::rebooking_failed,
+           " has " + counted(sale.rebookings_failed, "rebooking") + " whose old tickets were not returned",
+           "find \"rebooking failed\" in: sluicectl audit " + sale.id);
   const std::string restored = " was restored, and its blocks are off sale until ";
   if (sale.awaits_orders)
     report(code::sale_restored, restored + "the shop has sent its orders again",

@@ -123,6 +123,7 @@ struct sale_observation {
   std::string id{};
   std::uint64_t payments_stuck = 0;
   std::uint64_t refunds_failed = 0; // or uncertain, and not resolved
+  std::uint64_t rebookings_failed = 0;
   bool has_mismatches = false;
   bool has_stopped_blocks = false;
   bool awaits_list = false;   // of the provider, after a restore

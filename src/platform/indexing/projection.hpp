@@ -50,6 +50,15 @@ public:
   /// The section as it was before this batch.
   const section& stored() const { return section_; }
 
+  /// The value with the changes so far. It searches them, so use it for few keys.
+  std::optional<std::string> current(std::string_view key) const {
+    auto full = section_.full_key(key);
+    for (auto change = changes_->rbegin(); change != changes_->rend(); ++change)
+      if (change->first == full)
+        return change->second;
+    return section_.get(key);
+  }
+
   void put(std::string_view key, std::string value) {
     changes_->emplace_back(section_.full_key(key), std::move(value));
   }

@@ -12,6 +12,7 @@ struct customer_request {
   std::string text;         // what to search for, or a user id
   event_number event = {};  // 0: all
   bool is_thorough = false; // read all records, which also finds people who only queued
+  bool is_partial = false;  // a search also finds parts of names and addresses
 };
 
 /// Thread-safe. The results are JSON.

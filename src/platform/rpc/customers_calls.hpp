@@ -24,8 +24,11 @@ struct partition_query {
   event_number event = {};          // 0: all
   std::vector<seat_ref> seats = {}; // of `event`, that `text` names
   bool is_user = false;             // `text` is exactly a user id, and nothing else
+  bool is_partial = false;          // it may also be a part of a name or address
 
-  static void fields(auto& m, auto& f) { f(1, m.partition)(2, m.text)(3, m.event)(4, m.seats)(5, m.is_user); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.partition)(2, m.text)(3, m.event)(4, m.seats)(5, m.is_user)(6, m.is_partial);
+  }
 };
 
 struct customer_match {
@@ -33,9 +36,13 @@ struct customer_match {
   event_number event;
   std::string matched_by; // as the API says it
   std::optional<reservation_id> reservation;
-  wall_time at{}; // of the record that matched
+  wall_time at{};        // of the record that matched
+  std::string name = {}; // these two of that record, in a partial search
+  std::string email = {};
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.event)(3, m.matched_by)(4, m.reservation)(5, m.at); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.user)(2, m.event)(3, m.matched_by)(4, m.reservation)(5, m.at)(6, m.name)(7, m.email);
+  }
 };
 
 struct partition_matches {

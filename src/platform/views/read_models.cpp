@@ -94,7 +94,8 @@ std::shared_ptr<const plan_view> event_view::plan() const {
 void event_view::release_if_idle() {
   auto [has_visitors, needs_attention] = with_board([](const serving_board& board) {
     const auto& f = board.figures();
-    bool has_open_money = f.charges_open > 0 || f.checkouts_open > 0 || f.payments_stuck > 0 || f.refunds_failed > 0;
+    bool has_open_money = f.charges_open > 0 || f.checkouts_open > 0 || f.payments_stuck > 0 || f.refunds_failed > 0 ||
+                          f.rebookings_failed > 0;
     bool has_problem = f.found.count > 0 || !f.found.stopped.empty() || f.found.freezes_any() ||
                        (!f.warm.failure.empty() && f.phase < domain::event_phase::open);
     return std::pair{f.waiting > 0 || f.active > 0, has_open_money || has_problem};

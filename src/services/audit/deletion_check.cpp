@@ -10,7 +10,7 @@ std::optional<error> event_still_needed(const views::event_view& event, const vi
     return unfinished;
   const auto& definition = plan.definition();
   auto board = event.with_board([](const views::serving_board& b) { return b.figures(); });
-  if (board.refunds_failed > 0)
+  if (board.refunds_failed + board.payouts_due > 0)
     return error{errc::event_in_sale, "money is owed; see: sluicectl refund list " + definition.id + " --owed"};
   if (board.sold > 0 && now < definition.starts_at && !board.cancellation)
     return error{errc::event_in_sale, "it has not taken place, and its buyers still need their bookings"};

@@ -26,7 +26,7 @@ struct notice_wording {
   notice_phrase refunded_by_hand, amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
   notice_phrase event_cancelled, event_refunded, event_unbooked;
   notice_phrase postponed, brought_forward, rescheduled, relocated, sale_postponed, sale_rescheduled;
-  notice_phrase resent, exchanged, offered, area_cancelled, area_refunded, message;
+  notice_phrase resent, exchanged, rebooked, offered, area_cancelled, area_refunded, message;
   std::string_view booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
       sale_opens;
@@ -84,6 +84,9 @@ constexpr notice_wording in_english{
     .exchanged =
         {"Your booking has changed",
          "Your tickets were exchanged. The tickets below are yours now; those that you gave back are no longer valid."},
+    .rebooked =
+        {"Your earlier tickets are cancelled",
+         "Your new booking has replaced the tickets below, so they are no longer valid. Any amount below is being refunded."},
     .offered =
         {"Tickets from the waiting list",
          "The tickets below are held for you. To accept them, open the page in the browser in which you joined the waiting list."},
@@ -162,6 +165,8 @@ constexpr notice_wording in_korean{
     .resent = {"예매 내역 안내", "예매 내역을 다시 보내 드립니다."},
     .exchanged = {"예매가 변경되었습니다",
                   "티켓이 아래와 같이 변경되었습니다. 반납하신 티켓은 더 이상 사용할 수 없습니다."},
+    .rebooked = {"기존 티켓이 취소되었습니다",
+                 "새 예매로 변경되어 아래 티켓은 더 이상 사용할 수 없습니다. 아래에 금액이 있으면 환불됩니다."},
     .offered = {"대기 신청하신 항목이 배정되었습니다",
                 "아래 항목이 배정되었습니다. 예매하시려면 대기를 신청하신 브라우저에서 페이지를 열어 주세요."},
     .area_cancelled = {"행사 일부가 취소되었습니다",
@@ -242,29 +247,38 @@ notice_content content_of(const domain::reservation_moved& f) {
   } else if (f.state == state::refunded || f.state == state::cancelled) {
     const auto& refund = f.refund;
     // This refund's first record had the notice, unless an operator has paid it in another way.
-    if (refund && refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)
+    if (refund && (refund->payout ||
+                   (refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)))
       return {};
     told.amount = refund ? refund->amount : f.amount;
     told.receipt = refund ? std::optional{refund->number} : std::nullopt;
     told.cause = cause_of(refund ? refund->source : domain::refund_source::buyer, told.amount);
-    told.phrase = told.amount > 0 ? &notice_wording::refunded : &notice_wording::cancelled;
+    told.phrase = refund && refund->rebooked_to ? &notice_wording::rebooked
+                  : told.amount > 0             ? &notice_wording::refunded
+                                                : &notice_wording::cancelled;
   }
   return told;
 }
 
-/// The refund of a whole cancellation is told with the reservation's last state, except when the event is cancelled.
+/// The refund of a whole cancellation is told with the reservation's last state, except when the event is cancelled or the
+/// money waits at the box office.
 notice_content content_of(const domain::refund_moved& f) {
   const auto& r = f.refund;
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
   told.is_from_box_office = f.is_by_hand;
-  told.receipt = r.number;
+  told.receipt = r.state == domain::refund_state::payout_due ? std::nullopt : std::optional{r.number};
   if (f.is_new && r.source == domain::refund_source::event && !r.parts.empty()) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
   } else if (r.state == domain::refund_state::failed && f.before != r.state) {
     told.phrase = f.cancels ? &notice_wording::cancelled_unrefunded : &notice_wording::refund_failed;
-  } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event)) { // the latter: a retry
+  } else if (!f.before && r.state == domain::refund_state::payout_due && f.cancels && !r.parts.empty()) {
+    told.phrase = r.rebooked_to ? &notice_wording::rebooked : &notice_wording::refunded;
+  } else if (!f.before && !f.cancels && r.rebooked_to) {
+    told.phrase = &notice_wording::rebooked;
+  } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event || // a retry
+                           r.state == domain::refund_state::payout_due)) {
     told.phrase = r.parts.empty() ? &notice_wording::amount_refunded
                   : r.amount > 0  ? &notice_wording::seats_refunded
                                   : &notice_wording::seats_cancelled;
@@ -447,6 +461,8 @@ void word_refund_by_hand(notice_content& told) {
       told.phrase = without_money;
       told.is_refunded_by_hand = true;
     }
+  if (told.phrase == &words::rebooked)
+    told.is_refunded_by_hand = told.amount > 0;
   if (told.phrase == &words::amount_refunded)
     told.phrase = &words::refunded_by_hand;
 }

@@ -93,6 +93,7 @@ void customer_service::ask_partitions(rpc::partition_query query, search_result 
 
 void customer_service::search(const rpc::customer_request& request, rpc::on_text done) {
   rpc::partition_query query{{}, request.text, request.event};
+  query.is_partial = request.is_partial;
   if (auto view = request.event ? parts_.models.find(request.event) : nullptr)
     if (auto plan = view->plan())
       query.seats = seats_called(*plan, request.text);

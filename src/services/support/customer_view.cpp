@@ -33,6 +33,10 @@ void write_match(json::json_writer& w, const rpc::customer_match& match, const d
   if (match.reservation)
     w.field("reservationId", to_text(*match.reservation))
         .field("bookingNumber", domain::booking_number_of(*match.reservation));
+  if (!match.name.empty())
+    w.field("name", match.name);
+  if (!match.email.empty())
+    w.field("email", match.email);
   w.field("at", json::to_text(match.at)).end_object();
 }
 
@@ -119,7 +123,7 @@ struct history_writer {
 
   void refund(const reservation_id& reservation, const domain::refund_record& r) const {
     w.begin_object().field("id", domain::refund_id(reservation, r)).field("state", word_of(r.state));
-    w.field("amount", r.amount).field("source", word_of(r.source));
+    w.field("number", r.number).field("amount", r.amount).field("source", word_of(r.source));
     items("items", r.parts);
     write_text(w, "reason", r.reason);
     write_text(w, "by", r.by);

@@ -36,8 +36,6 @@ const char* refund_code_of(domain::reservation_state state) {
 
 /// What a dispute's new state means depends on the one before it.
 std::string code_of_note(const domain::payment_noted& m, const std::vector<history_entry>& earlier) {
-  if (m.what == "assigned")
-    return "reservation.assigned";
   auto last = std::find_if(earlier.rbegin(), earlier.rend(), [&m](const history_entry& entry) {
     return entry.reservation == m.reservation && entry.code.starts_with("payment.");
   });
@@ -46,7 +44,7 @@ std::string code_of_note(const domain::payment_noted& m, const std::vector<histo
     return "payment.inquiry_closed";
   if (m.what == "disputed" && follows("payment.dispute_lost"))
     return "payment.dispute_reopened";
-  return "payment." + m.what;
+  return m.type();
 }
 
 } // namespace
@@ -267,7 +265,7 @@ void customer_history::tell(const domain::refund_moved& m) {
   added.currency = m.currency;
   if (refund.is_owed())
     added.reason = refund.failure;
-  if (refund.state == domain::refund_state::resolved) {
+  if (refund.state == domain::refund_state::resolved || refund.payout) {
     added.by = m.by;
     added.reason = m.note;
   }

@@ -50,6 +50,19 @@ public:
     });
   }
 
+  void by_part(const indexing::section& contacts) {
+    contact_query wanted{query_.text};
+    record_pointer last;
+    wanted.find(contacts, query_.event, [&](const record_pointer& pointer) {
+      if (std::exchange(last, pointer) == pointer)
+        return true;
+      for (const auto& item : facts_at(pointer, domain::contact_noted::wire_number))
+        if (wanted.matches(std::get<domain::contact_noted>(item.what)))
+          add(item, "part", nullptr);
+      return !found.is_truncated;
+    });
+  }
+
   void by_seat(rpc::seat_ref seat) {
     find_seat(keys_, query_.event, seat, [&](const record_pointer& pointer) {
       auto items = facts_at(pointer);
@@ -70,11 +83,14 @@ public:
   rpc::partition_matches found;
 
 private:
-  std::vector<indexing::feed_item> facts_at(const record_pointer& pointer) {
+  /// `only`: the wire number of the facts; 0: all that the index has.
+  std::vector<indexing::feed_item> facts_at(const record_pointer& pointer, std::uint32_t only = 0) {
     std::vector<indexing::feed_item> items;
+    auto is_wanted = [&](auto event, auto wire_number) {
+      return event == pointer.event && (only != 0 ? wire_number == only : index_.wants(wire_number));
+    };
     if (record_.open_stored(feeds_, query_.partition, pointer.index))
-      record_.decode([&](auto event, auto wire_number) { return event == pointer.event && index_.wants(wire_number); },
-                     items);
+      record_.decode(is_wanted, items);
     return items;
   }
 
@@ -97,6 +113,11 @@ private:
   void add(const indexing::feed_item& item, std::string_view kind, const reservation_id* reservation) {
     rpc::customer_match match{owner_of(item, reservation), item.event, std::string{kind},
                               reservation != nullptr ? std::optional{*reservation} : std::nullopt, item.at};
+    if (const auto* contact = std::get_if<domain::contact_noted>(&item.what); contact != nullptr && query_.is_partial) {
+      match.reservation = contact->reservation;
+      match.name = contact->name;
+      match.email = contact->email;
+    }
     if (!added_.emplace(match.user, match.event, match.reservation).second)
       return;
     auto most = query_.is_user ? partition_search::user_events_max : partition_search::matches_max;
@@ -138,6 +159,8 @@ rpc::partition_matches partition_search::find(const rpc::partition_query& query,
       if (has_short_code(indexed, code->text, signer))
         lookup.by_reservation(indexed, "shortCode");
   }
+  if (query.is_partial && !lookup.found.is_truncated)
+    lookup.by_part(indexes_.section_of(contacts_, query.partition));
   return std::move(lookup.found);
 }
 

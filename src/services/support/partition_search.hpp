@@ -3,6 +3,7 @@
 
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/customers_calls.hpp"
+#include "services/support/contact_index.hpp"
 #include "services/support/customer_index.hpp"
 
 namespace sluice::support {
@@ -13,9 +14,10 @@ public:
   static constexpr std::size_t matches_max = 100;
   static constexpr std::size_t user_events_max = 10'000; // for a history or an export
 
-  /// Adds the customer index to `indexes`.
+  /// Adds its indexes to `indexes`.
   partition_search(storage::log_store& feeds, indexing::follower& indexes) : feeds_{feeds}, indexes_{indexes} {
     indexes.add(index_);
+    indexes.add(contacts_);
   }
 
   /// Uses the index, which has everybody who began a payment, booked, left an address or joined a waiting list. Short codes
@@ -30,6 +32,7 @@ private:
   storage::log_store& feeds_;
   indexing::follower& indexes_;
   customer_index index_;
+  contact_index contacts_;
 };
 
 } // namespace sluice::support

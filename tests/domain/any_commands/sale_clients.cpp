@@ -217,7 +217,8 @@ void sale_clients::hold() {
   case 1:
     return to_session(release_hold{buyer_->admission, some_hold().hold});
   default:
-    return to_session(request_hold{{new_key()}, buyer_->admission, new_id<hold_id>(), some_parts(), some_best()});
+    return to_session(
+        request_hold{{new_key()}, buyer_->admission, new_id<hold_id>(), some_parts(), some_best(), some_replaced({})});
   }
 }
 
@@ -263,6 +264,7 @@ void sale_clients::exchange() {
   }
   c.take = dice_.chance(90) ? some_parts() : c.give;
   c.best = some_best();
+  c.change = some_terms(c.source == refund_source::admin);
   to_session(c);
 }
 
@@ -348,7 +350,14 @@ void sale_clients::use_shop() {
     return to_session(
         begin_external_checkout{h.hold, new_id<reservation_id>(), milliseconds{dice_.one_of({1, 600'000})}});
   default:
-    return to_session(book_external{h.hold, new_id<reservation_id>(), dice_.name("order", 2), h.amount});
+    return to_session(book_external{h.hold,
+                                    new_id<reservation_id>(),
+                                    dice_.name("order", 2),
+                                    h.amount,
+                                    {},
+                                    {},
+                                    now_.level >= counter_level && dice_.chance(50) ? wanted_of(h.parts)
+                                                                                    : std::vector<wanted_part>{}});
   }
 }
 
@@ -376,6 +385,8 @@ void sale_clients::refund() {
       c.amount = dice_.one_of<std::int64_t>({0, 1, r.amount / 2, r.amount});
     c.all_seats = dice_.chance(10);
     c.source = some_source(r);
+    c.change = some_terms(c.source == refund_source::admin);
+    c.change.overrides.reset();
     return to_session(c);
   }
 }
@@ -415,7 +426,30 @@ void sale_clients::book_at_box_office() {
   c.sale = {static_cast<tender>(dice_.below(4)), dice_.chance(50)};
   c.takes_off_sale = dice_.chance(50);
   c.is_after_restore = dice_.chance(50);
+  c.change = some_terms(true);
+  c.replaces = some_replaced("admin");
   to_session(c);
+}
+
+change_terms sale_clients::some_terms(bool is_by_operator) {
+  if (now_.level < counter_level || dice_.chance(30))
+    return {};
+  change_terms terms{.is_preview = dice_.chance(30)};
+  if (dice_.chance(10))
+    terms.expected = dice_.below(2);
+  if (is_by_operator) {
+    terms.overrides = {dice_.chance(60), dice_.chance(60), dice_.chance(60), dice_.chance(60), dice_.chance(60)};
+    terms.keeps_off_sale = dice_.chance(30);
+    terms.is_paid_out = dice_.chance(30);
+  }
+  return terms;
+}
+
+std::optional<replaced_items> sale_clients::some_replaced(const std::string& by) {
+  if (now_.level < rebooking_level || !has_booking() || dice_.chance(60))
+    return std::nullopt;
+  auto old = some_reservation();
+  return replaced_items{.reservation = old.reservation, .event = event_, .parts = some_of(old.parts), .by = by};
 }
 
 void sale_clients::define() {
@@ -442,6 +476,10 @@ void sale_clients::operate() {
   case 5:
     return to_event(state_order{dice_.name("statement", 2)});
   case 6:
+    if (now_.level >= counter_level)
+      return to_event(
+          set_off_sale{dice_.chance(50), {}, {}, "", new_request_id(), {{dice_.name("a", 6), 1 + dice_.below(3)}}});
+    [[fallthrough]];
   case 7:
     return to_event(
         set_off_sale{dice_.chance(50), {dice_.name("s", 16)}, dice_.one_of({"", "house"}), "", new_request_id()});

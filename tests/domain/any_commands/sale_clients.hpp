@@ -62,6 +62,8 @@ private:
   bool has_booking() const;
   domain::hold_reply some_hold();
   domain::reservation_reply some_reservation();
+  domain::change_terms some_terms(bool is_by_operator);
+  std::optional<domain::replaced_items> some_replaced(const std::string& by);
   std::vector<domain::wanted_part> some_parts();
   std::vector<domain::wanted_part> some_of(const std::vector<domain::priced_part>& parts);
   std::optional<domain::best_wish> some_best();

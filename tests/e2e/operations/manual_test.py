@@ -244,7 +244,7 @@ class HowTo(Case):
 
     def seating(self):
         self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\ncategories: [{id: stalls, price: 49.00}]\n"
-                   + self.page.example("Describing the hall"))
+                   "areas: [{id: standing, category: stalls, capacity: 50}]\n" + self.page.example("Describing the hall"))
         self.sh("sluicectl event apply -f hamlet.yaml")
 
     def ticket_types_and_rules(self):
@@ -298,10 +298,21 @@ class HowTo(Case):
         self.page.run("Give a restored booking back", {"RESERVATION": lost})
 
     def support(self):
-        self.apply_concert(contact="optional")
-        buyer = self.book("A-1-2", user="ann", email="ann@example.com")
+        self.apply_concert(contact="optional", buyerName="optional")
+        buyer = self.book("A-1-2", user="ann", email="ann@example.com", name="Ann Minjun")
         self.page.run("Find a customer", {"7KQ4M-XD2HC": self.short_code(buyer)})
-        self.sh(f"sluicectl refund create {buyer.reservation_id} --reason test --yes --wait 30")  # the box office sells the seat
+
+    def box_office(self):
+        seminar = [{"id": "seminar", "category": "seat", "capacity": 1, "waitingList": True}]
+        self.sh("sluicectl event delete concert --yes")
+        for event in ("concert", "concert-2"):
+            self.node.put_event(definition(event, rows=5, seats=10, areas=seminar, offSale=[{"id": "house", "seats": ["A-2-1"]}]))
+        self.book({"area": "seminar"})
+        guest = re.search(r"/tickets/(\w+)/", self.page.run("Book").split("A-1-1")[-1])[1]
+        for heading in ("Preview, then commit", "Overrides", "Another date, or dearer seats"):
+            self.page.run(heading, {"RESERVATION": guest})
+        paid = json.loads(self.sh("sluicectl --json reservation create concert --items A-5-1 --payment cash"))["reservationId"]
+        self.page.run("Cash refunds", {"RESERVATION": paid})
 
     def reports(self):
         self.book("B-A-1")

@@ -18,6 +18,8 @@ struct sale_totals {
   std::int64_t revenue = 0;
   std::int64_t refunds_owed = 0;
   std::int64_t money_owed = 0;
+  std::int64_t payouts_due = 0;
+  std::int64_t payout_amount = 0;
   std::int64_t at_shop = 0; // buyers at the shop's checkout
   std::int64_t at_page = 0; // who got a link and are still PAYING; the feed does not say when they leave the page
 
@@ -26,6 +28,8 @@ struct sale_totals {
     revenue += times * other.revenue;
     refunds_owed += times * other.refunds_owed;
     money_owed += times * other.money_owed;
+    payouts_due += times * other.payouts_due;
+    payout_amount += times * other.payout_amount;
     at_shop += times * other.at_shop;
     at_page += times * other.at_page;
   }

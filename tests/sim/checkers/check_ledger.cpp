@@ -14,7 +14,8 @@ using domain::reservation_state;
 namespace {
 
 bool is_settled(const booking& b) {
-  return !b.awaits_provider() && b.state != reservation_state::refund_pending && !b.has_refund(refund_state::pending);
+  bool awaits_refund = b.state == reservation_state::refund_pending && !b.has_refund(refund_state::payout_due);
+  return !b.awaits_provider() && !awaits_refund && !b.has_refund(refund_state::pending);
 }
 
 bool has_payable_page(const booking& b, const payment& p) {

@@ -89,6 +89,13 @@ void limit_checker::on(const entry_stamp& at, event_number event, const domain::
   }
 }
 
+/// `stock_checker` compares a rebooking with the limit.
+void limit_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
+  auto& s = sales_[event];
+  if (auto found = s.purchases.find(f.hold); found != s.purchases.end() && !f.replaces.empty())
+    found->second.is_unlimited = true;
+}
+
 /// The buyer alone is charged for what an exchange adds, under the limit of the moment.
 void limit_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
   auto& s = sales_[event];
@@ -96,6 +103,7 @@ void limit_checker::on(const entry_stamp&, event_number event, const domain::ite
   if (found == s.purchases.end())
     return;
   auto& p = found->second;
+  p.is_unlimited = p.is_unlimited || f.overrides.which.limits;
   p.seats = p.seats + items_in(f.took).size() - items_in(f.gave).size();
   if (items_in(f.took).size() > items_in(f.gave).size())
     s.begun.insert(f.hold);
@@ -123,11 +131,13 @@ void limit_checker::add_seats(const entry_stamp& at, event_number event, sale& s
   const auto* asked = asked_.hold(hold);
   if (asked == nullptr || asked->is_restore || asked->purpose == domain::hold_purpose::exchange)
     return;
-  if (asked->booking)
+  bool is_late_order = !asked->late_items.empty();
+  if (asked->booking || is_late_order)
     s.assignees.insert(asked->user);
   if (asked->ignores_limits())
     return;
-  bool is_offer = asked->purpose == domain::hold_purpose::offer || asked->booking; // both need no visit
+  bool is_offer =
+      asked->purpose == domain::hold_purpose::offer || asked->booking || is_late_order; // these need no visit
   auto visit = is_offer ? ticket_number{} : lines_.last_visit_of(event, asked->user);
   if (!visit)
     return run_.fail("limits", asked->user + " holds seats without a visit");
@@ -176,7 +186,8 @@ void limit_checker::end_entry(const entry_stamp& at, event_number event) {
 }
 
 bool limit_checker::is_exempt(const sale& s, const purchase& p) {
-  return std::ranges::any_of(p.people, [&s](const auto& person) { return s.exempt.contains(person); });
+  return p.is_unlimited ||
+         std::ranges::any_of(p.people, [&s](const auto& person) { return s.exempt.contains(person); });
 }
 
 std::uint32_t limit_checker::counted(event_number event, const purchase& p) const {

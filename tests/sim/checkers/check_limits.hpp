@@ -28,6 +28,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
+  void on(const entry_stamp& at, event_number event, const domain::items_held& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void on(const entry_stamp& at, event_number event, const part_replaced& f);
   /// Checks the holds that the entry made.
@@ -51,6 +52,7 @@ private:
     std::uint32_t seats = 0;
     std::uint32_t limit = 0; // per person, when it was held
     bool was_confirmed = false;
+    bool is_unlimited = false;                    // by an override, or since it replaces other seats
     std::map<block_number, std::uint32_t> places; // of `seats`, those in areas
   };
 

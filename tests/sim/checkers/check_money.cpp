@@ -28,6 +28,14 @@ bool buyer_may_cancel(const domain::event_definition& d, wall_time now) {
   return !policy.never && now + std::chrono::seconds{policy.seconds_before} < d.starts_at;
 }
 
+/// The record also has the overrides that were needed.
+bool is_sale_of(const asked_hold& asked, const domain::reservation_moved& f) {
+  auto sale = asked.booking->sale;
+  sale.overrides = f.box_office ? f.box_office->overrides : domain::override_set{};
+  sale.ignores_limits = sale.ignores_limits || sale.overrides.limits;
+  return sale == f.box_office;
+}
+
 sale_totals totals_of(const booking& b) {
   sale_totals t;
   if (b.state == reservation_state::confirmed)
@@ -38,6 +46,9 @@ sale_totals totals_of(const booking& b) {
     if (refund.is_owed()) {
       ++t.refunds_owed;
       t.money_owed += refund.amount;
+    } else if (refund.state == domain::refund_state::payout_due) {
+      ++t.payouts_due;
+      t.payout_amount += refund.amount;
     }
   bool is_paying = b.state == reservation_state::paying;
   t.at_shop = is_paying && b.method == payment_method::external ? 1 : 0;
@@ -77,7 +88,7 @@ bool money_checker::may_follow(const booking& b, reservation_state after) {
 
 bool money_checker::was_asked_for(event_number event, const domain::reservation_moved& f) const {
   if (const auto* held = asked_.hold(f.hold); held != nullptr && held->booking)
-    return held->booking->reservation == f.reservation && held->user == f.user && held->booking->sale == f.box_office &&
+    return held->booking->reservation == f.reservation && held->user == f.user && is_sale_of(*held, f) &&
            (f.amount == 0 || !held->is_complimentary());
   const auto* asked = asked_.payment(f.reservation);
   return asked != nullptr && asked->hold == f.hold && asked->user == f.user && asked->event == event &&
@@ -206,6 +217,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
     if (std::exchange(b.has_link, true) || b.state != reservation_state::paying || p == nullptr || p->pages == 0)
       return fail(at, f.reservation, "its buyer gets a second link, or one to no page");
     note_link_wait(at, b);
+  } else if (f.replaces) {
+    return; // see rebooking_checker
   } else if (f.what == "rejected") {
     ++run_.counts[deed::payment_rejected];
   } else if (f.what == "assigned") {
@@ -360,6 +373,8 @@ void money_checker::compare(const domain::board_update& board) {
   expect("revenue", board.revenue, totals.revenue, totals.revenue);
   expect("failed refunds", board.refunds_failed, totals.refunds_owed, totals.refunds_owed);
   expect("owed", board.money_owed, totals.money_owed, totals.money_owed);
+  expect("payouts due", board.payouts_due, totals.payouts_due, totals.payouts_due);
+  expect("to pay out", board.payout_amount, totals.payout_amount, totals.payout_amount);
   expect("open checkouts", board.checkouts_open, totals.at_shop, totals.at_shop + totals.at_page);
   expect("payments begun", board.checkouts_total, 0, static_cast<std::int64_t>(begun_paying_[board.event]));
 }

@@ -113,6 +113,8 @@ bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved&
   auto returned = items_in(refund.parts);
   bool returns_items = !returned.empty() && (refund.amount == std::min(total_price(returned), b.left()) ||
                                              (refund.amount == 0 && b.dispute == domain::dispute_state::lost));
+  if (refund.rebooked_to)
+    return returns_items; // see rebooking_checker
   auto is_cancelled = [&](const item& i) { return stock_.was_cancelled(b.event, i.block); };
   switch (refund.source) {
   case refund_source::buyer:
@@ -153,7 +155,7 @@ void money_checker::check_refunds(const entry_stamp& at, const reservation_id& i
     return fail(at, id, "it owes money that the buyer has got from a lost dispute");
   if (!b.is_cancelled)
     return;
-  bool is_pending = b.has_refund(refund_state::pending);
+  bool is_pending = b.has_refund(refund_state::pending) || b.has_refund(refund_state::payout_due);
   bool fits = b.state == reservation_state::refund_pending || b.state == reservation_state::stuck ? is_pending
               : b.state == reservation_state::refund_failed
                   ? b.owes_money()

@@ -15,6 +15,9 @@ namespace {
 template <class Command>
 std::string without_random_ids(Command c) {
   using namespace domain;
+  if constexpr (requires { c.change.is_preview; })
+    if (c.change.is_preview)
+      return {};
   if constexpr (std::is_same_v<Command, book_at_box_office>)
     if (c.is_after_restore)
       return {};

@@ -17,7 +17,7 @@ void stock_checker::fail(const entry_stamp& at, event_number event, const std::s
 
 void stock_checker::on(const entry_stamp& at, event_number event, const domain::stock_defined& f) {
   auto& b = events_[event].blocks[f.block];
-  if (f.capacity > b.capacity && lines_.defined_at(event) != at.index)
+  if (f.capacity > b.capacity && lines_.defined_at(event) != at.index && b.overbooked_at != at.index)
     fail(at, event, "block " + std::to_string(f.block.value) + " grew, but nobody defined it anew");
   b.defined_at = at.index;
   b.capacity = f.capacity;
@@ -74,8 +74,10 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
   itemized_[f.hold] = domain::wanted_of(f.parts);
   changes_[event].holds.insert(f.hold);
-  if (asked_.hold(f.hold)->ignores_limits())
+  auto replaced = items_in(f.replaces).size();
+  if (asked_.hold(f.hold)->ignores_limits() || items_in(f.parts).size() <= replaced)
     changes_[event].got_bookings.insert(f.user);
+  changes_[event].replaced[f.user] += replaced;
 }
 
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
@@ -83,7 +85,7 @@ void stock_checker::on(const entry_stamp&, event_number event, const domain::ite
   changes_[event].holds.insert(f.hold);
   if (items_in(f.took).size() > items_in(f.gave).size())
     changes_[event].grown.insert(f.hold);
-  if (asked_.hold(f.hold)->ignores_limits())
+  if (asked_.hold(f.hold)->ignores_limits() || f.overrides.which.limits)
     changes_[event].got_bookings.insert(f.user);
 }
 
@@ -139,7 +141,9 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   if (!s.holds.contains(f.hold)) {
     auto& c = changes_[event];
     bool was_refused = undone_.contains(f.hold) || (c.begun.contains(f.hold) && c.released.contains(f.hold));
-    if (!held_at_.insert_or_assign(f.hold, at.log).second && !was_refused)
+    if (!asked->late_items.empty())
+      promises_.erase(f.hold);
+    if (!held_at_.insert_or_assign(f.hold, at.log).second && !was_refused && asked->late_items.empty())
       return fail(at, event, "hold " + to_text(f.hold) + " was made twice");
     c.begun.insert(f.hold);
     begun_[f.hold] = {run_.time.now(), cluster_.outage_of(at.partition),
@@ -159,6 +163,10 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   }
   b.held += p.count();
   s.in_areas += p.quantity;
+  if (asked->overrides.capacity) {
+    b.overbooked_at = at.index;
+    s.overbooked += p.quantity;
+  }
   check_areas(at, event, s);
   taken_[{event, asked->user}] += p.count();
   if (!s.holds[f.hold].emplace(f.block, std::move(p)).second)
@@ -176,7 +184,7 @@ void stock_checker::check_areas(const entry_stamp& at, event_number event, const
       places += area.capacity;
     most = std::max(most, places);
   }
-  if (s.in_areas > most)
+  if (s.in_areas > most + s.overbooked)
     fail(at, event,
          std::to_string(s.in_areas) + " places are taken in areas of " + std::to_string(most) + " by the definition");
 }
@@ -392,7 +400,7 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
         (c.grown.contains(hold) || (c.begun.contains(hold) && !asked->is_restore)) && !c.got_bookings.contains(user);
     if (at.level >= queue_rules_level && lines_.led_party(event, user))
       is_limited = false; // some of these seats count for other people: see limit_checker
-    if (is_limited && counted_for(event, user) > limit_for(at, event, user))
+    if (is_limited && counted_for(event, user) > limit_for(at, event, user) + c.replaced[user])
       return fail(at, event,
                   user + " has " + std::to_string(counted_for(event, user)) + " seats, the limit is " +
                       std::to_string(limit_for(at, event, user)));

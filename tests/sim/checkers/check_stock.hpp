@@ -120,6 +120,7 @@ private:
     std::uint32_t capacity = 0;
     std::uint32_t blocked = 0;
     log_index defined_at = 0;
+    log_index overbooked_at = 0;
     std::map<seat_index, hold_id> owners;
     std::map<seat_index, log_index> given_back; // by its owner or a saga, not by time
     std::uint32_t held = 0;                     // pinned ones included
@@ -129,7 +130,8 @@ private:
   struct stock {
     std::map<block_number, block> blocks;
     std::map<hold_id, std::map<block_number, part>> holds;
-    std::uint64_t in_areas = 0; // places held or sold
+    std::uint64_t in_areas = 0;   // places held or sold
+    std::uint64_t overbooked = 0; // places that were ever taken with the override `capacity`
     std::set<block_number> cancelled;
     std::set<block_number> stopped;
     log_index stopped_at = 0; // the entry that changed them last
@@ -142,7 +144,8 @@ private:
     std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
     std::set<hold_id> grown;    // by an exchange
     std::set<block_number> blocks;
-    std::set<std::string> got_bookings; // users, by an assignment or without limits at the box office
+    std::set<std::string> got_bookings; // users, by an assignment, an override, or a rebooking that adds nothing
+    std::map<std::string, std::size_t> replaced; // by user: seats that their new holds are to replace
   };
 
   void check_areas(const entry_stamp& at, event_number event, const stock& s);

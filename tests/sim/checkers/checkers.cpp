@@ -12,7 +12,7 @@ checkers::checkers(scene& run, const sim_provider& provider)
     : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
       money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
       limits{run, asked, lines, chairs, stock}, standby{run, lines, stock, limits}, joins{run, lines},
-      sales{run, asked, lines, stock}, erased{run}, refusals{run}, accounts{run, lines, provider}, run_{run} {
+      sales{run, asked, lines, stock, money}, erased{run}, refusals{run}, accounts{run, lines, provider}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
   lines.may_be_sold_out = [this](event_number event) {
     return stock.sold_out(event, sales.lists.reserved_max(event), sales.lists.offered(event));

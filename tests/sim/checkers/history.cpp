@@ -36,6 +36,15 @@ hold_id without_attempt(hold_id id) {
   return id;
 }
 
+domain::change_terms terms_of(const test::any_message& m) {
+  domain::change_terms terms;
+  m.visit([&terms](const auto& command) {
+    if constexpr (requires { command.change.is_preview; })
+      terms = command.change;
+  });
+  return terms;
+}
+
 } // namespace
 
 const asked_hold* history::hold(const hold_id& id) const {
@@ -54,14 +63,25 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
   using domain::hold_purpose;
   auto event = to.event;
   if (const auto* c = m.get_if<domain::exchange_items>()) {
-    holds_.insert_or_assign(c->hold,
-                            asked_hold{event, to.user, {}, c->take, false, hold_purpose::exchange, c->best, c->source});
+    holds_.insert_or_assign(
+        c->hold,
+        asked_hold{
+            event, to.user, {}, c->take, false, hold_purpose::exchange, c->best, c->source, {}, c->change.allowed()});
     exchanges_[c->of_hold ? *c->of_hold : hold_id{c->reservation->bytes}].emplace(
         to.user + " " + c->key, *c); // a restored booking has had several owners
   }
   if (const auto* c = m.get_if<domain::book_at_box_office>()) {
-    holds_.insert_or_assign(c->hold,
-                            asked_hold{event, to.user, {}, c->parts, false, hold_purpose::booking, c->best, {}, *c});
+    holds_.insert_or_assign(c->hold, asked_hold{event,
+                                                to.user,
+                                                {},
+                                                c->parts,
+                                                false,
+                                                hold_purpose::booking,
+                                                c->best,
+                                                {},
+                                                *c,
+                                                c->change.allowed(),
+                                                c->replaces});
     payments_.emplace(c->reservation, asked_payment{event, to.user, {}, c->hold, domain::payment_method::box_office});
   }
   if (const auto* c = m.get_if<domain::join_waiting_list>()) {
@@ -87,6 +107,11 @@ void history::restore_invoked(const entity_ref& to, const domain::restore_paymen
 
 void history::invoked(const entity_ref& to, const test::any_message& m) {
   auto event = to.event;
+  auto terms = terms_of(m);
+  if (terms.is_preview)
+    return;
+  if (terms.keeps_off_sale)
+    write_offs_.insert(event);
   if (m.get_if<domain::request_hold>() != nullptr || m.get_if<domain::join_waiting_list>() != nullptr ||
       m.get_if<domain::book_at_box_office>() != nullptr)
     customers_.insert({event, to.user});
@@ -124,8 +149,10 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         completes_.insert({event, c.ticket, c.user});
       },
       [&](const domain::request_hold& c) {
-        holds_.insert_or_assign(c.hold,
-                                asked_hold{event, to.user, c.once, c.parts, false, domain::hold_purpose::hold, c.best});
+        holds_
+            .insert_or_assign(c.hold,
+                              asked_hold{event, to.user, c.once, c.parts, false, domain::hold_purpose::hold, c.best})
+            .first->second.replaces = c.replaces;
       },
       [&](const domain::extend_hold& c) { extensions_[c.hold].insert(c.request_id); },
       [&](const domain::release_hold& c) {
@@ -144,6 +171,8 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
         payments_.insert_or_assign(c.reservation,
                                    asked_payment{event, to.user, {}, c.hold, domain::payment_method::external});
         orders_.insert({c.hold, c.order_id, c.amount});
+        if (auto held = holds_.find(c.hold); held != holds_.end() && !c.late_items.empty())
+          held->second.late_items = c.late_items;
       },
       [&](const domain::refund_reservation& c) { refunds_.insert(c.reservation); },
       [&](const domain::restore_payment& c) { restore_invoked(to, c); },

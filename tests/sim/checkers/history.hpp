@@ -23,6 +23,9 @@ struct asked_hold {
   std::optional<domain::best_wish> best = {};
   std::optional<domain::refund_source> exchange_source = {};
   std::optional<domain::book_at_box_office> booking = {};
+  domain::override_set overrides = {};
+  std::optional<domain::replaced_items> replaces = {};
+  std::vector<domain::wanted_part> late_items = {}; // that the shop orders if the hold has ended
 
   /// A box office booking or an operator's exchange, which a closed sale does not refuse.
   bool is_by_staff() const { return booking || exchange_source == domain::refund_source::admin; }
@@ -30,7 +33,7 @@ struct asked_hold {
   /// A shop's exchange counts as by staff while the shop repeats its orders after a restore.
   bool is_by_shop() const { return exchange_source == domain::refund_source::shop; }
 
-  bool ignores_limits() const { return booking && booking->sale.ignores_limits; }
+  bool ignores_limits() const { return booking && (booking->sale.ignores_limits || overrides.limits); }
 
   bool is_complimentary() const { return booking && booking->sale.paid_by == domain::tender::complimentary; }
 };
@@ -133,6 +136,9 @@ public:
     return off_sale_.contains({event, off_sale, seat});
   }
 
+  /// An operator returned something that was to stay off sale.
+  bool wrote_off(event_number event) const { return write_offs_.contains(event); }
+
   /// Every rate an operator sets for an event is set once, so that it names the settings it came with. Null: nobody did.
   const domain::event_definition* defined(event_number event, std::uint32_t rate) const {
     auto found = definitions_.find({event, rate});
@@ -169,6 +175,7 @@ private:
   std::multimap<std::pair<event_number, std::string>, domain::waiting_wish> listings_;
   std::set<std::tuple<event_number, domain::entry_number, std::string>> unlistings_;
   std::set<std::tuple<event_number, bool, std::string>> off_sale_;
+  std::set<event_number> write_offs_;
 };
 
 } // namespace sluice::simulation

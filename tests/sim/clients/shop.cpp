@@ -8,6 +8,9 @@ namespace sluice::simulation {
 
 void shop::check_out(const hold_id& hold, std::int64_t amount, const std::string& user) {
   order o{hold, user, "order-" + std::to_string(++orders_made_), amount};
+  if (const auto* asked = checkers_.asked.hold(hold);
+      asked != nullptr && run_.level() >= domain::counter_level && orders_made_ % 2 == 0)
+    o.items = asked->parts;
   milliseconds window{dice_.between(2'000, 12'000)};
   if (dice_.below(4) == 0) // pinning the hold is optional
     return take_payment(o, window);
@@ -31,6 +34,8 @@ void shop::take_payment(const order& o, milliseconds window) {
   if (choice < 13)
     return;
   auto takes = choice < 85 ? soon : (window.count() + dice_.between(-300, 2'000)) * ms;
+  if (!o.items.empty() && dice_.coin())
+    takes += dice_.between(2, 20) * second; // perhaps after the hold's end
   if (dice_.below(6) == 0) {
     auto wrong = o;
     if (dice_.coin())
@@ -53,9 +58,7 @@ void shop::book(const order& o, micros after) {
   run_.time.after(after, [this, o] {
     send(
         o,
-        [this, o] {
-          return domain::book_external{o.hold, fresh_id(o.hold), o.id, o.amount, o.currency};
-        },
+        [this, o] { return domain::book_external{o.hold, fresh_id(o.hold), o.id, o.amount, o.currency, {}, o.items}; },
         [this, user = o.user](const outcome& booked) {
           const auto* r = booked.as<domain::reservation_reply>();
           if (r != nullptr && run_.stormy && dice_.below(8) == 0) // the buyer tries to cancel without the shop

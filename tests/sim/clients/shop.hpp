@@ -24,6 +24,7 @@ private:
     std::string id;
     std::int64_t amount = 0;
     std::string currency = {};
+    std::vector<domain::wanted_part> items = {}; // for the case that the hold has ended
   };
 
   void take_payment(const order& o, milliseconds window);

@@ -27,7 +27,8 @@ void item_checker::end_entry(const entry_stamp& at, event_number event, const st
     run_.counts[deed::exchanged] += a.purpose == hold_purpose::exchange ? 1 : 0;
     if (!a.entry) // waiting_list_checker compares those
       check_request(at, event, a);
-    check_prices(at, event, a);
+    if (!a.overrides.price) // money_checker requires the old price
+      check_prices(at, event, a);
     if (model_.is_redefined(at, event))
       continue;
     check_quotas(at, event, a, rules.front());
@@ -56,7 +57,7 @@ void item_checker::check_request(const entry_stamp& at, event_number event, cons
   if (a.purpose == hold_purpose::hold || a.purpose == hold_purpose::booking) {
     const auto& asked = *asked_.hold(a.hold);
     run_.counts[deed::best_chosen] += asked.best ? 1 : 0;
-    if (!fulfils(at, a, asked.parts, asked.best))
+    if (a.is_late_order ? !fulfils(at, a, asked.late_items, std::nullopt) : !fulfils(at, a, asked.parts, asked.best))
       complain(asked.best ? "seating" : "items", "has other items than were asked for");
     return;
   }
@@ -115,7 +116,8 @@ void item_checker::check_rules(const entry_stamp& at, event_number event, const 
   auto groups = most_groups(event, a.user);
   if (a.groups && !std::ranges::all_of(*a.groups, [&groups](const auto& id) { return is_admissible({id}, groups); }))
     return fail_at(run_, "rules", at, event, a.user + " is in a buyer group without its code or claim");
-  auto broken = rules.broken(model_.items_of_user(event, a.user), a.took, a.gave, a.groups.value_or(groups));
+  auto has = beyond(model_.items_of_user(event, a.user), a.replaces);
+  auto broken = rules.broken(has, a.took, merged(a.gave, a.replaces), a.groups.value_or(groups));
   if (!broken.empty())
     return fail_at(run_, "rules", at, event,
                    "hold " + to_text(a.hold) + " of " + a.user + " should have been refused with " +

@@ -94,10 +94,11 @@ void seating_checker::on(const entry_stamp& at, event_number event, const domain
   auto command = std::exchange(h.command, std::nullopt);
   run_.counts[deed::seats_released] += command && !f.off_sale ? 1 : 0;
   for (const auto& id : f.seats) {
-    bool is_due =
-        command ? *command == f.off_sale && (asked_.set_off_sale(event, f.off_sale, id) ||
-                                             (h.listed.contains(id) && asked_.set_off_sale(event, f.off_sale, {})))
-                : h.off_sale.contains(id) == f.off_sale;
+    bool is_due = command
+                      ? *command == f.off_sale &&
+                            (asked_.set_off_sale(event, f.off_sale, id) || (f.off_sale && asked_.wrote_off(event)) ||
+                             (h.listed.contains(id) && asked_.set_off_sale(event, f.off_sale, {})))
+                      : h.off_sale.contains(id) == f.off_sale;
     if (!is_due)
       return fail_at(run_, "seating", at, event,
                      "seat " + id + (f.off_sale ? " is withheld" : " is released") + ", which nobody asked for");

@@ -21,6 +21,10 @@ public:
 
   void answered(const entry_stamp& at, const entity_ref& to, const domain::request_hold& m, const domain::refusal& r);
 
+  bool is_off_sale(event_number event, const std::string& seat) const {
+    return halls_.at(event).off_sale.contains(seat);
+  }
+
   /// By any definition of this entry.
   bool is_valid_choice(const entry_stamp& at, event_number event, const domain::best_wish& wish,
                        const items& chosen) const;

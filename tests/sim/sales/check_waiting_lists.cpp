@@ -221,7 +221,7 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
     bool is_exempt = a.source == domain::refund_source::admin && // while no offers can be made
                      (!lines_.sale_open(event, at.wall, false) || stock_.has_stopped_blocks(event));
     for (const auto& p : all)
-      if (is_settled && !is_exempt && !(a.may_be_off_sale && p.area.empty()))
+      if (is_settled && !is_exempt && !a.overrides.waiting_list && !(a.may_be_off_sale && p.area.empty()))
         check_order(at, event, p, a);
   }
   if (at.level >= domain::screening_level && run_.settings.level_6_from == 0)

@@ -43,7 +43,10 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::sto
 void sale_model::on(const entry_stamp& at, event_number event, const domain::items_held& f) {
   auto& s = sales_[event];
   const auto* asked = asked_.hold(f.hold);
-  if (asked == nullptr || asked->user != f.user || asked->purpose != f.purpose)
+  bool is_late_order = asked != nullptr && !asked->late_items.empty() && f.purpose == domain::hold_purpose::booking;
+  if (is_late_order)
+    s.holdings.erase(f.hold); // it may have ended in this entry
+  if (asked == nullptr || asked->user != f.user || (asked->purpose != f.purpose && !is_late_order))
     return fail(at, f.hold, "was not asked for by " + f.user + " for this purpose");
   if (!s.holdings.emplace(f.hold, holding{f.user, items_in(f.parts)}).second)
     return fail(at, f.hold, "is itemized twice");
@@ -51,9 +54,14 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
     s.buyers[f.user].assigned_at = at.index;
   s.touched.insert(f.hold);
   s.acquired.push_back({f.hold, f.user, f.purpose, items_in(f.parts), {}, true, f.groups});
+  auto& a = s.acquired.back();
+  a.overrides = asked->overrides;
+  a.replaces = items_in(f.replaces);
+  a.is_late_order = is_late_order;
+  run_.counts[deed::booked_late] += is_late_order ? 1 : 0;
   if (asked->booking) {
-    s.acquired.back().source = domain::refund_source::admin;
-    s.acquired.back().may_be_off_sale = asked->booking->takes_off_sale;
+    a.source = domain::refund_source::admin;
+    a.may_be_off_sale = asked->booking->takes_off_sale || a.overrides.off_sale;
   }
 }
 
@@ -70,13 +78,14 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
   if (!remove_all(before, took) || !(h.is_priced ? remove_all : remove_wanted)(before, h.all) || !before.empty())
     return fail(at, f.hold, "does not have what it had, without what it gave, and with what it took");
   h = {f.user, std::move(after)};
-  if (asked_.hold(f.hold)->ignores_limits())
+  if (asked_.hold(f.hold)->ignores_limits() || f.overrides.which.limits)
     s.buyers[f.user].assigned_at = at.index;
   s.touched.insert(f.hold);
   s.stock_moved_at = at.index;
   if (!took.empty())
     s.acquired.push_back({f.hold, f.user, domain::hold_purpose::exchange, std::move(took), std::move(gave), true,
-                          std::nullopt, f.reservation, f.source});
+                          std::nullopt, f.reservation, f.source, std::nullopt, f.overrides.which.off_sale,
+                          f.overrides.which});
 }
 
 void sale_model::on(const entry_stamp& at, event_number event, const domain::waiting_entry_moved& f) {

@@ -28,6 +28,9 @@ struct acquisition {
   domain::refund_source source = domain::refund_source::buyer;
   std::optional<domain::entry_number> entry = {}; // on a waiting list
   bool may_be_off_sale = false;                   // at the box office
+  domain::override_set overrides = {};
+  items replaces = {};
+  bool is_late_order = false;
 };
 
 class sale_model {

@@ -22,7 +22,9 @@ void sales_buyer::begin() {
 
 void sales_buyer::act(const domain::placed_event& plan) {
   auto choice = dice_.below(100);
-  if (choice < 12) {
+  if (run_.level() >= domain::rebooking_level && user_.admission() && dice_.below(4) == 0) {
+    rebook(plan);
+  } else if (choice < 12) {
     hold_twice(plan);
   } else if (choice < 27) {
     exchange_hold(plan);
@@ -47,7 +49,7 @@ hold_id sales_buyer::fresh_hold(event_number event) {
 const std::pair<const reservation_id, booking>* sales_buyer::some_booking(event_number event) {
   std::vector<const std::pair<const reservation_id, booking>*> own;
   for (const auto& known : checkers_.money.bookings())
-    if (const auto& b = known.second; b.event == event && b.user == user_.name() &&
+    if (const auto& b = known.second; (!event || b.event == event) && b.user == user_.name() &&
                                       b.state == domain::reservation_state::confirmed && !b.parts.empty())
       own.push_back(&known);
   return own.empty() ? nullptr : dice_.one_of(own);
@@ -117,6 +119,44 @@ void sales_buyer::return_items(event_number event) {
   wish.source = domain::refund_source::buyer;
   net_.call(
       session(event), [wish] { return wish; }, [](const outcome&) {});
+}
+
+/// For another date, a bridge first previews the return of the old items.
+void sales_buyer::rebook(const domain::placed_event& plan) {
+  const auto* chosen = some_booking({});
+  if (chosen == nullptr)
+    return;
+  const auto& [id, b] = *chosen;
+  domain::request_hold wish{
+      {fresh_key(), {dice_.next(), dice_.next()}}, *user_.admission(), {}, wishes_.some_items(plan, 1)};
+  wishes_.vary_hold(wish, plan);
+  wish.replaces = domain::replaced_items{id, b.event, wishes_.some_of(items_in(b.parts))};
+  if (b.event == plan.number)
+    return hold_replacement(plan.number, wish);
+  domain::refund_reservation trial{id, {}, wish.replaces->parts};
+  trial.source = domain::refund_source::buyer;
+  trial.change.is_preview = true;
+  net_.call(
+      session(b.event), [trial] { return trial; },
+      [this, event = plan.number, wish](const outcome& o) {
+        if (o.as<domain::change_preview>() != nullptr && run_.stormy)
+          hold_replacement(event, wish);
+      });
+}
+
+void sales_buyer::hold_replacement(event_number event, domain::request_hold wish) {
+  net_.call(
+      session(event),
+      [this, event, wish = std::move(wish)]() mutable {
+        wish.hold = fresh_hold(event);
+        return wish;
+      },
+      [this](const outcome& o) {
+        if (const auto* h = o.as<domain::hold_reply>(); h != nullptr && run_.stormy) {
+          user_.note_hold(*h);
+          user_.pay_offer(h->hold, h->amount);
+        }
+      });
 }
 
 void sales_buyer::join_list(const domain::placed_event& plan) {

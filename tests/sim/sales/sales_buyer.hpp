@@ -1,4 +1,4 @@
-// A user's second tab in the scenario `sales`: it exchanges and returns items, joins waiting lists and answers their offers, and
+// A user's second tab in the scenario `sales`: it exchanges, returns and rebooks items, joins waiting lists and answers their offers, and
 // sends several holds at once. It does not wait for the first tab, so their commands meet in one log entry.
 #pragma once
 
@@ -22,11 +22,13 @@ private:
   void exchange_booking(const domain::placed_event& plan);
   void send_exchange(event_number event, const domain::exchange_items& wish);
   void return_items(event_number event);
+  void rebook(const domain::placed_event& plan);
+  void hold_replacement(event_number event, domain::request_hold wish);
   void join_list(const domain::placed_event& plan);
   void read_lists(event_number event);
   void answer_entry(event_number event, const domain::waiting_entry& entry);
 
-  /// One of the user's confirmed bookings; null: there is none.
+  /// One of the user's confirmed bookings, at any event if `event` is 0; null: there is none.
   const std::pair<const reservation_id, booking>* some_booking(event_number event);
   hold_id fresh_hold(event_number event);
 

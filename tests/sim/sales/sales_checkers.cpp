@@ -22,6 +22,8 @@ void sales_checkers::on(const entry_stamp& at, event_number event, const domain:
         tell(lists, f);
         tell(tickets, f);
         tell(messages, f);
+        tell(changes, f);
+        tell(rebookings, f);
       },
       fact);
 }
@@ -36,6 +38,7 @@ void sales_checkers::end_entry(const entry_stamp& at, event_number event) {
   seating.end_entry(at, event, acquired);
   lists.end_entry(at, event, acquired);
   messages.end_entry(at, event);
+  changes.end_entry(at, event, acquired);
 }
 
 void sales_checkers::compare(const entry_stamp& at, const domain::board_update& board) {
@@ -44,6 +47,7 @@ void sales_checkers::compare(const entry_stamp& at, const domain::board_update& 
   purchases.compare(at, board);
   lists.compare(at, board);
   tickets.compare(at, board);
+  rebookings.compare(at, board);
 }
 
 void sales_checkers::inspect(const entity_ref& event, const actors::entity_shell& shell) {
@@ -74,6 +78,7 @@ void sales_checkers::answered_as(const entry_stamp& at, const entity_ref& to, co
   tell(seating);
   tell(lists);
   tell(tickets);
+  tell(changes);
 }
 
 void sales_checkers::answered(const entry_stamp& at, const entity_ref& to, const test::any_message& m,
@@ -87,6 +92,7 @@ void sales_checkers::answered(const entry_stamp& at, const entity_ref& to, const
   answered_as<domain::join_waiting_list, domain::waiting_list_reply>(at, to, m, r);
   answered_as<domain::ask_waiting_list, domain::waiting_list_reply>(at, to, m, r);
   answered_as<domain::check_in_ticket, domain::scan_reply>(at, to, m, r);
+  answered_as<domain::resolve_refund, domain::reservation_reply>(at, to, m, r);
   answered_as<domain::ask_tickets, domain::tickets_reply>(at, to, m, r);
 }
 
@@ -95,6 +101,7 @@ void sales_checkers::at_the_end(event_number event, domain::event_phase phase) {
   if (!is_active() || placed == nullptr)
     return;
   lists.at_the_end(event, phase);
+  rebookings.at_the_end(event);
   for (const auto& block : placed->blocks)
     if (const auto* area = with_id(lines_.definition(event)->areas, block.id);
         block.area && area != nullptr && area->cancelled && stock_.has_holds_in(event, block.number))

@@ -1,8 +1,10 @@
 // The checkers of the scenario `sales`, and what reaches them.
 #pragma once
 
+#include "sim/sales/check_changes.hpp"
 #include "sim/sales/check_items.hpp"
 #include "sim/sales/check_messages.hpp"
+#include "sim/sales/check_rebookings.hpp"
 #include "sim/sales/check_seating.hpp"
 #include "sim/sales/check_tickets.hpp"
 #include "sim/sales/check_waiting_lists.hpp"
@@ -15,10 +17,12 @@ namespace sluice::simulation {
 /// Owned by the run's `checkers`, which call it after their own models. In other scenarios it does nothing.
 class sales_checkers {
 public:
-  sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock)
-      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model},
-        purchases{run, asked, model, seating}, lists{run, asked, lines, stock, model, seating}, tickets{run},
-        messages{run}, run_{run}, lines_{lines}, stock_{stock} {}
+  sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock,
+                 const money_checker& money)
+      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model}, purchases{run, asked, model,
+                                                                                             seating},
+        lists{run, asked, lines, stock, model, seating}, tickets{run}, messages{run}, changes{run, model, seating},
+        rebookings{run, asked, lines, model, money}, run_{run}, lines_{lines}, stock_{stock} {}
 
   sale_model model;
   seating_checker seating;
@@ -26,6 +30,8 @@ public:
   waiting_list_checker lists;
   ticket_checker tickets;
   message_checker messages;
+  change_checker changes;
+  rebooking_checker rebookings;
 
   bool is_active() const { return run_.settings.kind == scenario::sales; }
 

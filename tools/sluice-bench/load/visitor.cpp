@@ -11,6 +11,13 @@ using namespace std::chrono_literals;
 
 constexpr std::array<std::string_view, 6> names{"join", "look", "claim", "hold", "pay", "await"};
 
+std::string payment_body(const visit_plan& plan, const std::string& user) {
+  std::string body = plan.free_of_charge ? R"({"method":"free")" : R"({"method":"card","card":"4242424242424242")";
+  if (plan.gives_contacts)
+    body += R"(,"name":"Buyer )" + user + R"(","email":")" + user + "@example.com\"";
+  return body + '}';
+}
+
 void append_head(std::string& out, std::string_view method, std::string_view path, std::string_view host) {
   out += method;
   out += ' ';
@@ -118,8 +125,7 @@ step visitor::send(guest& g, act what, lane_number lane) {
     append_token(out, g.token);
     key('p');
     out += "Prefer: wait=10\r\n";
-    append_body(out,
-                plan_.free_of_charge ? "{\"method\":\"free\"}" : "{\"method\":\"card\",\"card\":\"4242424242424242\"}");
+    append_body(out, payment_body(plan_, g.user));
     break;
   case act::await:
     append_head(out, "GET", "/api/v1/reservations/" + g.reservation + "?waitMs=10000", plan_.host);

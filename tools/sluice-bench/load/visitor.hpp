@@ -75,6 +75,7 @@ struct visit_plan {
   nanoseconds poll_at_most = std::chrono::seconds{1};
   bool persistent = false; // sends a request again when its answer was lost
   bool free_of_charge = false;
+  bool gives_contacts = false; // a name and an address with each payment
   bool keep_tokens = false;
 };
 

@@ -13,6 +13,7 @@ stage_report journey_stage(node_under_test& node, const stage_settings& s, const
   auto wish = open_house();
   if (w.free_of_charge)
     wish.price = 0;
+  wish.asks_for_contacts = w.gives_contacts;
   if (w.seats > 0)
     set_seats(wish, w.seats);
   auto events = make_events(node, wish, w.events);
@@ -29,6 +30,7 @@ stage_report journey_stage(node_under_test& node, const stage_settings& s, const
   plan.next_user = &next;
   plan.think = w.think;
   plan.free_of_charge = w.free_of_charge;
+  plan.gives_contacts = w.gives_contacts;
   plan.poll_at_most = std::chrono::milliseconds{200};
   std::mutex lock;
   std::vector<std::unique_ptr<seat_source>> sources;
@@ -57,6 +59,7 @@ void add_journey(CLI::App& app, chosen_run& chosen) {
   sub->add_option("--seats", w->way.seats, "book one seat each, of so many; 0: a place in an area")
       ->check(CLI::Range(0u, 200'000u));
   sub->add_flag("--free", w->way.free_of_charge, "seats cost nothing, and no provider is asked");
+  sub->add_flag("--contacts", w->way.gives_contacts, "buyers give a name and an e-mail address");
   sub->add_option("--think-ms", w->think_ms, "pause of a user before each request, on average")
       ->check(CLI::NonNegativeNumber);
   sub->callback([w, &chosen] {

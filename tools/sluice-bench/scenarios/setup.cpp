@@ -12,6 +12,8 @@ std::string event_file(const event_wish& wish) {
   json::json_writer w{text};
   w.begin_object().field("id", wish.id).field("name", "Load test " + wish.id).field("venue", "Bench hall");
   w.field("startsAt", "2035-06-01T19:30:00Z").field("currency", "EUR");
+  if (wish.asks_for_contacts)
+    w.field("contact", "optional").field("buyerName", "optional");
   w.key("categories")
       .begin_array()
       .begin_object()

@@ -17,6 +17,7 @@ struct event_wish {
   std::uint32_t seats_per_row = 0;
   std::uint32_t area_capacity = 0; // 0: no area
   std::int64_t price = 2'500;
+  bool asks_for_contacts = false;
   std::uint32_t users_per_minute = 6'000'000;
   std::uint32_t max_active_users = 1'000'000;
   std::uint32_t claim_window_seconds = 3'600;

@@ -46,6 +46,7 @@ stage_report hold_stage(node_under_test& node, const options& o, const std::stri
 struct journey_wish {
   std::uint64_t seats = 0; // 0: places of an area
   bool free_of_charge = false;
+  bool gives_contacts = false;
   nanoseconds think{};
   std::uint32_t events = 1;
 };

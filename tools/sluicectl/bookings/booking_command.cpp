@@ -22,9 +22,13 @@ struct booking_arguments {
   std::uint32_t wheelchair = 0;
   bool allows_split = false;
   std::map<std::string, std::string> texts; // by their names in the API
-  std::map<std::string, bool> flags;        // likewise
+  bool is_after_restore = false;
   std::optional<std::string> amount;
-  std::string idempotency_key;
+  std::string replaces; // a reservation
+  std::vector<std::string> replaced_items;
+  std::optional<std::string> refund; // of those
+  change_options change;
+  bool yes = false;
 };
 
 void write_best_seats(json::json_writer& w, const booking_arguments& a) {
@@ -44,13 +48,22 @@ void write_best_seats(json::json_writer& w, const booking_arguments& a) {
   w.end_object();
 }
 
-std::int64_t expected_total(admin_api& api, const std::string& event, const std::string& typed) {
-  auto currency = text_in(api.get("/admin/v1/events/" + event).body, "currency");
+std::int64_t typed_amount(const std::string& option, const std::string& typed, const std::string& currency) {
   auto amount = domain::amount_from(typed, currency);
   if (!amount)
-    throw failure{exit_code::usage, "--amount must be an amount of " + currency + ", written like " +
+    throw failure{exit_code::usage, option + " must be an amount of " + currency + ", written like " +
                                         domain::amount_text(1'950, currency)};
   return *amount;
+}
+
+void write_replaces(json::json_writer& w, admin_api& api, const booking_arguments& a) {
+  w.key("replaces").begin_object().field("reservationId", a.replaces).field("paidOut", a.change.is_paid_out);
+  if (!a.replaced_items.empty())
+    write_typed_items(w, "items", a.replaced_items);
+  if (a.refund)
+    w.field("amount", typed_amount("--refund", *a.refund,
+                                   text_in(api.get("/admin/v1/reservations/" + a.replaces).body, "currency")));
+  w.end_object();
 }
 
 void create_booking(const settings& s, const booking_arguments& a) {
@@ -66,20 +79,26 @@ void create_booking(const settings& s, const booking_arguments& a) {
   for (const auto& [name, text] : a.texts)
     if (!text.empty())
       w.field(name, text);
-  for (const auto& [name, is_set] : a.flags)
-    w.field(name, is_set);
+  w.field("afterRestore", a.is_after_restore);
   admin_api api{s};
   if (a.amount)
-    w.field("amount", expected_total(api, a.event, *a.amount));
+    w.field("amount",
+            typed_amount("--amount", *a.amount, text_in(api.get("/admin/v1/events/" + a.event).body, "currency")));
+  if (!a.replaces.empty())
+    write_replaces(w, api, a);
   w.end_object();
-  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
-  api.set_idempotency_key(key);
-  auto told = post_with_retries(api, "/admin/v1/events/" + a.event + "/reservations", body,
-                                "to book at most once, repeat the command with --idempotency-key " + key);
+  bool asks = !a.yes && !a.replaces.empty(); // a plain booking takes nothing from anybody
+  auto told = run_change(
+      s, api, {"reservation create --replaces", "/admin/v1/events/" + a.event + "/reservations", body, asks}, a.change);
+  if (!told)
+    return;
   if (s.json)
-    return put_line(told.text);
-  print_reservation(told.body);
-  auto page = text_in(told.body, "ticketsUrl");
+    return put_line(told->text);
+  print_reservation(told->body);
+  if (const auto* sale = told->body.find("boxOffice");
+      sale != nullptr && sale->find("overrides") != nullptr && sale->find("reason") == nullptr)
+    say("sluicectl: the audit log has no reason for this override; next time, give --reason");
+  auto page = text_in(told->body, "ticketsUrl");
   put_line("\nThe guest's page, with the tickets: " + (page.starts_with('/') ? api.address().text() : "") +
            printable(page));
 }
@@ -99,6 +118,29 @@ void add_best_options(CLI::App& create, booking_arguments& a, const CLI::Validat
       ->needs(best)
       ->type_name("N");
   create.add_flag("--split", a.allows_split, "The best seats need not be side by side")->needs(best);
+}
+
+void add_rebooking_options(CLI::App& create, const std::shared_ptr<booking_arguments>& a, const CLI::Validator& is_id) {
+  auto* replaces = create
+                       .add_option("--replaces", a->replaces,
+                                   "Return and refund this reservation, of any date, once the new one is made")
+                       ->check(is_id)
+                       ->type_name("RESERVATION");
+  create.add_option("--give", a->replaced_items, "Only these items of it (comma-separated)")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->needs(replaces)
+      ->type_name("ITEMS");
+  create
+      .add_option_function<std::string>(
+          "--refund", [a](const std::string& text) { a->refund = text; },
+          "Refund this amount for them, which may be 0 (default: their price)")
+      ->needs(replaces)
+      ->type_name("AMOUNT");
+  create
+      .add_flag("--paid-out", a->change.is_paid_out, "That refund is of a box office booking, and is handed over now")
+      ->needs(replaces);
+  create.add_flag("--yes", a->yes, "Do not ask for confirmation of --replaces");
 }
 
 } // namespace
@@ -135,16 +177,11 @@ void add_booking_command(CLI::App& app, const settings& common, std::function<vo
           "--amount", [a](const std::string& text) { a->amount = text; },
           "Book only if this is the total, such as 19.50")
       ->type_name("AMOUNT");
-  create.add_flag("--ignore-limits", a->flags["ignoreLimits"],
-                  "Ignore the rules per buyer; capacities and quotas apply");
-  create.add_flag("--off-sale", a->flags["offSale"], "Allow seats in --items that are kept off sale");
-  create.add_flag("--after-restore", a->flags["afterRestore"],
+  add_override_options(create, a->change, false);
+  add_rebooking_options(create, a, is_id);
+  create.add_flag("--after-restore", a->is_after_restore,
                   "Book while the sale is stopped, to enter a booking that a restore has lost");
-  create
-      .add_option("--idempotency-key", a->idempotency_key,
-                  "Repeating the command with the same key books only once (default: a new random key)")
-      ->check(complaint_about_idempotency_key)
-      ->type_name("KEY");
+  add_preview_options(create, a->change, "books");
 }
 
 } // namespace sluice::ctl

@@ -15,21 +15,32 @@ std::string money_in_stats(const json::document& stats, std::int64_t amount) {
   return printable(money(amount, text_in(stats, "currency")));
 }
 
+/// If somebody has confirmed a preview, a sale since then refuses the cancellation.
+void commit_cancellation(admin_api& api, const std::string& path, const refund_arguments& a,
+                         const std::optional<admin_api::answer>& preview) {
+  api_fields f;
+  f.texts["reason"] = a.reason;
+  if (preview)
+    f.texts["expect"] = text_in(preview->body, "expect");
+  api.send(verb::post, path, f.json());
+}
+
 void begin_cancellation(admin_api& api, const refund_arguments& a, const json::document& stats) {
   if (a.reason.empty())
     throw failure{exit_code::usage, "event cancel needs --reason, for the audit log"};
+  auto path = "/admin/v1/events/" + a.subject + "/actions/cancel";
+  auto preview = a.yes ? std::nullopt : try_preview(api, path, "{}");
   if (!a.yes)
     confirm(
         "event cancel",
-        "Event '" + a.subject + "' has " + figure_in(stats, "sold") + " seats and places sold for " +
-            money_in_stats(stats, number_in(stats, "revenue")) +
+        "Event '" + a.subject + "' has " + figure_in(preview ? preview->body : stats, "sold") +
+            " seats and places sold for " +
+            money_in_stats(stats, preview ? number_in(preview->body, "refund") : number_in(stats, "revenue")) +
             ".\nThis closes it for good, ends its queue, holds, checkouts and waiting lists, and cancels and refunds every "
             "booking.\nAll tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
             "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
         a.subject);
-  api_fields f;
-  f.texts["reason"] = a.reason;
-  api.send(verb::post, "/admin/v1/events/" + a.subject + "/actions/cancel", f.json());
+  commit_cancellation(api, path, a, preview);
 }
 
 std::string cancellation_line(const json::document& stats, const json::document& progress_so_far) {
@@ -45,6 +56,9 @@ std::string cancellation_line(const json::document& stats, const json::document&
 }
 
 void check_nothing_is_left(const std::string& event, const json::document& stats) {
+  if (number_in(stats, "payoutsDue") > 0)
+    say("sluicectl: the box office owes " + money_in_stats(stats, number_in(stats, "payoutAmount")) +
+        "; see: sluicectl refund list " + event + " --owed");
   if (number_in(stats, "refundsFailed") > 0)
     throw failure{exit_code::refused, money_in_stats(stats, number_in(stats, "moneyOwed")) +
                                           " is owed; see: sluicectl refund list " + event + " --owed"};
@@ -68,19 +82,20 @@ const json::document& area_in(const json::document& event, const refund_argument
 void begin_area_cancellation(admin_api& api, const refund_arguments& a) {
   if (a.reason.empty())
     throw failure{exit_code::usage, "area cancel needs --reason, for the audit log"};
+  auto path = "/admin/v1/events/" + a.subject + "/areas/" + a.area + "/cancel";
+  auto preview = a.yes ? std::nullopt : try_preview(api, path, "{}");
   if (!a.yes) {
     auto counts = api.get("/api/v1/events/" + a.subject + "/availability").body;
     confirm(
         "area cancel",
-        "Area '" + a.area + "' has " + figure_in(area_in(counts, a), "confirmed") +
+        "Area '" + a.area + "' has " +
+            (preview ? figure_in(preview->body, "sold") : figure_in(area_in(counts, a), "confirmed")) +
             " places sold.\nThis takes it out of every hold and booking, refunds it, and closes its waiting list."
             "\nIts tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
             "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
         a.area);
   }
-  api_fields f;
-  f.texts["reason"] = a.reason;
-  api.send(verb::post, "/admin/v1/events/" + a.subject + "/areas/" + a.area + "/cancel", f.json());
+  commit_cancellation(api, path, a, preview);
   say("add `cancelled: true` to this area in your event file; a file without it is refused");
 }
 

@@ -1,5 +1,6 @@
 #include "sluicectl/bookings/customer_commands.hpp"
 
+#include "base/core/text/edited_text.hpp"
 #include "sluicectl/bookings/history_words.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
@@ -18,6 +19,7 @@ struct customer_arguments {
   bool is_thorough = false;
   std::string output;
   std::string email = {};
+  bool is_partial = false;
 };
 
 admin_api::answer ask_about_customer(admin_api& api, const std::string& route, const customer_arguments& a) {
@@ -28,6 +30,8 @@ admin_api::answer ask_about_customer(admin_api& api, const std::string& route, c
     w.field("event", a.event);
   if (a.is_thorough)
     w.field("thorough", true);
+  if (a.is_partial)
+    w.field("partial", true);
   w.end_object();
   return api.send(verb::post, "/admin/v1/customers/" + route, body, "searching", true);
 }
@@ -84,7 +88,7 @@ void print_customer_history(const json::document& customer) {
       exit_code::refused,
       a.event.empty() && !a.is_thorough
           ? "no customer found; a seat needs --event, and somebody who only queued needs --event or --thorough"
-          : "no customer found; check the spelling, since the whole text must match"};
+          : "no customer found; check the spelling"};
 }
 
 void show_history(const settings& s, const customer_arguments& a) {
@@ -103,19 +107,27 @@ void show_history(const settings& s, const customer_arguments& a) {
 void find_customer(const settings& s, const customer_arguments& a) {
   admin_api api{s};
   auto found = ask_about_customer(api, "search", a);
+  if (auto by_part = a; list_in(found.body, "customers").empty() && !s.json && !std::exchange(by_part.is_partial, true))
+    try {
+      found = ask_about_customer(api, "search", by_part);
+    } catch (const failure& why) {
+      if (why.problem().find("/partial") == std::string::npos) // otherwise an older node
+        throw;
+    }
   const auto& customers = list_in(found.body, "customers");
   if (s.json) {
     put_line(found.text);
     return require_complete_answer(found.body);
   }
-  table shown{{"USER", "EVENT", "MATCHED BY", "RESERVATION", "AT (UTC)"}};
+  table shown{{"USER", "EVENT", "MATCHED BY", "RESERVATION", "AT (UTC)", "NAME AND ADDRESS"}};
   for (const auto& customer : customers)
     for (const auto& match : list_in(customer, "matches")) {
       auto user = text_in(customer, "userId");
       auto reservation = text_in(match, "reservationId");
       shown.add({user.empty() ? "(no owner)" : printable(user), printable(text_in(match, "event")),
                  printable(text_in(match, "matchedBy")), reservation.empty() ? "-" : printable(reservation),
-                 local_time_in(match, "at", "UTC")});
+                 local_time_in(match, "at", "UTC"),
+                 printable(trimmed(text_in(match, "name") + " " + text_in(match, "email")))});
     }
   if (!customers.empty())
     shown.print();
@@ -204,9 +216,12 @@ void add_customer_commands(CLI::App& app, const settings& common, std::function<
     return made;
   };
 
-  auto* find =
-      command(app, "find", "Find a customer in all events, and show their history", "query",
-              "User ID, e-mail address, reservation ID, short code, order ID, provider's ID, or seat", find_customer);
+  auto* find = command(
+      app, "find", "Find a customer in all events, and show their history", "query",
+      "Name, e-mail address, booking number, user ID, reservation ID, short code, order ID, provider's ID, or seat",
+      find_customer);
+  find->add_flag("--part", given->is_partial,
+                 "Also match parts of names and addresses (default without --json: if nothing matches in full)");
   auto& customer = *app.add_subcommand("customer", "Show, export or erase one customer's data");
   customer.require_subcommand(1);
   auto* history =

@@ -67,14 +67,6 @@ std::string reservation_summary(const json::document& r) {
          amount_in(r, "refundedAmount", r) + ".\n";
 }
 
-/// The last lines of a confirmation that may refund a part of this reservation.
-std::string refund_effects(const json::document& reservation) {
-  auto method = text_in(reservation, "method");
-  bool is_paid_outside = method == "external" || method == "box_office";
-  return std::string{is_paid_outside ? "\nSluice only records the refund: you must return the money." : ""} +
-         "\nThe buyer gets a notice if the event sends any. It cannot be undone.";
-}
-
 /// `id` may lack its stamp.
 const json::document& refund_called(const json::document& reservation, const std::string& id) {
   const auto& all = list_in(reservation, "refunds");
@@ -114,7 +106,10 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
              printable(text_in(told.body, "state")));
     if (text_in(told.body, "method") == "external" && number_in(refund, "amount") > 0)
       put_line("Sluice only records this refund: the shop must return the money");
-    if (text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0)
+    if (state == "OWED")
+      put_line("when the buyer has the money, run: sluicectl refund resolve " + printable(id) + " --reason TEXT");
+    else if (text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0 &&
+             refund.find("paidOutAt") == nullptr)
       put_line("Sluice only records this refund: return the money at the box office");
   }
   if (state == "FAILED" && text_in(refund, "failure").ends_with("DISPUTED"))
@@ -144,20 +139,6 @@ std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const st
     throw failure{exit_code::usage, "--amount must be an amount of " + currency + ", written like " +
                                         domain::amount_text(1'950, currency)};
   return amount;
-}
-
-/// The first seat, or the area's places, that the command names and the reservation lacks. Empty: it has them all.
-std::string missing_tickets(const refund_arguments& a, const json::document& reservation) {
-  for (const auto& seat : a.seats)
-    if (std::ranges::none_of(list_in(reservation, "seats"), [&](const auto& d) { return text_in(d, "id") == seat; }))
-      return "the seat " + printable(seat);
-  const auto& items = list_in(reservation, "items"); // left out if `seats` and `area` say everything
-  std::int64_t places =
-      items.empty() && text_in(reservation, "area") == a.area ? number_in(reservation, "quantity") : 0;
-  for (const auto& item : items)
-    if (text_in(item, "area") == a.area && (a.ticket_type.empty() || text_in(item, "ticketType") == a.ticket_type))
-      places += number_in(item, "quantity");
-  return a.area.empty() || places >= a.quantity ? "" : printable(a.area) + " × " + std::to_string(a.quantity);
 }
 
 /// An imported seat's id need not say where it is.
@@ -201,8 +182,12 @@ void print_reservation(const json::document& r) {
   if (sale != nullptr) {
     row("payment", printable(text_in(*sale, "payment")));
     row("booked by", printable(text_in(*sale, "by") + (flag_in(*sale, "ignoreLimits") ? ", ignoring limits" : "")));
+    row("overrides", printable(texts_in(*sale, "overrides")));
     row("booked because", printable(text_in(*sale, "reason")));
   }
+  if (const auto* old = r.find("replaces"))
+    row("replaces",
+        printable(text_in(*old, "reservationId") + ": " + text_in(*old, "state") + " " + text_in(*old, "failure")));
   text("account", "account");
   text("mode", "mode");
   text(sale != nullptr ? "receipt or invoice" : "shop's order", "orderId");
@@ -276,6 +261,13 @@ void assign_reservation(const settings& s, const refund_arguments& a) {
   put_line(s.json ? told.text : "reservation " + a.subject + " belongs to " + printable(a.user));
 }
 
+void resolve_rebooking(const settings& s, const refund_arguments& a) {
+  api_fields f;
+  f.texts["reason"] = a.reason;
+  auto told = admin_api{s}.send(verb::post, reservation_path(a.subject) + "/rebooking/resolve", f.json());
+  s.json ? put_line(told.text) : print_reservation(told.body);
+}
+
 void exchange_items(const settings& s, const refund_arguments& a) {
   std::string body;
   json::json_writer w{body};
@@ -283,37 +275,25 @@ void exchange_items(const settings& s, const refund_arguments& a) {
   auto take = write_typed_items(w, "take", a.take);
   w.field("reason", a.reason).end_object();
   admin_api api{s};
-  if (!a.yes) {
-    auto before = api.get(reservation_path(a.subject), "searching", true).body;
-    confirm("reservation exchange",
-            reservation_summary(before) + "This exchanges " + give + " for " + take +
-                ", and refunds the difference. The old tickets stop being valid, and their seats go back on sale."
-                "\nA booking that is frozen after a restore gets no refund." +
-                refund_effects(before),
-            "yes");
-  }
-  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
-  api.set_idempotency_key(key);
-  auto told = post_with_retries(api, reservation_path(a.subject) + "/exchange", body,
-                                "to exchange at most once, repeat the command with --idempotency-key " + key);
-  s.json ? put_line(told.text) : print_reservation(told.body);
+  change_request request{"reservation exchange", reservation_path(a.subject) + "/exchange", body, !a.yes};
+  if (!a.yes)
+    request.heading = reservation_summary(api.get(reservation_path(a.subject), "searching", true).body) + "Exchange " +
+                      give + " for " + take + ". ";
+  if (auto told = run_change(s, api, request, a.exchange))
+    s.json ? put_line(told->text) : print_reservation(told->body);
 }
 
 void create_refund(const settings& s, const refund_arguments& a) {
   admin_api api{s};
   auto before = api.get(reservation_path(a.subject), "searching", true).body;
-  auto currency = text_in(before, "currency");
-  auto amount = amount_to_refund(a, currency);
+  auto amount = amount_to_refund(a, text_in(before, "currency"));
   bool cancels = a.all_seats || (a.seats.empty() && a.area.empty() && !amount);
 
   std::string body;
   json::json_writer w{body};
   w.begin_object().field("reason", a.reason).field("allSeats", cancels).key("seats").begin_array();
-  std::string tickets;
-  for (const auto& seat : a.seats) {
+  for (const auto& seat : a.seats)
     w.string(seat);
-    tickets.append(tickets.empty() ? "" : ",").append(seat);
-  }
   w.end_array();
   if (!a.area.empty()) {
     if (!a.ticket_type.empty())
@@ -321,39 +301,15 @@ void create_refund(const settings& s, const refund_arguments& a) {
     w.field("area", a.area).field("quantity", a.quantity);
     if (!a.ticket_type.empty())
       w.end_object().end_array();
-    tickets += (tickets.empty() ? "" : ",") + a.area + " × " + std::to_string(a.quantity);
   }
   if (amount)
     w.field("amount", *amount);
   w.end_object();
-
-  if (!a.yes) {
-    auto left = amount_in(before, "refundableAmount", before);
-    auto effect = (cancels           ? "This cancels it, puts its seats back on sale"
-                   : tickets.empty() ? "This keeps its seats"
-                                     : "This puts " + tickets + " back on sale") +
-                  " and refunds " +
-                  (amount    ? printable(money(*amount, currency))
-                   : cancels ? "what is left, " + left
-                             : "their price, at most " + left) +
-                  (cancels || !tickets.empty() ? ". The tickets for those seats stop being valid." : ".") +
-                  refund_effects(before);
-    if (auto missing = missing_tickets(a, before); !missing.empty()) {
-      if (a.idempotency_key.empty())
-        throw failure{exit_code::refused, "the reservation does not have " + missing +
-                                              ", so nothing was refunded; see: sluicectl reservation show " +
-                                              a.subject};
-      effect =
-          "It does not have " + missing + ". This succeeds only as a repeat of a refund with the same idempotency key.";
-    }
-    confirm("refund create", reservation_summary(before) + effect, "yes");
-  }
-  auto key = a.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : a.idempotency_key;
-  api.set_idempotency_key(key);
-  report_refund(s, api,
-                post_with_retries(api, reservation_path(a.subject) + "/refunds", body,
-                                  "to refund at most once, repeat the command with --idempotency-key " + key),
-                a.wait_seconds);
+  auto heading = reservation_summary(before) + (cancels ? "Cancel it" : "Refund a part of it") +
+                 (amount ? ", for " + printable(money(*amount, text_in(before, "currency"))) : "") + ". ";
+  if (auto told = run_change(s, api, {"refund create", reservation_path(a.subject) + "/refunds", body, !a.yes, heading},
+                             a.change))
+    report_refund(s, api, std::move(*told), a.wait_seconds);
 }
 
 void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
@@ -380,6 +336,7 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   api_fields f;
   f.texts["reason"] = a.reason;
   f.flags["retry"] = retries;
+  api.set_idempotency_key(hex(crypto::random_bytes<12>())); // tells a repeat from a colleague's payout
   report_refund(s, api,
                 post_with_retries(api, path + "/refunds/" + a.subject.substr(hyphen + 1) + "/resolve", f.json(),
                                   "it is safe to repeat the command"),
@@ -405,7 +362,7 @@ void list_refunds(const settings& s, const refund_arguments& a) {
     for (const auto& row : list_in(told.body, "refunds"))
       if (const auto* refund = row.find("refund")) {
         add_refund(*shown, *refund, row, zone);
-        if (auto state = text_in(*refund, "state"); state == "FAILED" || state == "UNCERTAIN")
+        if (auto state = text_in(*refund, "state"); state == "FAILED" || state == "UNCERTAIN" || state == "OWED")
           owed[text_in(row, "currency")] += number_in(*refund, "amount");
       }
   }

@@ -1,6 +1,7 @@
 // The commands about one reservation, its refunds, and the cancellation of an area or an event.
 #pragma once
 
+#include "sluicectl/bookings/change_command.hpp"
 #include "sluicectl/cli/admin_api.hpp"
 
 namespace sluice::ctl {
@@ -19,7 +20,8 @@ struct refund_arguments {
   std::uint32_t entry = 0;           // of a waiting list
   std::optional<std::string> amount; // as people write it: "19.50"
   std::string reason;
-  std::string idempotency_key; // empty: a random one
+  change_options change;
+  change_options exchange; // with overrides
   std::string user;
   std::string state;
   bool yes = false;
@@ -30,6 +32,7 @@ struct refund_arguments {
 // refund_commands.cpp
 void show_reservation(const settings& s, const std::string& reservation);
 void assign_reservation(const settings& s, const refund_arguments& a);
+void resolve_rebooking(const settings& s, const refund_arguments& a);
 void exchange_items(const settings& s, const refund_arguments& a);
 void create_refund(const settings& s, const refund_arguments& a);
 /// `retries`: send the amount again; otherwise it was settled in another way.

@@ -68,21 +68,15 @@ void refund_options::add_create(CLI::App& refund) {
           "Amount in the reservation's currency, such as 19.50 (default: the price of the seats); alone, it returns no seat")
       ->type_name("AMOUNT");
   add_reason(create)->required();
-  add_idempotency_key(create, "refunds");
+  add_return_options(create, given_.change);
+  add_preview_options(create, given_.change, "refunds");
   add_yes(create);
   add_wait(create);
 }
 
-void refund_options::add_idempotency_key(CLI::App& of, const std::string& effect) {
-  of.add_option("--idempotency-key", given_.idempotency_key,
-                "Repeating the command with the same key " + effect + " only once (default: a new random key)")
-      ->check(complaint_about_idempotency_key)
-      ->type_name("KEY");
-}
-
 void refund_options::add_exchange(CLI::App& reservation) {
   auto& exchange = command(reservation, "exchange",
-                           "Exchange items of a reservation at the same or a lower price, and refund the difference",
+                           "Exchange items of a reservation, and refund the difference if the new ones cost less",
                            "reservation", [this] { exchange_items(common_, given_); });
   auto add_items = [&](const char* name, std::vector<std::string>& items, const std::string& what) {
     exchange
@@ -95,7 +89,9 @@ void refund_options::add_exchange(CLI::App& reservation) {
   add_items("--give", given_.give, "Items to put back on sale");
   add_items("--take", given_.take, "Items to book instead");
   add_reason(exchange)->required();
-  add_idempotency_key(exchange, "exchanges");
+  add_override_options(exchange, given_.exchange, true);
+  add_return_options(exchange, given_.exchange);
+  add_preview_options(exchange, given_.exchange, "exchanges");
   add_yes(exchange);
 }
 
@@ -137,6 +133,9 @@ void refund_options::add_to(CLI::App& app) {
   assign.add_option("--user", given_.user, "User ID of the buyer")->required()->type_name("ID");
   add_reason(assign)->required();
   add_exchange(reservation);
+  add_reason(command(reservation, "resolve", "Record that a failed rebooking is seen to; it moves no seat and no money",
+                     "reservation", [this] { resolve_rebooking(common_, given_); }))
+      ->required();
   add_waiting_list(app);
   add_area(app);
 
@@ -144,16 +143,18 @@ void refund_options::add_to(CLI::App& app) {
   refund.require_subcommand(1);
   add_create(refund);
   auto& list = command(refund, "list", "List an event's refunds", "event", [this] { list_refunds(common_, given_); });
-  auto* state =
-      list.add_option("--state", given_.state, "Filter by state: PENDING, SUCCEEDED, FAILED, UNCERTAIN or RESOLVED");
+  auto* state = list.add_option("--state", given_.state,
+                                "Filter by state: PENDING, SUCCEEDED, OWED, FAILED, UNCERTAIN or RESOLVED");
   list.add_flag_callback(
-          "--owed", [this] { given_.state = "owed"; }, "Only money that is owed: FAILED and UNCERTAIN refunds")
+          "--owed", [this] { given_.state = "owed"; }, "Only money that is owed: OWED, FAILED and UNCERTAIN refunds")
       ->excludes(state);
   auto& retry = command(refund, "retry", "Send the amount of a failed or uncertain refund again", "refund",
                         [this] { settle_refund(common_, given_, true); });
   add_wait(retry);
-  auto& resolve = command(refund, "resolve", "Record that a failed or uncertain refund was paid in another way",
-                          "refund", [this] { settle_refund(common_, given_, false); });
+  auto& resolve =
+      command(refund, "resolve",
+              "Record that a refund was paid out at the box office, or that a failed one was paid in another way",
+              "refund", [this] { settle_refund(common_, given_, false); });
   for (auto* settle : {&retry, &resolve}) {
     add_reason(*settle)->required();
     add_yes(*settle);

@@ -25,7 +25,6 @@ private:
   void add_yes(CLI::App& of);
   void add_wait(CLI::App& of);
   void add_create(CLI::App& refund);
-  void add_idempotency_key(CLI::App& of, const std::string& effect);
   void add_exchange(CLI::App& reservation);
   void add_waiting_list(CLI::App& app);
   void add_area(CLI::App& app);

@@ -100,6 +100,7 @@ struct arguments {
 
   std::vector<std::string> files;
   bool dry_run = false;
+  std::string expect;
   bool force = false;
   bool yes = false;
   std::string event;
@@ -255,9 +256,11 @@ void add_event_commands(CLI::App& app, arguments& a) {
   event.require_subcommand(1);
 
   auto* apply = add(event, a, "apply", "Create or update events from files",
-                    [&a] { apply_events(a.common, a.files, a.dry_run, a.force, a.yes); });
+                    [&a] { apply_events(a.common, a.files, a.dry_run, a.force, a.yes, a.expect); });
   add_files(apply, a);
   apply->add_flag("--dry-run", a.dry_run, "Show the changes without applying them");
+  apply->add_option("--expect", a.expect, "Apply only if files and events are as in the dry run that printed this code")
+      ->type_name("CODE");
   apply->add_flag("--yes", a.yes, "Do not ask for confirmation of warnings (sluicectl asks only on a terminal)");
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "

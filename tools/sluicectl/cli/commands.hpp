@@ -19,7 +19,8 @@ namespace sluice::ctl {
 void check_events(const settings& s, const std::vector<std::string>& files);
 /// `force`: apply files even if they would take held or sold seats from their owners; these seats stay as they are. `yes`: do
 /// not ask about warnings, which happens only at a terminal.
-void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes);
+void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes,
+                  const std::string& expect = {});
 
 /// What is empty or 0 does not restrict the list.
 struct event_list_options {

@@ -1,5 +1,6 @@
 // Setting events up and running them.
 #include "base/core/text/percent_encoding.hpp"
+#include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "formats/event_file/event_file.hpp"
@@ -258,7 +259,10 @@ public:
 
   void apply(const loaded_event& file, bool shows_warnings) {
     const auto& id = file.definition.id;
-    auto done = send_file(api_, file, verb::put, path_of(id) + query(), force_);
+    auto target = path_of(id) + query();
+    if (auto expect = expected_[id]; !expect.empty())
+      target.append(force_ ? "&" : "?").append("expect=").append(percent_encoded(expect));
+    auto done = send_file(api_, file, verb::put, target, force_);
     std::string outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
     if (settings_.json)
       return put_applied_json(file, outcome, done.body);
@@ -275,6 +279,16 @@ public:
     if (events.front().is_date)
       report_series(settings_, api_, events);
   }
+
+  /// One code for all dry runs so far. Empty from a node of an older version.
+  std::string expectation() const {
+    std::string all;
+    for (const auto& [id, expect] : expected_)
+      all += expect;
+    return all.empty() ? all : crypto::sha256_hex(all).substr(0, 12);
+  }
+
+  bool would_change() const { return would_change_; }
 
   void throw_if_refused(const char* message) {
     if (!refused_.empty())
@@ -308,6 +322,8 @@ private:
 
   admin_api::answer try_file(const loaded_event& file, bool notes_refusal) {
     auto plan = send_file(api_, file, verb::post, path_of(file.definition.id) + "/plan" + query(), force_);
+    expected_[file.definition.id] = text_in(plan.body, "expect");
+    would_change_ = would_change_ || !flag_in(plan.body, "exists") || differs(plan.body);
     if (const auto* refusal = plan.body.find("refusal"); refusal != nullptr && notes_refusal) {
       auto why = text_in(*refusal, "detail");
       refused_.push_back(
@@ -321,6 +337,8 @@ private:
   bool force_;
   warning_printer warnings_;
   std::vector<mistake> refused_;
+  std::map<std::string, std::string> expected_; // by event, from its dry run
+  bool would_change_ = false;
 };
 
 } // namespace
@@ -335,7 +353,8 @@ void check_events(const settings& s, const std::vector<std::string>& files) {
       put_check_summary(s, of_file);
 }
 
-void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes) {
+void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes,
+                  const std::string& expect) {
   // All files are sound before the first one is sent.
   auto events = read_all(s, files);
   event_applier applier{s, force};
@@ -343,8 +362,11 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
   bool asks = !dry_run && !yes && !s.json && !reads_input && is_interactive();
   // The dates of a series are applied one by one, so a refusal must be known before the first.
   for (auto of_file : by_file(events))
-    if (asks || (of_file.front().is_date && !dry_run))
+    if (asks || (!dry_run && (of_file.front().is_date || !expect.empty())))
       applier.rehearse(of_file, asks);
+  if (!dry_run && !expect.empty() && expect != applier.expectation() && applier.would_change())
+    throw failure{exit_code::refused,
+                  "a file or an event has changed since the dry run, so nothing was applied; make the dry run again"};
   applier.throw_if_refused("would be refused in the dates' current state; nothing was done");
   for (auto of_file : by_file(events)) {
     for (const auto& file : of_file)
@@ -352,6 +374,8 @@ void apply_events(const settings& s, const std::vector<std::string>& files, bool
     applier.finish_file(of_file);
   }
   applier.throw_if_refused("would be refused in the event's current state");
+  if (auto code = applier.expectation(); dry_run && !s.json && applier.would_change() && !code.empty())
+    put_line("To apply exactly this, repeat the command with --expect " + code + " instead of --dry-run");
 }
 
 namespace {

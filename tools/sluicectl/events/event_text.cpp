@@ -5,7 +5,6 @@
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_series.hpp"
 #include "formats/event_file/event_text.hpp"
-#include "sluicectl/events/logo.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -24,7 +23,7 @@ using json::document;
 mistake locate(const loaded_event& file, std::string pointer, std::string detail, int line) {
   json::document_error error{errc::definition_invalid, std::move(pointer), std::move(detail), line};
   event_file::locate_mistake(file.document, error);
-  auto [path, own_line] = source_of(error.line, file.path, file.included);
+  auto [path, own_line] = event_file::source_of(error.line, file.path, file.included);
   return {std::move(path), own_line, std::move(error.pointer), std::move(error.detail)};
 }
 
@@ -102,6 +101,31 @@ document parse_text(const std::string& path, std::string_view text) {
 
 namespace {
 
+class files_on_disk final : public event_file::file_source {
+public:
+  /// Throws if the file is not valid YAML or JSON.
+  result<event_file::parsed_file> parse(const std::string& path) override {
+    auto text = reporting_failure([&] { return read_text(path); });
+    if (!text)
+      return text.why();
+    return event_file::parsed_file{parse_text(path, *text), static_cast<int>(std::ranges::count(*text, '\n')) + 1};
+  }
+
+  result<std::string> read(const std::string& path, std::size_t bytes_max) override {
+    return reporting_failure([&] { return read_bytes(path, bytes_max); });
+  }
+
+private:
+  template <class Read>
+  static result<std::string> reporting_failure(Read read) {
+    try {
+      return read();
+    } catch (const failure& why) {
+      return error{errc::not_found, why.message()};
+    }
+  }
+};
+
 /// Returns the dates of a series. Any other file gets its own definition, and the result is empty.
 std::vector<loaded_event> read_definitions(loaded_event& file, std::vector<json::document_error>& errors) {
   std::vector<loaded_event> events;
@@ -109,10 +133,6 @@ std::vector<loaded_event> read_definitions(loaded_event& file, std::vector<json:
     file.definition = event_file::read_event_file(file.document, errors, event_file::file_of::people, &file.doubts);
     return events;
   }
-  for (auto& [name, value] : file.document.fields)
-    if (name == "dates")
-      for (auto& date : value.items)
-        take_in_logo(date, file.path, errors);
   event_file::read_series_file(file.document, errors, [&](event_file::series_date date) {
     date.doubts.insert(date.doubts.end(), file.doubts.begin(), file.doubts.end());
     events.push_back(
@@ -129,9 +149,11 @@ std::vector<loaded_event> read_event(const std::string& path, std::vector<mistak
   if (text.find_first_not_of(" \t\r\n") != text.find('{'))
     file.doubts = event_file::cut_by_comments(text);
   std::vector<json::document_error> errors;
-  file.included = resolve_includes(file.document, path, static_cast<int>(std::ranges::count(text, '\n')) + 1, errors);
+  files_on_disk files;
+  auto lines = static_cast<int>(std::ranges::count(text, '\n')) + 1;
+  file.included = event_file::resolve_includes(file.document, path, lines, files, errors);
   bool is_complete = errors.empty(); // otherwise all that an included file has would be reported as missing
-  take_in_logo(file.document, path, errors);
+  event_file::take_in_logos(file.document, path, files, errors);
   auto events = is_complete ? read_definitions(file, errors) : std::vector<loaded_event>{};
   std::vector<mistake> found;
   found.reserve(errors.size());

@@ -3,8 +3,8 @@
 
 #include "base/json/document.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "formats/event_file/event_file_includes.hpp"
 #include "sluicectl/cli/failure.hpp"
-#include "sluicectl/events/event_includes.hpp"
 
 #include <filesystem>
 #include <set>
@@ -29,7 +29,7 @@ struct loaded_event {
   json::document document;
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts; // what was understood and may be meant otherwise
-  std::vector<included_file> included = {};
+  std::vector<event_file::included_file> included = {};
   bool is_date = false; // of a series file
 
   /// The file as JSON, as sent to the node.

@@ -13,6 +13,9 @@ struct seat_arguments {
   std::string event;
   std::vector<std::string> seats;
   std::string group;
+  std::string area;
+  std::uint32_t quantity = 0;
+  std::string reason;
 
   std::string path(std::string_view last) const { return "/admin/v1/events/" + event + "/seats/" + std::string{last}; }
 };
@@ -28,8 +31,13 @@ void list_off_sale_seats(const settings& s, const seat_arguments& a) {
   for (const auto& seat : list_in(listed.body, "seats"))
     seats.add({text_in(seat, "id"), text_in(seat, "block"), text_in(seat, "group"),
                flag_in(seat, "offSale") ? "yes" : "no", text_in(seat, "status")});
+  table areas{{"AREA", "PLACES OFF SALE"}};
+  for (const auto& area : list_in(listed.body, "areas"))
+    areas.add({text_in(area, "id"), figure_in(area, "offSale")});
+  if (areas.size() > 0)
+    areas.print();
   if (seats.size() == 0)
-    return put_line(a.event + ": no seats are kept off sale");
+    return put(areas.size() > 0 ? "" : a.event + ": no seats are kept off sale\n");
   if (groups.size() > 0) {
     groups.print();
     put_line("");
@@ -53,8 +61,8 @@ std::vector<std::string> withheld_but_taken(admin_api& api, const seat_arguments
 }
 
 void change_off_sale_seats(const settings& s, const seat_arguments& a, bool off_sale) {
-  if (a.seats.empty() && a.group.empty())
-    throw failure{exit_code::usage, "name the seats, or give --group; see: sluicectl seats list " + a.event};
+  if (a.seats.empty() && a.group.empty() && a.area.empty())
+    throw failure{exit_code::usage, "name the seats, or give --group or --area; see: sluicectl seats list " + a.event};
   std::string body;
   json::json_writer w{body};
   w.begin_object().key("seats").begin_array();
@@ -63,13 +71,24 @@ void change_off_sale_seats(const settings& s, const seat_arguments& a, bool off_
   w.end_array();
   if (!a.group.empty())
     w.field("group", a.group);
+  if (!a.area.empty())
+    w.key("places")
+        .begin_array()
+        .begin_object()
+        .field("area", a.area)
+        .field("quantity", a.quantity)
+        .end_object()
+        .end_array();
+  if (!a.reason.empty())
+    w.field("reason", a.reason);
   w.end_object();
   admin_api api{s};
   auto told = api.send(verb::post, a.path(off_sale ? "withhold" : "release"), body);
   if (s.json)
     return put_line(told.text);
   if (flag_in(told.body, "changed"))
-    put_line(a.event + (off_sale ? ": the seats are withheld" : ": the seats are released"));
+    put_line(a.event + (a.area.empty() ? ": the seats" : ": the places") +
+             (off_sale ? " are withheld" : " are released"));
   else
     put_line(a.event +
              (off_sale ? ": unchanged; the seats were already off sale" : ": unchanged; the seats were not off sale"));
@@ -86,7 +105,7 @@ void change_off_sale_seats(const settings& s, const seat_arguments& a, bool off_
 
 void add_seat_commands(CLI::App& app, const settings& common, std::function<void()>& run, const CLI::Validator& is_id) {
   auto a = std::make_shared<seat_arguments>();
-  auto* seats = app.add_subcommand("seats", "List, release and withhold seats that are kept off sale");
+  auto* seats = app.add_subcommand("seats", "List, release and withhold seats and places that are kept off sale");
   seats->require_subcommand(1);
   auto add_command = [&](const char* word, const char* what, std::function<void()> command) {
     auto* made = seats->add_subcommand(word, what);
@@ -104,6 +123,14 @@ void add_seat_commands(CLI::App& app, const settings& common, std::function<void
     change->add_option("--group", a->group, "All seats of this offSale group of the event file")
         ->check(is_id)
         ->type_name("ID");
+    auto* area = change->add_option("--area", a->area, "Places of this area, such as missing stock")
+                     ->check(is_id)
+                     ->type_name("ID");
+    area->needs(change->add_option("--quantity", a->quantity, "How many")
+                    ->needs(area)
+                    ->check(CLI::Range(1u, 1'000'000'000u).description(""))
+                    ->type_name("N"));
+    change->add_option("--reason", a->reason, "Reason to record in the audit log")->type_name("");
   }
 }
 

@@ -22,8 +22,8 @@ std::string time_zone_in(const json::document& told) {
 }
 
 table reservation_table(const std::string& time_zone) {
-  return table{
-      {"RESERVATION", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "COUNT", "AMOUNT", "PLACES", "REASON"}};
+  return table{{"RESERVATION", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "COUNT", "AMOUNT", "PLACES",
+                "NUMBER", "REASON"}};
 }
 
 /// By name where ids were made from names, see event_file::made_id.
@@ -50,7 +50,7 @@ void add_reservations(table& to, const json::document& from, const std::string& 
     to.add({printable(text_in(r, "reservationId")), local_time_in(r, "createdAt", time_zone),
             printable(text_in(r, "userId")), printable(text_in(r, "state")), figure_in(r, "count"),
             money(number_in(r, "amount"), text_in(r, "currency")), printable(places_text(r)),
-            printable(remarks_on(r))});
+            printable(text_in(r, "bookingNumber")), printable(remarks_on(r))});
 }
 
 std::string provider_text(const json::document& told) {

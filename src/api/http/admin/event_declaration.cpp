@@ -1,14 +1,17 @@
 #include "api/http/admin/event_declaration.hpp"
 
 #include "api/http/admin/admin_calls.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/json/times.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/payment/restores.hpp"
 #include "domain/privacy/retention.hpp"
+#include "formats/event_file/event_file.hpp"
 #include "platform/auth/verification_key.hpp"
 #include "platform/rpc/request_id.hpp"
+#include "platform/views/json/change_view.hpp"
 #include "platform/views/json/dry_run.hpp"
 #include "platform/views/json/viewer_redaction.hpp"
 #include "services/payments/account_check.hpp"
@@ -61,7 +64,8 @@ bool forget_seating_hints(domain::event_definition& d) {
 }
 
 void adapt_to_level(declared_event& declared, std::uint32_t level) {
-  auto& [definition, doubts] = declared;
+  auto& definition = declared.definition;
+  auto& doubts = declared.doubts;
   if (level < domain::seat_positions_level && domain::has_positions(definition)) {
     domain::forget_positions(definition);
     doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
@@ -140,10 +144,11 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
       b.polls().at(b.clock().steady() + milliseconds{100},
                    [&b, c, declared, tries, then] { register_and_define(b, c, declared, tries - 1, then); });
     };
-    b.partitions().propose(entity_ref::of_event(registered.number),
-                           domain::define_event{declared->definition, seed, c->key_name, rpc::new_request_id(),
-                                                is_forced(c), after_restore},
-                           defined);
+    domain::define_event command{declared->definition,  seed,         c->key_name,
+                                 rpc::new_request_id(), is_forced(c), after_restore};
+    if (c->req.parameter("expect") && catalogue->feature_level >= domain::counter_level)
+      command.expected_revision = declared->revision;
+    b.partitions().propose(entity_ref::of_event(registered.number), command, defined);
   };
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::register_event{declared->definition.id, rpc::new_request_id()},
@@ -203,9 +208,14 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
         {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
   auto event = b.services().models.find(definition.id);
   auto plan = event ? event->plan() : nullptr;
+  declared.revision = plan ? plan->placed().revision : 0;
+  if (c->req.method == net::method::post || c->req.parameter("expect"))
+    declared.fingerprint = hash_of(event_file::write_event_file(definition, event_file::access_codes::hidden),
+                                   plan ? std::uint64_t{event->number().value} << 32 | declared.revision : 0);
   if (!plan) // while it loads, nothing could be said of what the file changes
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
   domain::keep_buyer_group_order(plan->definition(), definition);
+  declared.is_applied = definition == plan->definition();
   append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
   append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
   return true;
@@ -221,12 +231,22 @@ std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::e
                                 "erases the event's buyers for good, so apply it with a key of role admin"};
 }
 
+bool meets_expectation(bridge& b, const call_ptr& c, std::uint64_t fingerprint, bool is_applied) {
+  auto given = c->req.parameter("expect");
+  if (!given || is_applied || *given == views::expectation_text(fingerprint))
+    return true;
+  b.fail(c, errc::preview_outdated,
+         "the event or the file has changed since the dry run, so nothing was applied; make the dry run again");
+  return false;
+}
+
 std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared) {
   const auto& definition = declared.definition;
   auto event = b.services().models.find(definition.id);
   auto plan = event ? event->plan() : nullptr;
   auto warnings = declared.doubts;
   auto forbidden = is_viewer(c) ? std::nullopt : why_forbidden(b, c, definition); // a viewer plans for another key
+  w.field("expect", views::expectation_text(declared.fingerprint));
   w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
   if (!plan) {
     w.end_array().field("leftOut", 0);

@@ -16,6 +16,9 @@ namespace sluice::http::routes {
 struct declared_event {
   domain::event_definition definition;
   std::vector<domain::definition_error> doubts;
+  std::uint32_t revision = 0;    // of the event that it was compared with; 0: there is none
+  std::uint64_t fingerprint = 0; // of the file and that revision
+  bool is_applied = false;       // the event has this definition
 };
 
 /// Whether the request has `force=true`.
@@ -30,6 +33,10 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared);
 
 /// Why the caller's key may not apply this file: only an admin can cause an erasure.
 std::optional<error> why_forbidden(bridge& b, const call_ptr& c, const domain::event_definition& definition);
+
+/// Whether the request's `expect`, if it has one, is the fingerprint of its dry run. A repeat that changes nothing passes
+/// too. False: the call was answered.
+bool meets_expectation(bridge& b, const call_ptr& c, std::uint64_t fingerprint, bool is_applied);
 
 /// Writes the fields of a dry run. Returns why the event would refuse the file, if it would.
 std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared);

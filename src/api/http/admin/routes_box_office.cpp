@@ -2,9 +2,13 @@
 #include "api/http/exchange_request.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/ticket_access.hpp"
+#include "api/http/rebooking_request.hpp"
+#include "api/http/session_lookup.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "platform/rpc/request_id.hpp"
+#include "platform/views/json/change_view.hpp"
 #include "platform/views/json/views.hpp"
 #include "platform/views/json/wanted_items.hpp"
 #include "services/payments/account_directory.hpp"
@@ -75,6 +79,8 @@ bool read_guest_booking(bridge& b, const call_ptr& c, const json::document& body
     r.fail("items", "name items, or best", errc::missing_field);
   read_guest(r, to);
   read_sale(r, to.command);
+  to.command.change = read_change_terms(r, c, {.overrides = true});
+  r.take("replaces", json::document::kind::object); // see `counter_rebooking`
   r.finish();
   if (!b.accept(c, mistakes))
     return false;
@@ -108,33 +114,138 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
   b.answer_json(c, 201, std::move(text));
 }
 
+/// `old`: the preview of the return that the booking causes, if it replaces another. One `expect` covers both.
+void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::string old = {},
+                     std::uint64_t old_fingerprint = 0) {
+  auto& command = booking.command;
+  if (command.change.expected)
+    *command.change.expected ^= old_fingerprint;
+  auto email = command.contact.email;
+  if (is_preview(c))
+    command.contact = {}; // the log has no need of it
+  auto on_reply = [&b, c, user = booking.user, email, old, old_fingerprint](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail(c, *why);
+    if (const auto* booked = std::get_if<domain::reservation_reply>(&reply))
+      return answer_booked(b, c, user, *booked);
+    auto preview = std::get<domain::change_preview>(reply);
+    preview.email = email;
+    std::string text;
+    json::json_writer w{text};
+    w.begin_object().field("expect", views::expectation_text(preview.fingerprint() ^ old_fingerprint));
+    write_preview(w, *c->plan, preview, user);
+    if (!old.empty())
+      w.key("replaces").raw(old);
+    w.end_object();
+    b.answer_json(c, 200, std::move(text));
+  };
+  b.partitions().propose(entity_ref::of_session(c->event->number(), booking.user), command, std::move(on_reply));
+}
+
+/// Reads the old booking, whose buyer and contact the new one gets unless the request names others, and previews its return.
+class counter_rebooking : public std::enable_shared_from_this<counter_rebooking> {
+public:
+  counter_rebooking(bridge& b, call_ptr c, guest_booking booking, replacement_request request, bool names_user)
+      : b_{b}, c_{std::move(c)}, booking_{std::move(booking)}, request_{std::move(request)}, names_user_{names_user} {}
+
+  void start() {
+    read_without_token(b_, request_.old.event, request_.old.reservation,
+                       [self = shared_from_this()](const std::string& owner, const domain::reply& reply) {
+                         self->on_owner(owner, reply);
+                       });
+  }
+
+private:
+  template <class Query>
+  void ask(event_number event, const std::string& user, Query query,
+           void (counter_rebooking::*then)(const domain::reply&)) {
+    b_.partitions().ask(
+        entity_ref::of_session(event, user), query,
+        [self = shared_from_this(), then](const domain::reply& reply, log_index) { (*self.*then)(reply); });
+  }
+
+  void on_owner(const std::string& owner, const domain::reply& reply) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b_.fail(c_, *why);
+    owner_ = owner;
+    if (!names_user_ && is_valid_user(owner))
+      booking_.user = owner;
+    ask(c_->event->number(), booking_.user, domain::ask_reservation{booking_.command.reservation},
+        &counter_rebooking::on_earlier_attempt);
+  }
+
+  /// After a success the old items are gone, so a retry must not depend on them.
+  void on_earlier_attempt(const domain::reply& reply) {
+    if (const auto* made = std::get_if<domain::reservation_reply>(&reply))
+      return made->replaces && made->replaces->old.reservation == request_.old.reservation
+                 ? answer_booked(b_, c_, booking_.user, *made)
+                 : b_.fail(c_, errc::idempotency_key_reused, "the key was used for another booking of this event");
+    if (const auto& why = std::get<domain::refusal>(reply); why.why != errc::reservation_unknown)
+      return b_.fail(c_, why);
+    ask(request_.old.event, owner_, domain::ask_tickets{request_.old.reservation}, &counter_rebooking::on_old_booking);
+  }
+
+  void on_old_booking(const domain::reply& reply) {
+    const auto* found = std::get_if<domain::tickets_reply>(&reply);
+    if (found == nullptr || found->bookings.empty())
+      return answer_done(b_, c_, reply);
+    const auto& old = found->bookings.front();
+    auto& contact = booking_.command.contact;
+    contact.name = contact.name.empty() ? old.contact.name : contact.name;
+    contact.email = contact.email.empty() ? old.contact.email : contact.email;
+    if (request_.old.parts.empty())
+      request_.old.parts = domain::wanted_of(old.booking.parts);
+    preview_replacement(
+        b_, c_, request_, owner_,
+        [self = shared_from_this()](replacement_request checked, const domain::change_preview& preview) {
+          std::string text;
+          json::json_writer w{text};
+          write_preview(w.begin_object(), *checked.plan, preview, self->owner_);
+          w.end_object();
+          self->booking_.command.replaces = std::move(checked.old);
+          propose_booking(self->b_, self->c_, self->booking_, std::move(text), preview.fingerprint());
+        });
+  }
+
+  bridge& b_;
+  call_ptr c_;
+  guest_booking booking_;
+  replacement_request request_;
+  bool names_user_;
+  std::string owner_; // of the old booking
+};
+
 void book_for_guest(bridge& b, const call_ptr& c) {
-  auto key = idempotency_key(c->req);
+  auto key = is_preview(c) ? rpc::new_request_id() : idempotency_key(c->req);
   if (!key)
     return b.fail(c, key.why());
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  if (!b.has_secrets(c) || !b.is_active(c, domain::book_at_box_office::level()))
+  if (!b.has_secrets(c))
     return;
-  auto event = c->event->number();
-  auto booking = booking_for_key(b.services().models.catalogue()->ticket_secret, event, *key);
+  auto booking = booking_for_key(b.services().models.catalogue()->ticket_secret, c->event->number(), *key);
   booking.command.sale.by = c->key_name;
-  if (!read_guest_booking(b, c, *body, booking))
+  if (!b.is_active(c, domain::box_office_level) || !read_guest_booking(b, c, *body, booking) ||
+      !b.is_active(c, booking.command.level()))
     return;
-  b.partitions().propose(entity_ref::of_session(event, booking.user), booking.command,
-                         [&b, c, user = booking.user](const domain::reply& reply, log_index) {
-                           if (const auto* why = std::get_if<domain::refusal>(&reply))
-                             return b.fail(c, *why);
-                           answer_booked(b, c, user, std::get<domain::reservation_reply>(reply));
-                         });
+  const auto* replaces = body->find("replaces");
+  if (replaces == nullptr || replaces->is == json::document::kind::null)
+    return propose_booking(b, c, std::move(booking));
+  if (auto request = read_replacement(b, c, *replaces, domain::refund_source::admin))
+    std::make_shared<counter_rebooking>(b, c, std::move(booking), std::move(*request), !body->text_of("userId").empty())
+        ->start();
 }
 
 } // namespace
 
 std::vector<route> box_office_routes() {
-  return {{boost::beast::http::verb::post, "/admin/v1/events/{event}/reservations", body_kind::json,
-           domain::key_role::operator_, book_for_guest, an_event}};
+  using enum boost::beast::http::verb;
+  constexpr auto operator_ = domain::key_role::operator_;
+  return {
+      {post, "/admin/v1/events/{event}/reservations", body_kind::json, operator_, book_for_guest, an_event},
+      {post, "/admin/v1/events/{event}/reservations/preview", body_kind::json, operator_, book_for_guest, an_event},
+  };
 }
 
 } // namespace sluice::http::routes

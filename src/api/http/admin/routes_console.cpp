@@ -89,6 +89,8 @@ void begin_or_renew_session(bridge& b, const call_ptr& c) {
                                        session->expires - now));
   json::json_writer w{r.body};
   w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
+  if (const auto* accounts = b.services().node.accounts; accounts != nullptr && !accounts->public_url().empty())
+    w.field("publicUrl", accounts->public_url());
   w.field("expiresAt", json::to_text(session->expires)).field("csrfToken", session->csrf_token).end_object();
   b.answer(c, std::move(r));
 }

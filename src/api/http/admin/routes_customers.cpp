@@ -56,6 +56,8 @@ customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(json:
   std::string event;
   if (has_scope)
     r.read("event", event).read("thorough", request.is_thorough);
+  if (read_text == read_search_text)
+    r.read("partial", request.is_partial);
   r.finish();
   if (!b.accept(c, mistakes))
     return std::nullopt;

@@ -65,7 +65,7 @@ std::optional<domain::event_action> action_from(std::string_view word) {
 
 void put_event(bridge& b, const call_ptr& c) {
   auto declared = event_file(b, c);
-  if (!declared)
+  if (!declared || !meets_expectation(b, c, declared->fingerprint, declared->is_applied))
     return;
   if (auto why = why_forbidden(b, c, declared->definition))
     return b.fail(c, *why);

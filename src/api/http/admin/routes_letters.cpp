@@ -91,6 +91,8 @@ void add_refunds(letter_round& round, const std::string& json, wall_time now) {
     json::object_reader of_refund{*refund, "", ignored};
     of_refund.read("number", l.refund, 1, UINT32_MAX).read("amount", l.amount, 0, INT64_MAX);
     of_refund.read("state", state).read("failure", failure);
+    if (state == "OWED") // no provider could pay it
+      continue;
     l.is_uncertain = state == "UNCERTAIN";
     last.type = "payment.refund";
     last.reason = domain::amount_text(l.amount, l.currency).append(" ").append(l.currency);
@@ -241,6 +243,9 @@ void act_on_letters(bridge& b, const call_ptr& c) {
   r.finish();
   if (mistakes.empty() && action != "retry" && action != "discard")
     r.fail("action", "must be retry or discard");
+  if (const auto* ids = body->find("ids");
+      mistakes.empty() && ids != nullptr && ids->is == json::document::kind::array && f.ids.empty())
+    r.fail("ids", "is empty, so nothing was done; leave it out to select with kind, consumer, event or all");
   if (mistakes.empty() && !all && f.ids.empty() && (f.kind + f.consumer + f.event).empty())
     r.fail("ids", "must list dead letters; or select them with kind, consumer, event or all");
   if (mistakes.empty() && f.skips_refunds && !f.ids.empty())

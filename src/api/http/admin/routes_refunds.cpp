@@ -3,9 +3,11 @@
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/exchange_request.hpp"
 #include "api/http/feed_calls.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "platform/rpc/request_id.hpp"
+#include "platform/views/json/change_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/views.hpp"
 #include "platform/views/json/wanted_items.hpp"
@@ -28,7 +30,7 @@ bool read_with_reason(bridge& b, const call_ptr& c, std::string& reason,
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
   read(r);
-  reason = read_reason(r, true);
+  reason = read_reason(r, !is_preview(c));
   r.finish();
   return b.accept(c, mistakes);
 }
@@ -55,9 +57,8 @@ void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, 
 /// `owner`: who has the reservation afterwards.
 rpc::requester::on_reply answer_changed(bridge& b, const call_ptr& c, std::string owner, refund_finder meant = {}) {
   return [&b, c, owner = std::move(owner), meant = std::move(meant)](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail(c, *why);
-    answer_found(b, c, {c->event->number(), owner, std::get<domain::reservation_reply>(reply)}, meant);
+    if (!answer_unless_committed(b, c, owner, reply))
+      answer_found(b, c, {c->event->number(), owner, std::get<domain::reservation_reply>(reply)}, meant);
   };
 }
 
@@ -136,12 +137,16 @@ void refund_for_operator(bridge& b, const call_ptr& c) {
   auto id = reservation_in_path(b, c);
   if (!id)
     return;
-  auto key = idempotency_key(c->req);
+  auto key = key_of_change(c);
   if (!key)
     return b.fail(c, key.why());
   domain::refund_reservation command{.reservation = *id, .key = *key, .by = c->key_name};
   named_tickets named;
-  if (!read_with_reason(b, c, command.reason, [&](auto& r) { read_refund(r, named, command); }))
+  auto read = [&](json::object_reader& r) {
+    read_refund(r, named, command);
+    command.change = read_change_terms(r, c, {.returns = true});
+  };
+  if (!read_with_reason(b, c, command.reason, read) || !b.is_active(c, command.level()))
     return;
   find_reservation(b, c, *id, [&b, c, command, named](const found_reservation& found) mutable {
     auto parts = parts_called(named, found.reservation, *c->plan);
@@ -165,6 +170,10 @@ void resolve_for_operator(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
   if (!read_with_reason(b, c, command.reason, [&](auto& r) { r.read("retry", command.retry); }))
     return;
+  if (b.services().models.catalogue()->feature_level >= domain::counter_level) {
+    auto key = idempotency_key(c->req); // optional
+    command.request = hash_of(key ? *key : rpc::new_request_id());
+  }
   find_reservation(b, c, *id, [&b, c, command, has_stamp](const found_reservation& found) {
     auto is_named = [&](const domain::refund_record& r) {
       return domain::refund_id(command.reservation, r).ends_with("-" + c->parameters[1]);
@@ -211,20 +220,59 @@ void exchange_for_operator(bridge& b, const call_ptr& c) {
   });
 }
 
-void cancel_one_area(bridge& b, const call_ptr& c) {
-  domain::cancel_area command{c->parameters[1], {}, c->key_name, rpc::new_request_id()};
-  if (!is_valid_name(command.area))
-    return b.fail(c, errc::block_unknown, "the event has no such area");
+void resolve_failed_rebooking(bridge& b, const call_ptr& c) {
+  auto id = reservation_in_path(b, c);
+  if (!id)
+    return;
+  domain::resolve_rebooking command{.reservation = *id, .by = c->key_name};
   if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
-    b.partitions().propose(event_of(c), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+    find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
+      b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner));
+    });
+}
+
+/// Previews or commits the cancellation of so many seats and places. An area's revenue is not known.
+template <class Command>
+void cancel_sales(bridge& b, const call_ptr& c, Command command, std::uint64_t sold,
+                  std::optional<std::int64_t> revenue) {
+  auto read = [&](json::object_reader& r) { command.expected = read_expectation(r, c); };
+  if (!b.is_active(c, command.level()) || !read_with_reason(b, c, command.reason, read))
+    return;
+  if (!is_preview(c)) {
+    if (b.is_active(c, command.level()))
+      b.partitions().propose(event_of(c), command,
+                             [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+    return;
+  }
+  if (!b.is_active(c, domain::counter_level) || !b.is_current(c))
+    return;
+  const auto& d = c->plan->definition();
+  std::string text;
+  json::json_writer w{text};
+  w.begin_object().field("expect", views::expectation_text(domain::sales_fingerprint(sold, revenue.value_or(0))));
+  w.field("sold", sold).field("currency", d.currency).field("notices", d.notices != domain::notice_languages::off);
+  if (revenue)
+    w.field("refund", *revenue);
+  w.end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+void cancel_one_area(bridge& b, const call_ptr& c) {
+  const auto& id = c->parameters[1];
+  const auto* area = c->plan->find_place(id);
+  if (!is_valid_name(id) || (is_preview(c) && (area == nullptr || !area->area)))
+    return b.fail(c, errc::block_unknown, "the event has no such area");
+  std::uint64_t sold = 0;
+  if (area != nullptr)
+    c->event->with_block(area->number, [&](const views::block_view& block) { sold = block.counts.confirmed; });
+  cancel_sales(b, c, domain::cancel_area{id, {}, c->key_name, rpc::new_request_id()}, sold, std::nullopt);
 }
 
 void cancel_whole_event(bridge& b, const call_ptr& c) {
-  domain::cancel_event command{{}, c->key_name, rpc::new_request_id()};
-  if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
-    b.partitions().propose(event_of(c), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  auto [sold, revenue] = c->event->with_board([](const views::serving_board& board) {
+    return std::pair{board.figures().sold, board.figures().revenue};
+  });
+  cancel_sales(b, c, domain::cancel_event{{}, c->key_name, rpc::new_request_id()}, sold, revenue);
 }
 
 } // namespace
@@ -238,8 +286,13 @@ std::vector<route> refund_routes() {
       {post, "/admin/v1/reservations/{reservation}/refunds", kind::json, operator_, refund_for_operator},
       {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, operator_,
        resolve_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds/preview", kind::json, operator_, refund_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/rebooking/resolve", kind::json, operator_, resolve_failed_rebooking},
       {post, "/admin/v1/reservations/{reservation}/assign", kind::json, operator_, assign_to_buyer},
       {post, "/admin/v1/reservations/{reservation}/exchange", kind::json, operator_, exchange_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/exchange/preview", kind::json, operator_, exchange_for_operator},
+      {post, "/admin/v1/events/{event}/areas/{area}/cancel/preview", kind::json, operator_, cancel_one_area, an_event},
+      {post, "/admin/v1/events/{event}/actions/cancel/preview", kind::json, operator_, cancel_whole_event, an_event},
       // An event file can do the same, so it needs the same role.
       {post, "/admin/v1/events/{event}/areas/{area}/cancel", kind::json, operator_, cancel_one_area, an_event},
       // Cannot be undone, so it needs the same role as deleting the event.

@@ -1,6 +1,8 @@
 // Admin routes that list, release and withhold seats kept off sale.
 #include "api/http/admin/admin_calls.hpp"
+#include "api/http/change_request.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/crypto/crypto.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/hall_view.hpp"
 
@@ -12,6 +14,21 @@ namespace {
 
 void list_off_sale(bridge& b, const call_ptr& c) {
   b.answer_json(c, 200, views::off_sale_json(*c->event, *c->plan));
+}
+
+std::vector<domain::area_places> read_places(json::object_reader& r, std::vector<json::document_error>& mistakes) {
+  constexpr std::size_t areas_max = 100;
+  std::vector<domain::area_places> places;
+  const auto* given = r.take("places", json::document::kind::array);
+  if (given != nullptr && given->items.size() > areas_max)
+    r.fail("places", "must name at most 100 areas");
+  else if (given != nullptr)
+    for (const auto& item : given->items) {
+      json::object_reader of_area{item, "/places/" + std::to_string(places.size()), mistakes};
+      auto& [area, quantity] = places.emplace_back();
+      of_area.read("area", area, true).read("quantity", quantity, 1, 1'000'000'000, true).finish();
+    }
+  return places;
 }
 
 /// Empty: the call was answered.
@@ -33,10 +50,16 @@ std::optional<domain::set_off_sale> off_sale_command(bridge& b, const call_ptr& 
       }
       command.seats.push_back(seat.text);
     }
+  command.places = read_places(r, mistakes);
+  command.reason = read_reason(r, false);
   r.finish();
-  if (mistakes.empty() && command.seats.empty() && command.group.empty())
-    r.fail("seats", "name seats, a group, or both", errc::missing_field);
-  if (!b.accept(c, mistakes) || !b.is_active(c, domain::set_off_sale::level()))
+  if (mistakes.empty() && command.seats.empty() && command.group.empty() && command.places.empty())
+    r.fail("seats", "name seats, a group or places", errc::missing_field);
+  // Places are counted, so a repeat would withhold more of them.
+  if (auto key = idempotency_key(c->req); key && !command.places.empty())
+    command.request_id =
+        crypto::sha256_hex(*key + '\n' + std::string{c->req.path} + '\n' + json::canonical_json(*body)).substr(0, 32);
+  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return std::nullopt;
   return command;
 }

@@ -1,7 +1,9 @@
 // Admin routes that apply a series file, which stands for one event per date.
 #include "api/http/admin/event_declaration.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "formats/event_file/event_file_series.hpp"
+#include "platform/views/json/change_view.hpp"
 
 #include <algorithm>
 
@@ -44,6 +46,13 @@ declared_dates series_file(bridge& b, const call_ptr& c) {
   return prepared;
 }
 
+std::uint64_t fingerprint_of(const declared_dates& dates) {
+  std::uint64_t all = 0;
+  for (const auto& date : dates)
+    all = mix(all ^ date->fingerprint);
+  return all;
+}
+
 /// Begins the answer with the total admission rate and the dates that the file no longer has, and opens `dates`.
 void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, const declared_dates& dates) {
   std::uint64_t rate = 0;
@@ -70,7 +79,7 @@ std::optional<error> write_series_plan(std::string& text, bridge& b, const call_
       first = error{why->code, date->definition.id + ": " + why->detail + "; no date was changed"};
     w.end_object();
   }
-  w.end_array().end_object();
+  w.end_array().field("expect", views::expectation_text(fingerprint_of(dates))).end_object();
   return first;
 }
 
@@ -114,7 +123,8 @@ private:
 
 void put_series(bridge& b, const call_ptr& c) {
   auto dates = series_file(b, c);
-  if (dates.empty())
+  bool is_applied = std::ranges::all_of(dates, [](const auto& date) { return date->is_applied; });
+  if (dates.empty() || !meets_expectation(b, c, fingerprint_of(dates), is_applied))
     return;
   std::string unused;
   if (auto why = write_series_plan(unused, b, c, dates))

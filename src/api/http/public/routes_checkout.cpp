@@ -60,10 +60,15 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   read_order_id(r, command.order_id);
   command.contact = read_contact(r, *c->plan);
   command.contact.name = read_buyer_name(r, *c->plan);
+  auto late_items = read_order_parts(*c->plan, *body, r, mistakes);
   r.read("amount", command.amount, 0, order_amount_max, true).read("currency", command.currency).finish();
   command.currency = ascii_upper_case(command.currency); // Stripe writes "eur"
-  if (b.accept(c, mistakes) && b.is_active(c, domain::accounts_level))
-    propose_for_hold(b, c, command);
+  if (!b.accept(c, mistakes) || !b.is_active(c, domain::accounts_level))
+    return;
+  // The items matter only if the hold has ended. One that the event file no longer has must not fail a hold that lives.
+  if (late_items && b.services().models.catalogue()->feature_level >= domain::counter_level)
+    command.late_items = std::move(*late_items);
+  propose_for_hold(b, c, command);
 }
 
 void refund_for_shop(bridge& b, const call_ptr& c) {

@@ -142,11 +142,15 @@ std::vector<route> door_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr auto door = domain::key_role::door;
+  constexpr auto operator_ = domain::key_role::operator_;
   return {
       {get, "/api/v1/door/events", kind::none, door, list_door_events},
       {get, "/api/v1/door/events/{event}", kind::none, door, show_door_event, an_event},
       {post, "/api/v1/door/events/{event}/check-ins", kind::json, door, scan_ticket, an_event},
       {post, "/api/v1/door/events/{event}/check-ins/undo", kind::json, door, undo_ticket_scan, an_event},
+      // For the console, whose session counts only below /admin/v1.
+      {post, "/admin/v1/events/{event}/check-ins", kind::json, operator_, scan_ticket, an_event},
+      {post, "/admin/v1/events/{event}/check-ins/undo", kind::json, operator_, undo_ticket_scan, an_event},
   };
 }
 

@@ -37,9 +37,8 @@ std::optional<reservation_id> booking_to_change(bridge& b, const call_ptr& c) {
 
 rpc::requester::on_reply answer_booking(bridge& b, const call_ptr& c) {
   return [&b, c](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail(c, *why);
-    answer_reservation(b, c, std::get<domain::reservation_reply>(reply), 200);
+    if (!answer_unless_committed(b, c, c->who.user, reply))
+      answer_reservation(b, c, std::get<domain::reservation_reply>(reply), 200);
   };
 }
 
@@ -56,7 +55,7 @@ void return_booked_items(bridge& b, const call_ptr& c) {
   auto id = booking_to_change(b, c);
   if (!id)
     return;
-  auto key = idempotency_key(c->req);
+  auto key = key_of_change(c);
   if (!key)
     return b.fail(c, key.why());
   auto body = json_body(c->req, b.limits());
@@ -66,8 +65,9 @@ void return_booked_items(bridge& b, const call_ptr& c) {
   json::object_reader r{*body, "", mistakes};
   domain::refund_reservation command{*id, std::move(*key), views::read_given_items(*c->plan, r, "items")};
   command.source = domain::refund_source::buyer;
+  command.change = read_change_terms(r, c, {});
   r.finish();
-  if (b.accept(c, mistakes) && b.is_active(c, domain::exchange_level))
+  if (b.accept(c, mistakes) && b.is_active(c, std::max(domain::exchange_level, command.level())))
     b.partitions().propose(session_of(c), command, answer_booking(b, c));
 }
 
@@ -85,6 +85,18 @@ std::vector<route> exchange_routes() {
        idempotent_step(domain::limited_call::hold)},
       {post, "/api/v1/reservations/{reservation}/exchange", kind::json, {}, exchange_booked_items, reservation_owner},
       {post, "/api/v1/reservations/{reservation}/returns", kind::json, {}, return_booked_items, reservation_owner},
+      {post,
+       "/api/v1/reservations/{reservation}/exchange/preview",
+       kind::json,
+       {},
+       exchange_booked_items,
+       reservation_owner},
+      {post,
+       "/api/v1/reservations/{reservation}/returns/preview",
+       kind::json,
+       {},
+       return_booked_items,
+       reservation_owner},
   };
 }
 

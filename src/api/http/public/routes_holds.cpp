@@ -1,5 +1,6 @@
 // Holds: seats or places set aside for an admitted user.
 #include "api/http/public/hold_request.hpp"
+#include "api/http/rebooking_request.hpp"
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"
@@ -27,6 +28,36 @@ void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsig
   b.answer(c, std::move(r));
 }
 
+void propose_hold(bridge& b, const call_ptr& c, const domain::request_hold& command) {
+  b.propose_once(c, command, [&b, c](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail_with_token(c, *why);
+    answer_hold(b, c, reply, 201);
+  });
+}
+
+/// Within one event, the buyer's session has the old booking and checks it. For another date, the bridge asks that date's.
+void hold_as_replacement(bridge& b, const call_ptr& c, domain::request_hold command, const json::document& replaces) {
+  auto request = read_replacement(b, c, replaces, domain::refund_source::buyer);
+  if (!request)
+    return;
+  command.replaces = request->old;
+  if (request->old.event == c->event->number())
+    return propose_hold(b, c, command);
+  auto owner = b.auth().tokens().verify(request->token);
+  if (!owner || owner->event != request->old.event || b.auth().is_outdated(*c, *owner))
+    return b.fail(c, errc::reservation_unknown,
+                  "/replaces/token must be the buyer's token for the old booking's event");
+  const auto& series = c->plan->definition().series.id;
+  if (series.empty() || series != request->plan->definition().series.id)
+    return b.fail(c, errc::not_exchangeable, "a booking can be moved only to another date of its series");
+  preview_replacement(b, c, std::move(*request), owner->user,
+                      [&b, c, command](replacement_request checked, const domain::change_preview&) mutable {
+                        command.replaces = std::move(checked.old);
+                        propose_hold(b, c, command);
+                      });
+}
+
 void make_hold(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
@@ -34,14 +65,17 @@ void make_hold(bridge& b, const call_ptr& c) {
   auto once = b.once(c, *body);
   if (!once)
     return b.fail(c, once.why());
+  std::optional<json::document> replaces;
+  if (auto found = std::ranges::find(body->fields, "replaces", &json::document_field::name);
+      found != body->fields.end()) {
+    replaces = std::move(found->value);
+    body->fields.erase(found);
+  }
   auto command = prepare_hold(b, c, *body, std::move(*once));
-  if (!command)
-    return;
-  b.propose_once(c, *command, [&b, c](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail_with_token(c, *why);
-    answer_hold(b, c, reply, 201);
-  });
+  if (command && replaces && replaces->is != json::document::kind::null)
+    hold_as_replacement(b, c, std::move(*command), *replaces);
+  else if (command)
+    propose_hold(b, c, *command);
 }
 
 void show_hold(bridge& b, const call_ptr& c) {

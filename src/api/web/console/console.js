@@ -1,6 +1,8 @@
 // The operator's console, /admin.
 import { showAlertBanner, views as alerts } from './alerts/index.js';
+import { views as audit } from './audit/index.js';
 import { views as cluster } from './cluster/index.js';
+import { views as counter } from './counter/index.js';
 import { views as events } from './events/index.js';
 import { start } from './frame/shell.js';
 import { views as live } from './live/index.js';
@@ -9,4 +11,4 @@ import { views as support } from './support/index.js';
 
 const [home, ...aboutEvents] = events;
 
-start([home, ...live, ...reports, ...support, ...aboutEvents, ...cluster, ...alerts], showAlertBanner);
+start([home, ...live, ...reports, ...support, ...counter, ...aboutEvents, ...cluster, ...alerts, ...audit], showAlertBanner);

@@ -3,6 +3,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "platform/views/json/change_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/wanted_items.hpp"
@@ -142,6 +143,7 @@ void write_exchange_fields(json::json_writer& w, const plan_view* plan, const do
     w.field("reason", f.reason);
   if (!f.by.empty())
     w.field("by", f.by);
+  write_overrides(w, f.overrides);
   if (plan == nullptr)
     return;
   write_items(w, *plan, f.gave, "gave");

@@ -52,6 +52,9 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "reservation.stuck",
                                            "reservation.refund_failed",
                                            "reservation.assigned",
+                                           "reservation.rebooked",
+                                           "reservation.rebooking_failed",
+                                           "reservation.rebooking_resolved",
                                            "reservation.resent",
                                            "checkin.admitted",
                                            "checkin.undone",
@@ -78,6 +81,7 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "refund.failed",
                                            "refund.uncertain",
                                            "refund.resolved",
+                                           "refund.owed",
                                            "check.warmed_up",
                                            "check.warm_up_failed",
                                            "check.mismatch",
@@ -220,6 +224,12 @@ struct data_writer {
     for (const auto& seat : f.seats)
       w.string(seat);
     w.end_array();
+    if (!f.places.empty()) {
+      w.key("places").begin_array();
+      for (const auto& [area, quantity] : f.places)
+        w.begin_object().field("area", area).field("quantity", quantity).end_object();
+      w.end_array();
+    }
     optional("by", f.by);
   }
 
@@ -265,6 +275,8 @@ struct data_writer {
     w.field("count", count).field("new", f.is_new).field("reservationCancelled", f.cancels);
     if (r.replaced_by != 0)
       w.field("replacedBy", domain::replacement_id(f.reservation, r));
+    if (r.rebooked_to)
+      w.field("rebookedTo", to_text(*r.rebooked_to));
     optional("reason", r.reason);
     optional("by", r.by);
     optional("failure", r.failure);
@@ -285,6 +297,8 @@ struct data_writer {
     optional("by", f.by);
     if (f.amount > 0)
       w.field("amount", f.amount);
+    if (f.replaces)
+      w.field("replaces", to_text(*f.replaces));
     write_provider_ids(w, f.ref);
   }
 
@@ -375,7 +389,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::waiting_entry_moved& m) { return record_type_of(m); },
           [](const domain::payment_stepped&) { return "payment.step"; },
           [](const domain::refund_moved& m) { return "refund." + ascii_lower_case(word_of(m.refund.state)); },
-          [](const domain::payment_noted& m) { return (m.what == "assigned" ? "reservation." : "payment.") + m.what; },
+          [](const domain::payment_noted& m) { return m.type(); },
           [](const domain::ticket_scanned& m) { return m.undone ? "checkin.undone" : "checkin.admitted"; },
           [](const domain::tickets_requested&) { return "reservation.resent"; },
           [](const domain::contact_noted&) { return "contact.noted"; },

@@ -238,6 +238,10 @@ std::string off_sale_json(const event_view& event, const plan_view& plan) {
     w.begin_object().field("id", d.off_sale[g].id).field("name", d.off_sale[g].name);
     w.field("seats", listed[g]).field("offSale", off_sale[g]).end_object();
   }
+  w.end_array().key("areas").begin_array();
+  for (const auto& area : plan.placed().blocks)
+    if (area.off_sale > 0)
+      w.begin_object().field("id", area.id).field("offSale", area.off_sale).end_object();
   w.end_array().end_object();
   return text;
 }

@@ -7,6 +7,7 @@
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
+#include "platform/views/json/change_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
 
@@ -100,7 +101,7 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
 std::int64_t paid_back(const domain::reservation_reply& r) {
   auto sum = domain::refunded_amount(r.refunds);
   for (const auto& refund : r.refunds)
-    if (refund.is_owed())
+    if (refund.is_unpaid())
       sum -= refund.amount;
   return sum;
 }
@@ -484,6 +485,8 @@ std::string event_revision(const event_view& event) {
 void write_payment_figures(json::json_writer& w, const domain::board_update& figures) {
   w.field("checkoutsOpen", figures.checkouts_open).field("checkoutsTotal", figures.checkouts_total);
   w.field("refundsFailed", figures.refunds_failed).field("moneyOwed", figures.money_owed);
+  w.field("payoutsDue", figures.payouts_due).field("payoutAmount", figures.payout_amount);
+  w.field("rebookingsFailed", figures.rebookings_failed);
   if (figures.admission_cap > 0)
     w.field("admissionCap", figures.admission_cap);
   if (const auto& c = figures.cancellation) {
@@ -525,6 +528,8 @@ void write_hold(json::json_writer& w, const plan_view& plan, const domain::hold_
   w.field("amount", h.amount).field("currency", h.currency).field("state", "HELD");
   if (h.is_offer)
     w.field("offer", true);
+  if (h.replaces)
+    write_replaces(w, *h.replaces);
   w.field("expiresAt", json::to_text(h.expires)).field("expiresInSeconds", (h.expires_in_ms + 999) / 1000);
   w.end_object();
 }
@@ -537,7 +542,13 @@ void write_refund(json::json_writer& w, const plan_view& plan, const reservation
   if (refund.replaced_by != 0)
     w.field("replacedBy", refund.replaced_by);
   write_parts(w, plan, refund.parts);
+  if (refund.rebooked_to)
+    w.field("rebookedTo", to_text(*refund.rebooked_to));
+  if (refund.payout)
+    w.field("paidOutAt", json::to_text(refund.payout->at));
   if (level == detail_level::operators) {
+    if (refund.payout)
+      w.field("paidOutBy", refund.payout->by);
     write_unless_empty(w, "reason", refund.reason);
     write_unless_empty(w, "by", refund.by);
     write_unless_empty(w, "failure", refund.failure);
@@ -550,6 +561,7 @@ void write_box_office(json::json_writer& w, const domain::box_office_sale& sale,
   w.key("boxOffice").begin_object().field("payment", word_of(sale.paid_by));
   if (level == detail_level::operators) {
     w.field("ignoreLimits", sale.ignores_limits);
+    write_overrides(w, sale.overrides);
     write_unless_empty(w, "by", sale.by);
     write_unless_empty(w, "reason", sale.reason);
   }
@@ -586,6 +598,8 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
     w.field("dispute", word_of(r.dispute));
   if (r.restored)
     w.field("restored", true);
+  if (r.replaces)
+    write_replaces(w, *r.replaces);
   if (level == detail_level::operators)
     write_operator_details(w, r);
   w.field("createdAt", json::to_text(r.created)).field("updatedAt", json::to_text(r.changed));

@@ -3,6 +3,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -15,9 +16,9 @@ std::set<domain::refund_state> refund_states_called(const std::string& word) {
   using enum domain::refund_state;
   auto wanted = ascii_lower_case(word);
   if (wanted == "owed")
-    return {failed, uncertain};
+    return {failed, uncertain, payout_due};
   std::set<domain::refund_state> found;
-  for (auto state : {pending, succeeded, failed, uncertain, resolved})
+  for (auto state : {pending, succeeded, failed, uncertain, resolved, payout_due})
     if (wanted.empty() || wanted == ascii_lower_case(word_of(state)))
       found.insert(state);
   return found;
@@ -27,7 +28,7 @@ void write_listed_refund(json::json_writer& w, const reconciliation::booking& b,
                          const views::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
-  w.field("userId", views::buyer_of(r.user));
+  w.field("userId", views::buyer_of(r.user)).field("bookingNumber", domain::booking_number_of(r.reservation));
   w.field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
   w.field("updatedAt", json::to_text(b.changed));
   views::write_refund(w.key("refund"), plan, r.reservation, refund, views::detail_level::operators);
@@ -39,8 +40,9 @@ void write_listed_refund(json::json_writer& w, const reconciliation::booking& b,
 result<std::string> list_refunds(const archive& all, const views::plan_view& plan, const rpc::sale_request& asked) {
   auto states = refund_states_called(asked.state);
   if (states.empty())
-    return error{errc::bad_value,
-                 "state must be PENDING, SUCCEEDED, FAILED, UNCERTAIN, RESOLVED, or owed for FAILED and UNCERTAIN"};
+    return error{
+        errc::bad_value,
+        "state must be PENDING, SUCCEEDED, FAILED, UNCERTAIN, RESOLVED, or owed for OWED, FAILED and UNCERTAIN"};
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("timeZone", plan.definition().time_zone).key("refunds").begin_array();

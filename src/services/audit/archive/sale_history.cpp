@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "domain/seating/places.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -67,9 +68,25 @@ result<const domain::placed_block*> block_called(const views::plan_view& plan, c
   return error{errc::bad_value, "several blocks have this name; take one of their ids: " + ids};
 }
 
-void write_booking(json::json_writer& w, const reconciliation::booking& b, const views::plan_view& plan) {
+domain::contact_noted contact_of(const archive& all, std::uint64_t number) {
+  domain::contact_noted latest;
+  all.each_record_of(number, [&](std::uint64_t, wall_time, const domain::fact& f) {
+    if (const auto* noted = std::get_if<domain::contact_noted>(&f))
+      latest = *noted;
+    return true;
+  });
+  return latest;
+}
+
+void write_booking(json::json_writer& w, const reconciliation::booking& b, const views::plan_view& plan,
+                   const domain::contact_noted& contact = {}) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
+  w.field("bookingNumber", domain::booking_number_of(r.reservation));
+  if (!contact.name.empty())
+    w.field("name", contact.name);
+  if (!contact.email.empty())
+    w.field("email", contact.email);
   w.field("userId", views::buyer_of(r.user))
       .field("state", word_of(r.state))
       .field("count", r.seats)
@@ -90,7 +107,8 @@ void write_booking(json::json_writer& w, const reconciliation::booking& b, const
     w.field("reason", r.reason);
   if (!b.refunds.empty())
     w.field("refundedAmount", r.amount - b.left() - b.refunds_in(domain::refund_state::failed) -
-                                  b.refunds_in(domain::refund_state::uncertain));
+                                  b.refunds_in(domain::refund_state::uncertain) -
+                                  b.refunds_in(domain::refund_state::payout_due));
   if (b.dispute != domain::dispute_state::none)
     w.field("dispute", word_of(b.dispute));
   views::write_payment_fields(w, r);
@@ -285,17 +303,19 @@ result<std::string> search_reservations(const archive& all, const views::plan_vi
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("timeZone", plan.definition().time_zone).key("reservations").begin_array();
-  std::uint64_t listed = 0;
+  std::vector<std::pair<std::uint64_t, reconciliation::booking>> page;
   std::optional<std::uint64_t> next;
   all.each(asked.after, among, [&](std::uint64_t number, const reconciliation::booking& b) {
     if (!matches(b, asked) || has_left_place(b, plan, asked))
       return true;
-    if (listed++ == asked.count)
+    if (page.size() == asked.count)
       next = number;
     else
-      write_booking(w, b, plan);
+      page.emplace_back(number, b);
     return !next;
   });
+  for (const auto& [number, b] : page)
+    write_booking(w, b, plan, contact_of(all, number));
   w.end_array();
   if (next)
     w.field("next", *next);

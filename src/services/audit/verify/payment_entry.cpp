@@ -28,6 +28,8 @@ std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
   };
   if (r.state == state::resolved) // also by an operator after a lost dispute
     return entry("refund resolved", m.by, m.note);
+  if (m.before == state::payout_due)
+    return entry("refund paid out", m.by, m.note);
   if (m.before == r.state)
     return std::nullopt;
   if (r.state == state::failed || r.state == state::uncertain)
@@ -40,14 +42,23 @@ std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
     return entry("refund retried", r.by, r.reason);
   if (r.source == source::buyer || r.source == source::event)
     return std::nullopt;
-  return entry("refund", r.by, r.reason);
+  return entry("refund", r.by, r.rebooked_to ? "rebooked to " + to_text(*r.rebooked_to) : r.reason);
+}
+
+std::string overrides_note(const domain::override_set& overrides) {
+  return overrides.empty() ? "" : "; overrides: " + text_of(overrides);
 }
 
 std::optional<payment_entry> entry_of(const domain::items_exchanged& m) {
   if (!m.reservation || m.source == domain::refund_source::buyer)
     return std::nullopt;
   auto detail = std::to_string(domain::count_of(m.gave)) + " for " + std::to_string(domain::count_of(m.took));
-  return payment_entry{"exchange", *m.reservation, m.by, detail + " seats or places", m.reason};
+  detail.append(" seats or places").append(overrides_note(m.overrides.which));
+  if (m.overrides.waived > 0)
+    detail.append(" (")
+        .append(domain::amount_text(m.overrides.waived, m.currency))
+        .append(" " + m.currency + " waived)");
+  return payment_entry{"exchange", *m.reservation, m.by, std::move(detail), m.reason};
 }
 
 std::optional<payment_entry> entry_of(const domain::reservation_moved& m) {
@@ -57,12 +68,17 @@ std::optional<payment_entry> entry_of(const domain::reservation_moved& m) {
   auto detail = std::to_string(m.seats) + (m.seats == 1 ? " seat or place, " : " seats or places, ");
   detail.append(domain::amount_text(m.amount, m.currency)).append(" ").append(m.currency).append(", ");
   detail.append(word_of(sale.paid_by)).append(sale.ignores_limits ? ", limits ignored" : "");
+  detail.append(overrides_note(sale.overrides));
   return payment_entry{"box office booking", m.reservation, sale.by, std::move(detail), sale.reason};
 }
 
 std::optional<payment_entry> entry_of(const domain::payment_noted& m) {
   if (m.what == "assigned")
     return payment_entry{"reservation assigned", m.reservation, m.by, {}, "to " + m.user + ": " + m.detail};
+  if (m.what == "rebooking_failed")
+    return payment_entry{"rebooking failed", m.reservation, {}, "both bookings stand: " + m.detail, {}};
+  if (m.what == "rebooking_resolved")
+    return payment_entry{"rebooking resolved", m.reservation, m.by, {}, m.detail};
   if (m.what == "rejected")
     return payment_entry{"payment rejected", m.reservation, {}, {}, m.detail};
   if (!m.what.starts_with("dispute"))

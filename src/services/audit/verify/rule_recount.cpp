@@ -70,7 +70,7 @@ void rule_recount::take(log_index index, const domain::fact& f) {
           },
           [&](const domain::items_held& m) {
             acquired_.push_back({m.hold, m.user, domain::items_of(m.parts), domain::items_of(m.gives)});
-            holdings_[m.hold].is_exempt = m.ignores_limits;
+            holdings_[m.hold].is_exempt = m.ignores_limits || !m.replaces.empty();
             for (const auto& item : acquired_.back().took)
               if (!m.ignores_limits)
                 check_access(acquired_.back(), item, m.groups);
@@ -78,6 +78,7 @@ void rule_recount::take(log_index index, const domain::fact& f) {
           },
           [&](const domain::items_exchanged& m) {
             acquired_.push_back({m.hold, m.user, domain::items_of(m.took), domain::items_of(m.gave)});
+            holdings_[m.hold].is_exempt = holdings_[m.hold].is_exempt || m.overrides.which.limits;
             if (!holdings_[m.hold].user.empty() || !m.reservation)
               set_items(m.hold, m.user, domain::items_of(m.parts));
           },

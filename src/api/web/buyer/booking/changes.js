@@ -3,6 +3,7 @@ import { now } from '../client/api.js';
 import { el } from '../ui/dom.js';
 import { canCancel, t } from '../ui/format.js';
 import { countOf, itemsOf, takesItems } from '../items.js';
+import { hasPreviews } from './change_preview.js';
 import * as store from '../client/store.js';
 
 /**
@@ -13,13 +14,14 @@ import * as store from '../client/store.js';
 /**
  * @param {import('../items.js').Sale} event
  * @param {Booking} order
- * @returns {{exchange: boolean, partialReturn: boolean}} a shop changes its own orders
+ * @returns {{exchange: boolean, partialReturn: boolean, otherDate: boolean}} a shop changes its own orders
  */
 export function possibleChanges(event, order) {
   const isOpen = takesItems(event) && order.state === 'CONFIRMED' && !['external', 'box_office'].includes(order.method) && !event.cancelled && !['OPEN', 'LOST'].includes(order.dispute);
   return {
     exchange: isOpen && (event.blocks.length > 0 || event.areas.length > 1 || event.ticketTypes?.length > 1),
     partialReturn: isOpen && countOf(itemsOf(order)) > 1 && canCancel(order.cancelUntil, now()),
+    otherDate: isOpen && hasPreviews(event) && Boolean(event.series) && canCancel(order.cancelUntil, now()),
   };
 }
 
@@ -28,9 +30,9 @@ export function possibleChanges(event, order) {
  * @returns {HTMLElement | null}
  */
 export function bookingChanges({ event, order }) {
-  const { exchange, partialReturn } = possibleChanges(event, order);
-  if (!exchange && !partialReturn) return null;
-  const text = !partialReturn ? t`Exchange` : exchange ? t`Exchange or return` : t`Return some`;
+  const { exchange, partialReturn, otherDate } = possibleChanges(event, order);
+  if (!exchange && !partialReturn && !otherDate) return null;
+  const text = !partialReturn ? t`Exchange` : exchange || otherDate ? t`Exchange or return` : t`Return some`;
   return el('a', { class: 'button', href: `#/change/${encodeURIComponent(order.reservationId)}`, text });
 }
 

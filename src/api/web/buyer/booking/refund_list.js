@@ -6,6 +6,7 @@ import { itemsOf } from '../items.js';
 /** @type {Record<string, string>} */
 const states = {
   PENDING: t`On its way`,
+  OWED: t`To collect at the box office`,
   SUCCEEDED: t`Refunded`,
   FAILED: t`Refund failed: contact the organiser`,
   UNCERTAIN: t`Not confirmed yet: the organiser has to check it`,

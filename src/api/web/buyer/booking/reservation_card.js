@@ -1,11 +1,15 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import * as api from '../client/api.js';
+import { hasPreviews, previewChange } from './change_preview.js';
 import { bookingChanges } from './changes.js';
 import { wear } from '../ui/appearance.js';
 import { button, el, every, say, setText } from '../ui/dom.js';
-import { canCancel, cancelTerms, t } from '../ui/format.js';
+import { canCancel, cancelTerms, money, t } from '../ui/format.js';
+import { itemsOf } from '../items.js';
+import { requestItems } from '../purchase/choice.js';
 import { askFirst, eventHead, orderTable, problemBox, timer } from '../ui/parts.js';
 import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
+import { noteRebooking, replacesText } from './rebooking.js';
 import { refundList } from './refund_list.js';
 import { headingOf, stageOf, words } from './reservation_words.js';
 import { seatPictures } from '../seats/seat_legend.js';
@@ -47,6 +51,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     el('code', { text: r.bookingNumber ?? r.reservationId }),
   );
   const terms = el('p', { class: 'muted small cancel-terms' });
+  const replaced = el('p', { class: 'message rebooking' });
   const buttons = el('div', { class: 'actions' });
   const left = timer(t`Held for you for`, signal, () => {
     kept = null;
@@ -65,6 +70,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     toPay.node,
     wait,
     number,
+    replaced,
     terms,
     box.node,
     buttons,
@@ -128,10 +134,12 @@ export async function showReservation(root, { id, token, signal, title, actions,
       : cancelTerms(event, r.cancelUntil, api.now());
     setText(terms, rule);
     terms.hidden = stage !== 'CONFIRMED' || !rule;
+    setText(replaced, r.replaces && ['PAYING', 'CONFIRMED'].includes(r.state) ? replacesText(r.replaces) : '');
+    replaced.hidden = !replaced.textContent;
     drawOrder();
     tickets.show(r, event, stage === 'CONFIRMED');
     offersCancel = stage === 'CONFIRMED' && !isDisputed() && canCancel(r.cancelUntil, api.now());
-    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, r.items]);
+    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, r.items, r.replaces]);
     if (shown === look) return;
     shown = look;
     state.dataset.stage = stage;
@@ -144,6 +152,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     buttons.replaceChildren(...payButtons(stage), ...actions(r, kept, eventCancelled), ...changes);
     say(`${heading.textContent}. ${text.textContent}`, r.state !== 'PAYING');
     onState?.(r, event);
+    noteRebooking(r, signal);
   }
 
   /// Only the shop can end its checkout.
@@ -173,9 +182,17 @@ export async function showReservation(root, { id, token, signal, title, actions,
       },
     });
 
+  /** Fees may be kept, and earlier refunds count. */
+  async function refundOfCancellation() {
+    if (!r.amount || !hasPreviews(event)) return '';
+    const { refund, currency } = await previewChange(id, 'returns', { signal, token, body: { items: requestItems(itemsOf(r)) } });
+    return refund ? t`Your refund: ${money(refund, currency)}` : t`Nothing is refunded.`;
+  }
+
   const cancelButton = () =>
     askFirst(t`Cancel this booking`, {
       question: t`Cancel this booking?`,
+      detail: refundOfCancellation,
       keep: t`Keep it`,
       sure: r.amount ? t`Yes, cancel and refund` : t`Yes, cancel`,
       danger: true,
@@ -227,6 +244,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
   document.addEventListener('visibilitychange', () => lookAgain().catch(() => {}), { signal });
   show(r);
   if (!settled.includes(r.state)) listen();
+  every(2_000, () => r.state === 'CONFIRMED' && r.replaces?.state === 'PENDING' && lookAgain().catch(() => {}), signal);
   every(2_000, () => (r.state === 'PAYING' || offersCancel) && draw(), signal);
   every(5_000, async () => isSlow() && r.method !== 'redirect' && (away = await api.providerAwaySince({ signal })), signal);
 }

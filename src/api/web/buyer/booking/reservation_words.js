@@ -35,6 +35,7 @@ export const headings = {
   STUCK: t`We are checking your payment`,
   CANCELLING: t`Your booking is being cancelled`,
   CANCELLED: t`Your booking is cancelled`,
+  PAYOUT_DUE: t`Your booking is cancelled`,
   REFUND_PENDING: t`Your refund is on its way`,
   REFUNDED: t`Your refund is complete`,
   REFUND_FAILED: t`Your refund has not been completed`,
@@ -58,6 +59,7 @@ export function stageOf(r, known) {
   if (r.state === 'FAILED' && r.reason === 'PAYMENT_ABANDONED') return 'ABANDONED';
   if (r.state === 'STUCK' && r.refunds) return 'REFUND_PENDING';
   if (r.state === 'CONFIRMED' && known.eventCancelled) return 'CANCELLING';
+  if (r.state === 'REFUND_PENDING' && r.method === 'box_office') return 'PAYOUT_DUE';
   if (r.state !== 'PAYING') return r.state;
   if (known.abandoning) return 'ABANDONING';
   if (known.leaving) return 'OPENING';
@@ -144,6 +146,8 @@ function sentences(r, known) {
     case 'CANCELLED':
       if (r.method === 'box_office') return [backOnSale, r.amount > 0 && t`Ask the organiser about your refund.`];
       return [backOnSale, r.method === 'external' && r.amount > 0 && t`Ask the shop about your refund.`];
+    case 'PAYOUT_DUE':
+      return [backOnSale, t`Collect your refund at the box office: ${refundsIn(r, 'OWED')}`];
     case 'REFUND_PENDING':
       return [backOnSale, t`Your refund is on its way to your card: ${refundsIn(r, 'PENDING')}`];
     case 'REFUNDED': {

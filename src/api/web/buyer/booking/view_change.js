@@ -1,4 +1,4 @@
-// Changes a booking: returns some of its items, or exchanges them for others.
+// Changes a booking: returns some of its items, exchanges them for others, or begins a rebooking.
 import * as api from '../client/api.js';
 import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, money, t } from '../ui/format.js';
@@ -10,7 +10,9 @@ import { labelled, numbers, select, ticked } from '../purchase/fields.js';
 import { explainRefusal } from '../purchase/refusals.js';
 import { keepOrder } from '../client/server_state.js';
 import * as store from '../client/store.js';
+import { hasPreviews, previewCard, previewChange } from './change_preview.js';
 import { needsTurn, possibleChanges } from './changes.js';
+import { beginRebooking, otherDates } from './rebooking.js';
 
 /** @typedef {import('../items.js').Item} Item */
 
@@ -42,13 +44,46 @@ export async function mount(root, { id, signal, title }) {
   let choosing = new AbortController();
   signal.addEventListener('abort', () => choosing.abort());
 
+  /** @typedef {(problem: any) => void} Refused */
+
+  /** @type {Refused} */
+  const showRefusal = (problem) => box.show(explainRefusal(event, problem));
+
+  /** @type {(problem: any, refused: Refused) => void} */
+  function failed(problem, refused) {
+    if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
+    else refused(problem);
+    if (!problem.passing) api.checkCancelled(event.id, signal).then((now) => now?.cancelled && location.replace(address));
+  }
+
+  /**
+   * Shows what the change would do in place of `step`, and makes exactly that change if the buyer confirms it.
+   * @param {HTMLElement} step
+   * @param {'exchange' | 'returns'} path
+   * @param {object} body
+   * @param {Refused} refused
+   */
+  async function propose(step, path, body, refused = showRefusal) {
+    if (!hasPreviews(event)) return send(path, body, refused);
+    box.clear();
+    const preview = await previewChange(id, path, { signal, token, body }).catch((problem) => void (signal.aborted || failed(problem, refused)));
+    if (!preview || !step.isConnected) return;
+    const previewed = { ...body, ...(path === 'exchange' && { take: requestItems(preview.takes), best: undefined }), expect: preview.expect };
+    const back = () => sending || (card.replaceWith(step), root.closest('main').focus());
+    const confirm = () => send(path, previewed, (problem) => (problem.passing || back(), refused(problem)));
+    /** @type {HTMLElement} */
+    const card = previewCard(event, preview, { confirm, back });
+    step.replaceWith(card);
+    card.querySelector('h2').focus();
+  }
+
   /**
    * The request is stored first, so that a repeat after a lost answer or a reload is the same request.
    * @param {string} path
    * @param {object} body
-   * @param {(problem: any) => void} refused
+   * @param {Refused} refused
    */
-  async function send(path, body, refused = (problem) => box.show(explainRefusal(event, problem))) {
+  async function send(path, body, refused = showRefusal) {
     if (sending) return;
     const isSame = JSON.stringify([draft.sent?.path, draft.sent?.body]) === JSON.stringify([path, body]);
     save({ sent: isSame ? draft.sent : { key: store.newKey(), path, body } });
@@ -63,9 +98,7 @@ export async function mount(root, { id, signal, title }) {
       if (signal.aborted) return;
       sending = false;
       if (!problem.passing) save({ sent: undefined });
-      if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
-      else refused(problem);
-      if (!problem.passing) api.checkCancelled(event.id, signal).then((now) => now?.cancelled && location.replace(address));
+      failed(problem, refused);
     }
   }
 
@@ -88,21 +121,38 @@ export async function mount(root, { id, signal, title }) {
     const isPriced = given().every((item) => item.price !== undefined);
     const value = isPriced ? given().reduce((sum, item) => sum + item.price * countOf([item]), 0) : 0;
     const isEmpty = !given().length;
-    const giveBack = askFirst(t`Return`, {
+    const act = () => propose(picking, 'returns', { items: requestItems(given()) });
+    const question = {
       question: kept().length ? t`Return what you have ticked?` : t`Return everything, and cancel the booking?`,
       keep: t`Keep it`,
       sure: order.amount ? t`Yes, return and refund` : t`Yes, return`,
       danger: true,
-      act: () => send('returns', { items: requestItems(given()) }),
-    });
+      act,
+    };
+    const giveBack = hasPreviews(event) ? button(t`Return`, act, { class: 'quiet' }) : askFirst(t`Return`, question);
     giveBack.disabled = isEmpty;
-    setText(worth, value ? t`You paid ${money(value, order.currency)} for this. An exchange may cost the same or less, and any difference is refunded.` : '');
+    setText(worth, value ? t`You paid ${money(value, order.currency)} for this. If the replacement costs less, the difference is refunded.` : '');
     worth.hidden = !value || !may.exchange;
     actions.replaceChildren(
       ...(may.exchange ? [button(t`Choose a replacement`, choose, { class: 'main', disabled: isEmpty })] : []),
+      ...(may.otherDate ? [button(t`Move to another date`, chooseDate, { disabled: isEmpty })] : []),
       ...(may.partialReturn ? [giveBack] : []),
       el('a', { class: 'button', href: address, text: t`Back to the booking` }),
     );
+  }
+
+  /** @type {(to: string, choice?: object) => void} */
+  function rebook(to, choice) {
+    store.setChange(id, null);
+    beginRebooking(to, { event, reservationId: id, token, items: given() }, choice);
+  }
+
+  async function chooseDate() {
+    const dates = await otherDates(event, signal, rebook).catch((problem) => void (signal.aborted || box.show(problem)));
+    if (!dates) return;
+    replacing.replaceChildren(el('section', { class: 'card' }, dates, el('div', { class: 'actions' }, button(t`Back`, pickAgain))));
+    picking.replaceWith(replacing);
+    replacing.querySelector('h2').focus();
   }
 
   function pickAgain() {
@@ -136,7 +186,11 @@ export async function mount(root, { id, signal, title }) {
       if (isBusy(action) || !replacement.isSettled()) return;
       busy(action, true);
       const take = choice.items.length ? requestItems(choice.items) : undefined;
-      await send('exchange', { give: requestItems(given()), take, best: choice.bestRequest() }, (problem) => {
+      await propose(replacing, 'exchange', { give: requestItems(given()), take, best: choice.bestRequest() }, (problem) => {
+        if (problem.code === 'EXCHANGE_COSTS_MORE' && hasPreviews(event)) {
+          const next = t`You can buy it in full. Then your old tickets are returned and refunded.`;
+          return box.show({ text: t`This costs more than what you give back.`, next }, button(t`Buy it instead`, () => rebook(event.id, choice.stored())));
+        }
         replacement.refused(problem);
         if (problem.final) say(t`Your booking has not changed.`);
       });
@@ -154,7 +208,7 @@ export async function mount(root, { id, signal, title }) {
     await replacement.start().catch((problem) => choosing.signal.aborted || box.show(problem));
   }
 
-  if (!draft.sent && !may.exchange && !may.partialReturn) return location.replace(address);
+  if (!draft.sent && !Object.values(may).includes(true)) return location.replace(address);
   title(t`Change your booking`);
   showActions();
   root.append(eventHead(event, t`Change your booking`), box.node, picking);

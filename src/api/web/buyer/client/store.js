@@ -95,6 +95,10 @@ export const setListToken = (event, token) => write(`lists.${event}`, token);
 export const change = (reservation) => read(`change.${reservation}`, () => sessionStorage) ?? {};
 export const setChange = (reservation, draft) => write(`change.${reservation}`, draft, () => sessionStorage);
 
+/** The items of an earlier booking that this tab's next order at the event replaces. */
+export const rebooking = (/** @type {string} */ event) => read(`rebooking.${event}`, () => sessionStorage);
+export const setRebooking = (/** @type {string} */ event, /** @type {object | null} */ old) => write(`rebooking.${event}`, old, () => sessionStorage);
+
 /// The e-mail address that was typed for an event, in this tab only.
 export const email = (event) => read(`email.${event}`, () => sessionStorage) ?? '';
 export const setEmail = (event, address) => write(`email.${event}`, address, () => sessionStorage);
@@ -164,6 +168,7 @@ export function replaceVisit(event, next = {}) {
   setListToken(event, next.lists ?? null);
   setEmail(event, null);
   setBuyerName(event, null);
+  setRebooking(event, null);
   write(`journey.${event}`, next.journey ?? null);
   setUser(next.name ?? '');
   return before;

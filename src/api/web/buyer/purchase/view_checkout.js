@@ -5,6 +5,7 @@ import { busy, button, el, every, isBusy, say, sleep } from '../ui/dom.js';
 import { cancelTerms, money, t, timeOfDay } from '../ui/format.js';
 import { askFirst, eventHead, orderTable, priceNote, problemBox, timer } from '../ui/parts.js';
 import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../booking/pay_elsewhere.js';
+import { replacesText } from '../booking/rebooking.js';
 import { endsVisit, isGone } from '../ui/problems.js';
 import { seatPictures } from '../seats/seat_legend.js';
 import * as store from '../client/store.js';
@@ -127,6 +128,7 @@ export async function mount(root, context) {
     el('div', { class: 'order-head' }, el('h2', { text: t`Your order` }), left.node),
     orderTable(held, event),
     !free && priceNote(event),
+    held.replaces && el('p', { class: 'message rebooking', text: replacesText(held.replaces) }),
     el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
     actions,
   );

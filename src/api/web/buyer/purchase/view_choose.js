@@ -3,6 +3,7 @@ import * as api from '../client/api.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { isFree } from '../items.js';
+import { rebookingNote, replacesRequest } from '../booking/rebooking.js';
 import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { waitingListLink } from '../queue/preparation.js';
 import { endsVisit } from '../ui/problems.js';
@@ -34,7 +35,8 @@ export async function mount(root, { id, signal, go, title }) {
   const visit = timer(t`Your visit ends in`, signal, () => gone({ code: 'NOT_ADMITTED' }));
   const booksAtOnce = isFree(event) && !event.contact && !event.buyerName && !event.organiser?.terms; // there is nothing left to ask
   let sending = false;
-  const action = button(booksAtOnce ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(chooser.choice.body()), { class: 'main' });
+  const order = () => chooser.choice.body() && { ...chooser.choice.body(), replaces: replacesRequest(id) };
+  const action = button(booksAtOnce ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(order()), { class: 'main' });
   const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) });
 
   /** @param {object | null} body */
@@ -82,7 +84,7 @@ export async function mount(root, { id, signal, go, title }) {
 
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
   const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
-  root.append(...[head, note.node, waitingListLink(id, signal), box.node, chooser.node].filter(Boolean));
+  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(id, signal), box.node, chooser.node].filter(Boolean));
   visit.until(admission.expiresAt);
   const { lapsed, refused } = store.journey(id);
   if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });

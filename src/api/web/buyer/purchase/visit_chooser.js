@@ -1,4 +1,5 @@
 // The chooser for a new order. The selection is stored with the visit, so one that is prepared in line is there at the turn.
+import { keptItems } from '../booking/rebooking.js';
 import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
@@ -16,7 +17,7 @@ export function visitChooser(event, options) {
     ...options,
     stored: store.journey(id).choice,
     save: (choice) => store.update(id, { choice }),
-    booked: () => [...store.itemsAt(id), ...(store.journey(id).offered ?? [])],
+    booked: () => [...keptItems(id), ...(store.journey(id).offered ?? [])],
     groups: () => store.journey(id).buyerGroups,
     mayWait: Boolean(store.journey(id).admission),
   });

@@ -44,7 +44,7 @@ export function problemBox() {
 }
 
 /// A button for what cannot be taken back: it asks first.
-export function askFirst(text, { question, keep, sure, act, danger }) {
+export function askFirst(text, { question, keep, sure, act, danger, detail = undefined }) {
   const ask = button(
     text,
     () => {
@@ -75,6 +75,7 @@ export function askFirst(text, { question, keep, sure, act, danger }) {
         yes,
       );
       ask.replaceWith(asked);
+      detail?.().then((more) => more && (asked.firstChild.append(` ${more}`), say(more)), () => {});
       no.focus();
     },
     { class: 'quiet' },

@@ -1,5 +1,6 @@
 // Dead letters. Only the button of a single refund sends that refund again.
-import { actions, api, count, duration, el, field, href, money, path, table } from '../frame/index.js';
+import { settlements } from '../counter/index.js';
+import { actions, api, count, duration, el, href, table } from '../frame/index.js';
 import { stateCell } from './delivery.js';
 import { liveCard } from './live_card.js';
 import { t } from './words.js';
@@ -51,29 +52,7 @@ const discard = (/** @type {any} */ { id }) => ({
 });
 
 /** @type {(letter: any, offer: Offer) => HTMLElement} */
-function refundActions({ reservationId, refund }, offer) {
-  const amount = money(refund.amount, refund.currency);
-  /** @type {(title: string, text: string, confirm: string, sends: boolean) => () => Action} */
-  const resolve = (title, text, confirm, sends) => () => ({
-    title,
-    text,
-    confirm,
-    danger: true,
-    fields: [field(t`Reason`, { name: 'reason', required: true, maxlength: 160 })],
-    run: ({ reason }) => api('POST', path`/reservations/${reservationId}/refunds/${refund.number}/resolve`, { body: { reason, retry: sends } }),
-    done: t`Done.`,
-  });
-  const risk =
-    refund.state === 'UNCERTAIN'
-      ? t`The provider may have paid the first attempt. Check there first, or the buyer may get the money twice.`
-      : t`If you have paid the buyer in another way, they get the money twice.`;
-  const sends = `${t`This pays ${amount} to the buyer, and cannot be undone.`} ${risk}`;
-  const records = t`This records that the buyer has received ${amount}. It moves no money, and the refund cannot be sent again afterwards.`;
-  return actions(
-    offer('operator', t`Send again…`, resolve(t`Send this refund again?`, sends, t`Send ${amount}`, true)),
-    offer('operator', t`Mark as paid…`, resolve(t`Mark this refund as paid?`, records, t`Mark as paid`, false)),
-  );
-}
+const refundActions = ({ reservationId, refund }, offer) => actions(settlements(reservationId, refund).map(([text, action]) => offer('operator', text, action)));
 
 /** @type {(letter: any, offer: Offer) => HTMLElement | null} */
 function letterActions(letter, offer) {

@@ -1,4 +1,4 @@
-// The views of the cluster in Korean, by the English sentences.
+// This folder's sentences in Korean.
 export const korean = {
   'Accept': '승인',
   'Accept this mismatch?': '이 불일치를 승인할까요?',
@@ -31,16 +31,6 @@ export const korean = {
   'The pending call is sent to the provider again. That can complete a charge or a refund, but never repeats one.': '처리되지 않은 요청을 결제 대행사에 다시 보냅니다. 결제나 환불이 완료될 수 있으나, 중복으로 처리되지는 않습니다.',
   'Records and mail are sent again, and cannot be recalled. Pending calls of stuck payments are sent to the provider again, which can complete a charge or a refund.': '레코드와 메일을 다시 발송하며, 회수할 수 없습니다. 지연된 결제의 요청도 결제 대행사에 다시 보내므로 결제나 환불이 완료될 수 있습니다.',
   'Failed and uncertain refunds are left out. Settle each of them in its row.': '실패했거나 지급 여부가 불확실한 환불은 제외됩니다. 해당 행에서 하나씩 처리하세요.',
-  'Send again…': '다시 지급…',
-  'Send this refund again?': '이 환불을 다시 지급할까요?',
-  'Send {0}': '{0} 지급',
-  'This pays {0} to the buyer, and cannot be undone.': '구매자에게 {0} 금액을 지급하며, 되돌릴 수 없습니다.',
-  'The provider may have paid the first attempt. Check there first, or the buyer may get the money twice.': '첫 시도가 이미 지급되었을 수 있습니다. 중복 지급되지 않도록 결제 대행사에서 먼저 확인하세요.',
-  'If you have paid the buyer in another way, they get the money twice.': '다른 방법으로 이미 돌려주었다면 중복으로 지급됩니다.',
-  'Mark as paid…': '지급 완료 처리…',
-  'Mark as paid': '지급 완료 처리',
-  'Mark this refund as paid?': '이 환불을 지급 완료로 처리할까요?',
-  'This records that the buyer has received {0}. It moves no money, and the refund cannot be sent again afterwards.': '구매자가 {0} 금액을 받은 것으로 기록합니다. 실제로 송금하지는 않으며, 이후에는 이 환불을 다시 지급할 수 없습니다.',
   'Delivery': '전송',
   'Destination': '백업 저장소',
   'Discard': '폐기',

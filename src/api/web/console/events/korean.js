@@ -1,4 +1,4 @@
-// The views of events in Korean, by the English sentences.
+// This folder's sentences in Korean.
 export const korean = {
   'Admitted per minute, all dates together': '분당 입장 인원(전체 회차 합계)',
   'All phases': '모든 상태',
@@ -27,7 +27,6 @@ export const korean = {
   'No changes': '변경 없음',
   'No event matches.': '조건에 맞는 이벤트가 없습니다.',
   'Not in the file, and left as they are': '파일에 없어 그대로 두는 회차',
-  'Nothing changes until you apply it. A file that names other files (include, or a logo) needs sluicectl.': '적용하기 전에는 아무것도 바뀌지 않습니다. 다른 파일을 참조하는 파일(include, 로고)은 sluicectl로 적용하세요.',
   'Now': '현재',
   'Phase': '상태',
   'Previous': '이전',
@@ -43,8 +42,6 @@ export const korean = {
   'The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.': '변경 사항은 대기 중인 구매자에게도 즉시 적용됩니다. 판매 기간이 없는 새 이벤트는 바로 판매가 시작됩니다.',
   'The dry run is ready.': '사전 점검이 끝났습니다.',
   'The event would refuse this file:': '이 파일은 적용할 수 없습니다:',
-  'The file is not UTF-8 text. Save it as plain text in UTF-8.': 'UTF-8 텍스트 파일이 아닙니다. UTF-8 일반 텍스트로 저장하세요.',
-  'The file is too large. Apply it with sluicectl.': '파일이 너무 큽니다. sluicectl로 적용하세요.',
   'The file is unchanged, but some seats would go on or off sale.': '파일은 같지만 일부 좌석의 판매 여부가 바뀝니다.',
   'The file was applied.': '파일을 적용했습니다.',
   'There are no events yet.': '아직 이벤트가 없습니다.',
@@ -59,4 +56,9 @@ export const korean = {
   'Would be refused': '적용 불가',
   'Would change': '변경 있음',
   '{0}–{1} of {2}': '전체 {2}개 중 {0}–{1}',
+  '{0} is not UTF-8 text. Save it as plain text in UTF-8.': '{0} 파일은 UTF-8 텍스트가 아닙니다. UTF-8 일반 텍스트로 저장하세요.',
+  'The files are too large. Apply them with sluicectl.': '파일이 너무 큽니다. sluicectl로 적용하세요.',
+  'Choose one event file, and only the files that it names.': '이벤트 파일 하나와, 그 파일이 참조하는 파일만 선택하세요.',
+  'The event was changed after the dry run, so nothing was applied. This is a new dry run.': '미리 보기 이후 이벤트가 변경되어 적용하지 않았습니다. 아래는 새 미리 보기입니다.',
+  'Choose the file together with those that it includes, and its logo. Nothing changes until you apply it.': '포함하는 파일과 로고도 함께 선택하세요. 적용하기 전에는 아무것도 바뀌지 않습니다.',
 };

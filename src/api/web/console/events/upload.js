@@ -1,21 +1,10 @@
 // Uploading an event file: the node converts it, a dry run shows what it would do, and the operator applies it.
 import { actionButton, actions, api, button, can, card, confirmAction, download, el, field, forgetEvent, href, note, path, problemNote, say } from '../frame/index.js';
+import { conversionRequest } from './chosen_files.js';
 import { dryRunReport, warningNote, wouldChange } from './dry_run.js';
 import { t } from './words.js';
 
 /** @typedef {import('../frame/index.js').Context} Context */
-
-const fileBytesMax = 32 * 2 ** 20;
-
-async function readText(/** @type {File} */ file) {
-  if (file.size > fileBytesMax) throw new Error(t`The file is too large. Apply it with sluicectl.`);
-  const content = await file.arrayBuffer();
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(content);
-  } catch {
-    throw new Error(t`The file is not UTF-8 text. Save it as plain text in UTF-8.`);
-  }
-}
 
 /**
  * @param {AbortSignal} signal
@@ -46,13 +35,18 @@ function uploadCards(signal, event) {
     async function apply() {
       // The warnings name refunds, notices and deletions. They depend on the sale, which has gone on since the dry run.
       const latestAnswer = await api('POST', `${target}/plan`, { ...request, signal });
+      if (latestAnswer.expect !== answer.expect) {
+        await dryRun(name, file, force, (...content) => show(note(t`The event was changed after the dry run, so nothing was applied. This is a new dry run.`, 'warn'), ...content));
+        return;
+      }
+      const commit = { ...request, query: { ...request.query, expect: answer.expect } };
       const text = el(
         'div',
         { class: 'stack' },
         el('p', { text: t`The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.` }),
         warningNote((latestAnswer.dates ?? [latestAnswer]).flatMap((/** @type {any} */ plan) => plan.warnings ?? [])),
       );
-      if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, request) }))) return;
+      if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, commit) }))) return;
       const link = file.isSeries ? href('/events', {}, { q: file.id }) : href('/events/:event/live', { event: file.id });
       const next = el('a', { class: 'button main', href: link, text: file.isSeries ? t`Show the dates` : t`Go to the sale` });
       forgetEvent();
@@ -72,19 +66,31 @@ function uploadCards(signal, event) {
     say(t`The dry run is ready.`);
   }
 
+  /** @type {File[]} the last choice, if it was refused; what it lacks may be in another folder */
+  let incomplete = [];
+  let lacking = ''; // the errors that name those files
+
   function choose(/** @type {{target: HTMLInputElement}} */ { target }) {
-    const [chosen] = target.files;
-    if (!chosen) return;
-    const text = readText(chosen);
+    const added = [...target.files];
+    if (!added.length) return;
+    const completes = added.every(({ name }) => lacking.includes(name));
+    const chosen = completes ? [...incomplete.filter(({ name }) => added.every((file) => file.name !== name)), ...added] : added;
+    const request = conversionRequest(chosen);
     target.value = ''; // so that the same file can be chosen again after an edit
-    work(chosen.name, async (show) => {
-      const file = await api('POST', '/event-files/convert', { body: { name: chosen.name, text: await text }, signal });
-      await dryRun(chosen.name, file, false, show);
+    const title = chosen.map(({ name }) => name).join(', ');
+    [incomplete, lacking] = [[], ''];
+    work(title, async (show) => {
+      const file = await api('POST', '/event-files/convert', { body: await request, signal }).catch((problem) => {
+        const details = (problem.body?.errors ?? []).map((/** @type {{detail: string}} */ { detail }) => detail);
+        [incomplete, lacking] = [chosen, details.filter((/** @type {string} */ detail) => detail.includes('choose that file too')).join()];
+        throw problem;
+      });
+      await dryRun(title, file, false, show);
     });
   }
 
-  const hint = t`Nothing changes until you apply it. A file that names other files (include, or a logo) needs sluicectl.`;
-  return [card('', field(t`Event or series file, in YAML or JSON`, { name: 'file', type: 'file', hint, on: { change: choose } })), result];
+  const hint = t`Choose the file together with those that it includes, and its logo. Nothing changes until you apply it.`;
+  return [card('', field(t`Event or series file, in YAML or JSON`, { name: 'file', type: 'file', multiple: true, hint, on: { change: choose } })), result];
 }
 
 export const showUpload = (/** @type {Context} */ { root, signal }) => root.append(...uploadCards(signal));

@@ -17,6 +17,7 @@ export function openDialog(title, ...content) {
   const id = `dialog-${++dialogCount}`;
   /** @type {HTMLDialogElement} */
   const node = el('dialog', { 'aria-labelledby': id }, el('h2', { id, text: title, tabindex: -1 }), ...content);
+  node.classList.toggle('wide', Boolean(node.querySelector('table, .seat-plan')));
   document.body.append(node);
   node.showModal();
   // Enter, pressed twice, must not confirm: without a field the focus starts on the title.

@@ -1,4 +1,4 @@
-// The frame in Korean, by the English sentences.
+// This folder's sentences in Korean.
 export const korean = {
   'A key with the role viewer, operator or admin. The first one is in the file admin.key in the node’s data folder.': 'viewer, operator 또는 admin 역할의 키를 입력하세요. 최초의 키는 노드 데이터 폴더의 admin.key 파일에 있습니다.',
   'API key': 'API 키',
@@ -47,4 +47,6 @@ export const korean = {
   '{0} h {1} min': '{0}시간 {1}분',
   '{0} min': '{0}분',
   '{0} s': '{0}초',
+  'Something has changed since the preview, so nothing was done. Go back, and preview it again.': '미리 보기 이후 달라진 내용이 있어 아무것도 처리하지 않았습니다. 돌아가서 다시 미리 보기를 하세요.',
+  'Link for buyers:': '구매자용 링크:',
 };

@@ -10,6 +10,7 @@ export const isAbort = (/** @type {any} */ error) => error?.name === 'AbortError
 export function explain(/** @type {any} */ error) {
   if (!(error instanceof Problem)) return String(error?.message ?? error);
   if (error.code === 'TLS_REQUIRED') return t`The console needs HTTPS, unless it is opened on the node’s own machine.`;
+  if (error.code === 'PREVIEW_OUTDATED') return t`Something has changed since the preview, so nothing was done. Go back, and preview it again.`;
   if (error.status === 0) return t`The node does not answer. Check the connection, or open the console on another node.`;
   if (error.status === 401) return t`This key is not known. Check that you copied all of it.`;
   if (error.status === 403) return t`This key’s role does not allow that.`;
@@ -23,7 +24,7 @@ export function explain(/** @type {any} */ error) {
 export function problemNote(/** @type {any} */ error) {
   /** @type {{pointer?: string, detail: string}[]} */
   const mistakes = error?.body?.errors ?? [];
-  const detail = error instanceof Problem && error.status !== 401 && !mistakes.length ? error.detail : '';
+  const detail = error instanceof Problem && error.status !== 401 && error.code !== 'PREVIEW_OUTDATED' && !mistakes.length ? error.detail : '';
   // In English, the node's sentence says the same more exactly.
   const isEnough = language === 'en' && detail && [404, 409].includes(error.status);
   const line = (/** @type {typeof mistakes[0]} */ m) => el('li', {}, m.pointer ? el('code', { text: `${m.pointer} ` }) : null, m.detail);

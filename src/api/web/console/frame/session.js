@@ -3,7 +3,7 @@ import { readJson, send } from './http.js';
 
 /**
  * @typedef {'viewer' | 'operator' | 'admin'} Role
- * @typedef {{name: string, role: Role, csrfToken: string}} Session
+ * @typedef {{name: string, role: Role, csrfToken: string, publicUrl?: string}} Session
  */
 
 const storageKey = 'sluice.console';
@@ -47,8 +47,8 @@ export const credentials = () => ({ 'X-CSRF-Token': current?.csrfToken ?? '' });
 export const onSessionChange = (/** @type {(before: Session | null) => void} */ listener) => listeners.push(listener);
 
 export async function signIn(/** @type {string} */ key) {
-  const { name, role, csrfToken } = await send('POST', '/session', { headers: { Authorization: `Bearer ${key}` }, timeout: 20_000 }, readJson);
-  keep({ name, role, csrfToken });
+  const { name, role, csrfToken, publicUrl } = await send('POST', '/session', { headers: { Authorization: `Bearer ${key}` }, timeout: 20_000 }, readJson);
+  keep({ name, role, csrfToken, publicUrl });
 }
 
 /** Extends the cookie's life. A failure needs no handling: the next call finds out. */

@@ -6,6 +6,7 @@ import { currentAddress, href, match, redraw } from './address.js';
 import { api, path } from './api.js';
 import { closeDialogs } from './dialog.js';
 import { moment } from './format.js';
+import { nodeUrl } from './http.js';
 import { actions, empty } from './parts.js';
 import { isAbort, problemNote } from './problems.js';
 import { can, onSessionChange, renew, session, signOut } from './session.js';
@@ -38,6 +39,11 @@ const menuLinks = (views, menu, params) =>
       const target = href(view.path, params);
       return el('a', { href: target, 'aria-current': `#${currentAddress().path}/`.startsWith(`${target}/`) && 'page', text: view.title });
     });
+
+function buyersLink(/** @type {string} */ eventId) {
+  const url = `${session().publicUrl || location.origin + nodeUrl('')}/#/event/${encodeURIComponent(eventId)}`;
+  return el('p', { class: 'muted small buyers-link' }, t`Link for buyers:`, ' ', el('a', { href: url, target: '_blank', rel: 'noopener', text: url }));
+}
 
 function showAccount() {
   const who = session();
@@ -76,6 +82,7 @@ async function showView(views, heading, root, signal) {
     document.title = `${view.title} · ${event.name} · Sluice`;
     heading.append(
       el('p', { class: 'muted', text: [moment(event.startsAt, event.timeZone), event.venue, event.id].filter(Boolean).join(' · ') }),
+      buyersLink(event.id),
       el('nav', { class: 'tabs', 'aria-label': t`This event` }, menuLinks(views, 'event', params)),
     );
   }

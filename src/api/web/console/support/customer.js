@@ -1,12 +1,12 @@
 // One customer: their bookings with the actions on them, and their history.
+import { bookingCard, reasonText } from '../counter/index.js';
 import { timeText } from '../frame/format.js';
-import { actionButton, actions, badge, can, card, download, el, facts, href, moment, note } from '../frame/index.js';
-import { exchange, refund, resend } from './booking_actions.js';
-import { amountText, itemsText, reasonText, sentenceOf } from './history_words.js';
+import { actionButton, actions, can, card, download, el, href, moment, note } from '../frame/index.js';
+import { sentenceOf } from './history_words.js';
 import { t } from './words.js';
 
 /**
- * @typedef {import('./booking_actions.js').Booking} Booking
+ * @typedef {import('../counter/booking_card.js').Booking} Booking
  * @typedef {{event: string, eventName?: string, deleted?: boolean, startsAt?: string, timeZone: string, reservations: Booking[],
  *   history: import('./history_words.js').Entry[], truncated: boolean}} CustomerEvent
  * @typedef {{userId: string, reference: string, events: CustomerEvent[], blocked?: {until: string}}} Customer
@@ -14,64 +14,6 @@ import { t } from './words.js';
 
 const isErased = (/** @type {string} */ user) => /^erased-[a-z2-7]{26}$/.test(user);
 export const customerName = (/** @type {string} */ user) => (isErased(user) ? t`Erased customer` : user);
-
-function stateBadge(/** @type {string} */ state) {
-  /** @type {Record<string, [string, import('../frame/parts.js').Tone]>} */
-  const states = {
-    PAYING: [t`Paying`, 'warn'],
-    CONFIRMED: [t`Confirmed`, 'good'],
-    FAILED: [t`Failed`, 'plain'],
-    CANCELLED: [t`Cancelled`, 'plain'],
-    REFUND_PENDING: [t`Refund pending`, 'warn'],
-    REFUNDED: [t`Refunded`, 'plain'],
-    STUCK: [t`Payment stuck`, 'bad'],
-    REFUND_FAILED: [t`Refund failed`, 'bad'],
-  };
-  return badge(...(states[state] ?? [state, 'plain']));
-}
-
-/**
- * @param {Booking} booking
- * @param {CustomerEvent} event
- * @param {boolean} canMail
- * @param {() => Promise<void>} reload
- */
-function bookingPart(booking, event, canMail, reload) {
-  const { currency, refunds, state } = booking;
-  const refunded = (/** @type {string[]} */ ...states) => {
-    const amount = refunds.filter((r) => states.includes(r.state)).reduce((sum, r) => sum + r.amount, 0);
-    return amount > 0 && amountText({ amount, currency });
-  };
-  // A dialog that was closed after a lost answer may have changed the booking too.
-  const action = (/** @type {string} */ text, /** @type {() => Promise<unknown>} */ run) =>
-    actionButton(text, () => run().then(reload), { class: 'small' });
-  const isConfirmed = state === 'CONFIRMED';
-  return el(
-    'div',
-    { class: 'support-booking' },
-    el('p', { class: 'support-line' }, el('strong', { class: 'lead', text: amountText(booking) }), stateBadge(state)),
-    el('p', { text: itemsText(booking.items) }),
-    facts([
-      [t`Reason`, state === 'FAILED' && booking.reason && reasonText(booking.reason)],
-      [t`Seat ids`, booking.items.flatMap((item) => item.seat ?? []).join(', ')],
-      [t`Refunded`, refunded('SUCCEEDED')],
-      [t`Refund pending`, refunded('PENDING')],
-      [t`Owed`, refunded('FAILED', 'UNCERTAIN')],
-      [t`Name`, booking.name],
-      [t`E-mail address`, booking.email],
-      [t`Order`, booking.orderId],
-      [t`Provider’s id`, booking.providerPaymentId && el('code', { text: booking.providerPaymentId })],
-      [t`Booking number`, booking.bookingNumber],
-      [t`Reservation`, el('code', { text: booking.reservationId })],
-    ]),
-    !event.deleted &&
-      actions(
-        (isConfirmed || booking.refundableAmount > 0) && action(t`Refund`, () => refund(booking)),
-        isConfirmed && action(t`Exchange`, () => exchange(booking, event.event)),
-        isConfirmed && canMail && action(t`Resend tickets`, () => resend(booking)),
-      ),
-  );
-}
 
 function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
   let lastDay = '';
@@ -94,7 +36,11 @@ function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
  */
 function eventCard(event, canMail, reload) {
   const title = event.deleted ? event.event : el('a', { href: href('/events/:event/live', { event: event.event }), text: event.eventName });
-  const bookings = [...event.reservations].reverse().map((booking) => bookingPart(booking, event, canMail, reload));
+  const hasFailedRebooking = (/** @type {Booking} */ { reservationId }) =>
+    event.history.filter((entry) => entry.reservationId === reservationId && entry.code.startsWith('reservation.rebook')).pop()?.code === 'reservation.rebooking_failed';
+  const bookings = [...event.reservations]
+    .reverse()
+    .map((booking) => bookingCard(booking, { eventId: event.deleted ? null : event.event, canMail, hasFailedRebooking: hasFailedRebooking(booking), reload }));
   const when = event.deleted ? t`This event was deleted.` : moment(event.startsAt, event.timeZone);
   return card(
     '',

@@ -1,48 +1,13 @@
 // The entries of a customer's history as sentences.
-import { count, moment, money } from '../frame/index.js';
+import { amountText, itemsText } from '../counter/index.js';
+import { count, moment } from '../frame/index.js';
 import { t } from './words.js';
 
 /**
- * @typedef {{name?: string, seat?: string, area?: string, row?: string, number?: string, quantity: number, ticketType?: string,
- *   ticketTypeName?: string, price?: number}} Item
- * @typedef {{at: string, code: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
+ * @typedef {import('../counter/item_words.js').Item} Item
+ * @typedef {{at: string, code: string, reservationId?: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
  *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string}} Entry
  */
-
-export function itemText(/** @type {Item} */ item) {
-  const place = item.seat ? t`${item.name}, row ${item.row}, seat ${item.number}` : `${item.name} × ${count(item.quantity)}`;
-  return item.ticketTypeName ? `${place} (${item.ticketTypeName})` : place;
-}
-
-/** The items of a deleted event have no names. */
-export function itemsText(/** @type {Item[]} */ items = []) {
-  if (items.length && items.every((item) => item.name)) return items.map(itemText).join('; ');
-  const total = items.reduce((sum, item) => sum + item.quantity, 0);
-  return total === 1 ? t`1 ticket` : t`${count(total)} tickets`;
-}
-
-/** The oldest records of a deleted event have no currency. */
-export const amountText = (/** @type {{amount?: number, currency?: string}} */ { amount = 0, currency }) =>
-  currency ? money(amount, currency) : count(amount);
-
-/** Any other reason is a provider's code or an operator's words. */
-export function reasonText(/** @type {string} */ reason) {
-  const known = new Map([
-    ['INSUFFICIENT_FUNDS', t`There was not enough money on the card.`],
-    ['PAYMENT_DECLINED', t`The card was declined.`],
-    ['CAPTURE_DECLINED', t`The bank approved the payment and then refused it.`],
-    ['CAPTURE_REFUSED', t`The bank approved the payment and then refused it.`],
-    ['PROVIDER_UNREACHABLE', t`The payment provider did not answer.`],
-    ['CARD_NEEDED_AGAIN', t`The card number did not reach the bank.`],
-    ['PAYMENT_TIMED_OUT', t`It was not completed in time.`],
-    ['PAYMENT_UNAVAILABLE', t`Payments could not be taken at the time.`],
-    ['PAYMENT_ABANDONED', t`The checkout was ended without a payment.`],
-    ['PAYMENT_MISMATCH', t`It did not match the order.`],
-    ['EVENT_CANCELLED', t`The event was cancelled`],
-    ['RESTORED', t`It was interrupted by a restore from a backup.`],
-  ]);
-  return known.get(reason) ?? reason;
-}
 
 /**
  * @param {Entry} entry
@@ -92,6 +57,10 @@ export function sentenceOf(entry, timeZone) {
     'reservation.cancelled': () => [t`The booking was cancelled`],
     'reservation.assigned': () => [t`A restored booking was assigned to them`],
     'reservation.resent': () => [t`The booking’s mail was requested again`],
+    'reservation.rebooked': () => [t`The new booking has replaced their earlier tickets`],
+    'reservation.rebooking_failed': () => [t`Their earlier tickets could not be returned, so both bookings stand`, 'bad'],
+    'reservation.rebooking_resolved': () => [t`The failed rebooking was resolved`],
+    'refund.owed': () => [t`Is owed ${amount} at the box office`, 'warn'],
     'refund.pending': () => [t`A refund of ${amount} was started`],
     'refund.succeeded': () => [t`Was refunded ${amount}`, 'good'],
     'refund.failed': () => [t`A refund of ${amount} failed, so the money is owed`, 'bad'],

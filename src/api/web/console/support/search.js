@@ -7,9 +7,9 @@ import { eventField, eventList, eventsCalled } from './event_field.js';
 import { t } from './words.js';
 
 /**
- * @typedef {{query: string, event?: string, thorough?: boolean}} Search
+ * @typedef {{query: string, event?: string, thorough?: boolean, partial?: boolean}} Search
  * @typedef {{event: string, eventName?: string, startsAt?: string, timeZone?: string, matchedBy: string, reservationId?: string,
- *   at: string}} Match
+ *   at: string, name?: string, email?: string, bookingNumber?: string}} Match
  * @typedef {{userId: string, matches: Match[]}} Found
  */
 
@@ -28,6 +28,7 @@ function matchText(/** @type {string} */ kind) {
     orderId: t`Order`,
     providerId: t`Provider’s id`,
     seat: t`Seat`,
+    part: t`Part of the name or address`,
   };
   return kinds[kind] ?? kind;
 }
@@ -51,7 +52,10 @@ function customerList(customers, open) {
   const distinct = (/** @type {string[]} */ texts) => [...new Set(texts)].join(', ');
   const who = (/** @type {Found} */ { userId, matches }) =>
     userId
-      ? actionButton(customerName(userId), () => open(userId), { class: 'small' })
+      ? [
+          actionButton(matches.find((m) => m.name)?.name ?? customerName(userId), () => open(userId), { class: 'small' }),
+          el('small', { class: 'muted', text: distinct(matches.flatMap((m) => [m.email, m.bookingNumber]).filter(Boolean)) }),
+        ]
       : [t`Restored booking without an owner`, el('small', {}, el('code', { text: distinct(matches.map((m) => m.reservationId)) }))];
   const performance = (/** @type {Match} */ m) => [m.eventName ?? m.event, m.startsAt && moment(m.startsAt, m.timeZone)].filter(Boolean).join(' · ');
   /** In the zone of the history: the event's, or UTC once it is deleted. */
@@ -103,20 +107,23 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
    */
   async function openCustomer(userId, { event, thorough }, notes) {
     const own = showNext();
-    async function load() {
+    let drawn = '';
+    async function load(onlyIfChanged = false) {
       const customer = await api('POST', '/customers/history', { body: { userId, event, thorough }, signal: own });
+      if (onlyIfChanged && drawn === JSON.stringify(customer)) return;
+      drawn = JSON.stringify(customer);
       const { shared, isComplete } = await sharedAddresses(customer, own).catch(() => ({ shared: [], isComplete: false }));
-      if (own.aborted) return false;
+      if (own.aborted) return;
       const groups = shared.map((group) => groupCard(group, eraseAndFollow));
       const doubts = isComplete ? [] : [note(t`Other customers may have the same address. Search for it before you export or erase.`, 'warn')];
       const cards = customerCards(customer, { reload, erase: () => eraseAndFollow({ users: [userId] }, shared) }, groups);
       results.replaceChildren(...notes, ...gapNotes(customer), ...doubts, ...cards);
       results.querySelector('h2').focus({ preventScroll: true });
-      return JSON.stringify(customer).includes('"PENDING"');
     }
-    /** Most refunds succeed within a moment, so a pending one is worth one more look. */
+    /** A refund, or the second half of a rebooking, follows within a moment. */
     async function reload() {
-      if (await load()) setTimeout(() => document.querySelector('dialog') || load().catch(() => {}), settlingMs);
+      await load();
+      setTimeout(() => document.querySelector('dialog') || load(true).catch(() => {}), settlingMs);
     }
     await load();
   }
@@ -127,9 +134,10 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     const found = await api('POST', '/customers/search', { body: search, signal: own });
     /** @type {Found[]} */
     const customers = found.customers;
+    if (!customers.length && !search.partial && !search.thorough) return find({ ...search, partial: true });
     const notes = gapNotes(found);
     const open = (/** @type {string} */ user) => openCustomer(user, search, notes);
-    if (customers.length === 1 && customers[0].userId) return open(customers[0].userId);
+    if (customers.length === 1 && customers[0].userId && !search.partial) return open(customers[0].userId);
     say(t`Customers found: ${customers.length}`);
     const here = groupIn(customers, search.query.trim());
     const group = search.event && here.users.length ? await findGroup(here.address, own) : here;
@@ -138,8 +146,8 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     const hasSearchedQueues = search.event || search.thorough;
     const nobody = empty(
       t`No customer found`,
-      hasSearchedQueues ? t`The whole text must match. Check the spelling.` : t`The whole text must match, and a seat needs its event. People who only queued take longer to find.`,
-      !hasSearchedQueues && actionButton(t`Search the queues too`, () => find({ ...search, thorough: true })),
+      hasSearchedQueues ? t`Check the spelling. Ids and numbers must be complete.` : t`Ids and numbers must be complete, and a seat needs its event. People who only queued take longer to find.`,
+      !hasSearchedQueues && actionButton(t`Search the queues too`, () => find({ ...search, partial: false, thorough: true })),
     );
     results.replaceChildren(...notes, nobody);
   }
@@ -169,8 +177,8 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     eventField(signal),
   ];
   const searchForm = form(fields, t`Search`, (values) => findIn(values.query, values.event.trim()));
-  searchForm.classList.add('support-search');
-  const hint = el('p', { class: 'muted small', text: t`User id, e-mail address, name, booking number, reservation id, short code, order id, provider’s id, or seat.` });
+  searchForm.classList.add('search-bar');
+  const hint = el('p', { class: 'muted small', text: t`A name or e-mail address, or part of one; or a booking number, short code, user id, reservation id, order id, provider’s id or seat.` });
   root.append(card('', searchForm, hint), results);
   if (reservation) searchForm.querySelector('button').click();
   else searchForm.querySelector('input').focus();

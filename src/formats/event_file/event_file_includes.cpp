@@ -1,15 +1,13 @@
-#include "sluicectl/events/event_includes.hpp"
+#include "formats/event_file/event_file_includes.hpp"
 
 #include "base/core/text/ascii.hpp"
 #include "domain/money.hpp"
 #include "formats/event_file/event_file_merge.hpp"
-#include "sluicectl/events/event_text.hpp"
-#include "sluicectl/events/logo.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-namespace sluice::ctl {
+namespace sluice::event_file {
 
 namespace {
 
@@ -40,7 +38,7 @@ void merge_in_one_currency(json::document& base, const json::document& overrides
         {errc::definition_invalid, "/currency",
          "differs from " + before + ", in which an included file has prices: import it again with --currency",
          currency->line});
-  event_file::merge_event_file(base, overrides);
+  merge_event_file(base, overrides);
 }
 
 bool holds_amounts(const auto& field) {
@@ -83,7 +81,7 @@ std::string objection_to_include(const std::string& name) {
 } // namespace
 
 std::vector<included_file> resolve_includes(json::document& event, const std::string& path, int lines,
-                                            std::vector<json::document_error>& errors) {
+                                            file_source& files, std::vector<json::document_error>& errors) {
   std::vector<included_file> included;
   const auto* written = event.find("include");
   if (written == nullptr)
@@ -102,30 +100,28 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
       break;
     }
     auto file = (std::filesystem::path{path == "-" ? "" : path}.parent_path() / name.text).string();
-    std::string text;
-    try {
-      text = read_text(file);
-    } catch (const failure& why) {
-      fail(why.message());
+    auto parsed = files.parse(file);
+    if (!parsed) {
+      fail(parsed.why().detail);
       continue;
     }
-    auto part = parse_text(file, text);
+    auto& part = parsed->content;
     if (part.is != json::document::kind::object || part.find("zones") != nullptr || part.find("layout") != nullptr)
       fail("names " + file + ", which is no event file; convert a seating plan with `sluicectl event import-plan`");
     else if (part.find("include") != nullptr || part.find("dates") != nullptr)
       fail("names " + file + ", which has `include` or `dates` itself: move these to this file");
     shift_lines(part, lines);
     included.push_back({file, lines});
-    lines += static_cast<int>(std::ranges::count(text, '\n')) + 1;
-    take_in_logo(part, file, errors);
+    lines += parsed->lines;
+    take_in_logos(part, file, files, errors);
     if (std::string currency{domain::currency_meant(part.text_of("currency"))};
         !currency.empty() && writes_money(event) && !writes_money(part))
       rewrite_as_money(part, currency);
     for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
-      event_file::remove_field(part, own);
+      remove_field(part, own);
     merge_in_one_currency(merged, part, errors);
   }
-  event_file::remove_field(event, "include");
+  remove_field(event, "include");
   merge_in_one_currency(merged, event, errors);
   event = std::move(merged);
   return included;
@@ -138,4 +134,4 @@ std::pair<std::string, int> source_of(int line, const std::string& path, const s
   return {path == "-" ? "standard input" : path, line};
 }
 
-} // namespace sluice::ctl
+} // namespace sluice::event_file

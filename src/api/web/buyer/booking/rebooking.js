@@ -1,0 +1,104 @@
+// Rebooking: an ordinary purchase that replaces items of an earlier booking, on another date or with dearer seats.
+import * as api from '../client/api.js';
+import { button, el } from '../ui/dom.js';
+import { clock, date, itemText, money, t } from '../ui/format.js';
+import { countOf } from '../items.js';
+import { phase } from '../ui/problems.js';
+import { requestItems } from '../purchase/choice.js';
+import * as store from '../client/store.js';
+
+/**
+ * @typedef {import('../items.js').Item} Item
+ * @typedef {import('../items.js').Sale} Sale
+ * @typedef {{reservationId: string, bookingNumber: string, refund: number, currency: string, state?: string}} Replaces
+ */
+
+/**
+ * Begins a new visit to the event `to`, whose order will replace the items.
+ * @param {string} to
+ * @param {{event: Sale, reservationId: string, token: string, items: Item[]}} old
+ * @param {object} [choice] what the buyer has chosen there already
+ */
+export function beginRebooking(to, { event, reservationId, token, items }, choice) {
+  const names = `${date(event)} ${clock(event)}: ${items.map((item) => itemText(item, event).what).join('; ')}`;
+  store.setRebooking(to, { event: event.id, reservationId, token, items, names });
+  const { reservation } = store.journey(to);
+  if (reservation && !store.isUnpaid(to)) store.restart(to); // its visit is over, or goes on when the buyer joins again
+  if (choice) store.update(to, { choice });
+  location.hash = `#/event/${encodeURIComponent(to)}/book`;
+}
+
+/**
+ * @param {Sale} event
+ * @param {AbortSignal} signal
+ * @param {(id: string) => void} choose
+ */
+export async function otherDates(event, signal, choose) {
+  /** @type {(Sale & {phase: string})[]} */
+  const all = await api.datesOf(event.series.id, { signal });
+  const dates = all.filter((e) => e.id !== event.id && !e.cancelled && e.phase !== 'CLOSED').sort((a, b) => a.startsAt.localeCompare(b.startsAt));
+  const tile = (/** @type {typeof dates[0]} */ e) => el('li', {}, button(`${date(e)} ${clock(e)} · ${phase(e.phase).name}`, () => choose(e.id)));
+  return [
+    el('h2', { text: t`Choose a date.`, tabindex: -1 }),
+    el('p', { class: 'muted', text: t`You pay for the new tickets in full. Then your old ones are returned and refunded. Until then, you keep them.` }),
+    dates.length ? el('ul', { class: 'other-dates' }, dates.map(tile)) : el('p', { text: t`No other date is on sale.` }),
+  ];
+}
+
+/** @returns {object | undefined} `replaces` of a hold */
+export function replacesRequest(/** @type {string} */ event) {
+  const old = store.rebooking(event);
+  return old ? { reservationId: old.reservationId, token: old.token, items: requestItems(old.items) } : undefined;
+}
+
+/** @returns {Item[]} the buyer's items at the event, without those that their next order replaces */
+export function keptItems(/** @type {string} */ event) {
+  const old = store.rebooking(event);
+  /** @type {Item[]} */
+  const replaced = old?.event === event ? old.items.map((/** @type {Item} */ item) => ({ ...item, quantity: countOf([item]) })) : [];
+  return store.itemsAt(event).flatMap((/** @type {Item} */ item) => {
+    const same = replaced.find((one) => one.quantity > 0 && one.seat === item.seat && one.area === item.area && one.ticketType === item.ticketType);
+    if (!same) return item;
+    const left = countOf([item]) - same.quantity;
+    same.quantity = Math.max(-left, 0);
+    return left > 0 ? { ...item, quantity: left } : [];
+  });
+}
+
+/**
+ * Tells a buyer who is choosing that the order replaces something.
+ * @param {string} event
+ * @param {() => void} onStop
+ */
+export function rebookingNote(event, onStop) {
+  const old = store.rebooking(event);
+  if (!old) return null;
+  const stop = () => (store.setRebooking(event, null), node.remove(), onStop());
+  const text = t`This order replaces ${old.names}. You keep those tickets until you have booked the new ones.`;
+  /** @type {HTMLElement} */
+  const node = el('p', { class: 'message rebooking' }, text, ' ', button(t`Keep them as well`, stop, { class: 'quiet' }));
+  return node;
+}
+
+/** @returns {string} what a hold or a booking does to the tickets that it replaces */
+export function replacesText(/** @type {Replaces} */ { bookingNumber, refund, currency, state }) {
+  const amount = money(refund, currency);
+  if (state === 'FAILED') return t`Your tickets of booking ${bookingNumber} could not be returned, so you have both bookings. Contact the organiser.`;
+  if (state === 'RESOLVED') return '';
+  if (state === 'DONE') return refund ? t`This replaces your tickets of booking ${bookingNumber}. Their refund is ${amount}.` : t`This replaces your tickets of booking ${bookingNumber}.`;
+  return refund
+    ? t`Once this is booked, your tickets of booking ${bookingNumber} are returned, and ${amount} is refunded.`
+    : t`Once this is booked, your tickets of booking ${bookingNumber} are returned.`;
+}
+
+/**
+ * Forgets a rebooking that has been paid for, and reads the old booking again.
+ * @param {{event: string, state: string, replaces?: Replaces}} order
+ * @param {AbortSignal} signal
+ */
+export async function noteRebooking({ event, state, replaces }, signal) {
+  if (!replaces || state !== 'CONFIRMED') return;
+  if (store.rebooking(event)?.reservationId === replaces.reservationId) store.setRebooking(event, null);
+  const old = replaces.state === 'DONE' && store.bookings().find((/** @type {{id: string}} */ b) => b.id === replaces.reservationId);
+  if (old) await api.reservation(old.id, old.token, { signal, tries: 2 }).then(store.noteBooking, () => {});
+}

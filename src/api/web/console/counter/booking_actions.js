@@ -1,0 +1,198 @@
+// The dialogs that refund, exchange, rebook and resend a booking.
+import { itemsOf } from '../../buyer/items.js';
+import { actions, api, button, confirmAction, el, field, moment, money, path, problemNote, toMinor } from '../frame/index.js';
+import { book, paymentField } from './box_office.js';
+import { previewAndCommit, reasonField } from './change_dialog.js';
+import { Hall } from './hall.js';
+import { bookedItemFields, requestItems, stockFields } from './item_fields.js';
+import { ticketsIn } from './item_words.js';
+import { postOnce } from './once.js';
+import { t } from './words.js';
+
+/** @typedef {import('./booking_card.js').Booking} Booking */
+
+/** A preview starts from the booking as it is now, so the clerk must have seen that. */
+async function requireAsShown(/** @type {Booking} */ shown) {
+  const summary = (/** @type {any} */ booking) => {
+    const items = itemsOf(booking);
+    const seats = items.flatMap((item) => item.seat ?? []).sort();
+    const areas = [...new Set(items.flatMap((item) => item.area ?? []))].sort();
+    const quantities = areas.map((area) => items.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), 0));
+    const refunded = (booking.refunds ?? []).reduce((/** @type {number} */ sum, /** @type {{amount: number}} */ { amount }) => sum + amount, 0);
+    return JSON.stringify([refunded, booking.state === 'CONFIRMED' && [seats, areas, quantities]]);
+  };
+  if (summary(await api('GET', path`/reservations/${shown.reservationId}`)) !== summary(shown))
+    throw new Error(t`Somebody has just changed this booking. Press Cancel to see it as it is now.`);
+}
+
+/** 1250 → '12.50' */
+function amountAsTyped(/** @type {number} */ minor, /** @type {string} */ currency) {
+  const unit = toMinor('1', currency);
+  return (minor / unit).toFixed(Math.round(Math.log10(unit)));
+}
+
+export function refund(/** @type {Booking} */ booking) {
+  const { currency, refundableAmount: left } = booking;
+  const items = booking.state === 'CONFIRMED' ? booking.items : [];
+  const tickets = bookedItemFields(t`Give back`, items);
+  const amount = field(t`Amount to refund (${currency})`, {
+    name: 'amount',
+    inputmode: 'decimal',
+    required: true,
+    hint: t`At most ${money(left, currency)}. Without tickets, only money is returned.`,
+  });
+  const isWhole = () => items.length > 0 && ticketsIn(tickets.chosen()) === ticketsIn(items);
+  function suggestAmount() {
+    const price = tickets.chosen().reduce((sum, item) => sum + item.price * item.quantity, 0);
+    amount.querySelector('input').value = amountAsTyped(isWhole() ? left : Math.min(price, left), currency);
+  }
+  function chooseAll() {
+    tickets.chooseAll();
+    suggestAmount();
+  }
+  tickets.node.addEventListener('input', suggestAmount);
+  tickets.node.append(actions(button(t`Select all`, chooseAll, { class: 'small' })));
+  const target = path`/reservations/${booking.reservationId}/refunds`;
+  const post = postOnce();
+  return confirmAction({
+    title: t`Refund`,
+    confirm: t`Preview…`,
+    fields: [items.length > 0 && tickets.node, left > 0 && amount],
+    run(values) {
+      const minor = left > 0 ? toMinor(values.amount, currency) : 0;
+      const chosen = requestItems(tickets.chosen());
+      if (Number.isNaN(minor)) throw new Error(t`This amount cannot be read. Write it like ${amountAsTyped(left, currency)}.`);
+      if (minor > left) throw new Error(t`Enter an amount of at most ${money(left, currency)}.`);
+      if (!minor && !chosen.length) throw new Error(t`Choose tickets, or enter an amount.`);
+      const body = { ...(isWhole() ? { allSeats: true } : chosen.length ? { items: chosen } : {}), amount: minor };
+      const commit = (/** @type {object} */ terms) => post(target, { ...body, ...terms });
+      return changeBooking(booking, { title: t`Make this refund?`, confirm: t`Refund`, danger: true, target, body, commit });
+    },
+    done: t`The refund was made.`,
+  });
+}
+
+/**
+ * Runs the second step of a dialog. If the clerk goes back, the first step stays open.
+ * @param {Booking} booking
+ * @param {Parameters<typeof previewAndCommit>[0]} change
+ */
+async function changeBooking(booking, change) {
+  const check = () => requireAsShown(booking);
+  const answer = await previewAndCommit({ needsReason: true, check, ...change }).catch(async (problem) => {
+    if (problem.status >= 400 && problem.status < 500) await check(); // the likeliest cause
+    throw problem;
+  });
+  if (!answer) throw new DOMException('The clerk went back', 'AbortError');
+}
+
+/** @type {(task: (signal: AbortSignal) => Promise<unknown>) => Promise<unknown>} for a hall that is shown only in a dialog */
+function whileOpen(task) {
+  const open = new AbortController();
+  return task(open.signal).finally(() => open.abort());
+}
+
+/** @returns {object[]} */
+function givenItems(/** @type {ReturnType<typeof bookedItemFields>} */ fields) {
+  if (!fields.chosen().length) throw new Error(t`Choose the tickets to give back.`);
+  return requestItems(fields.chosen());
+}
+
+/** @type {(booking: Booking, eventId: string) => Promise<unknown>} */
+export const exchange = (booking, eventId) =>
+  whileOpen(async (signal) => {
+    const hall = await Hall.open(eventId, signal);
+    const give = bookedItemFields(t`Give back`, booking.items);
+    const take = stockFields(t`Take instead`, hall);
+    const target = path`/reservations/${booking.reservationId}/exchange`;
+    const post = postOnce();
+    return confirmAction({
+      title: t`Exchange`,
+      text: t`Nothing more is charged, and a lower price is refunded. To charge for dearer tickets, rebook instead.`,
+      confirm: t`Preview…`,
+      fields: [give.node, take.node],
+      run() {
+        const given = givenItems(give);
+        const { items, best } = take.wanted();
+        const body = { give: given, take: items, best };
+        /** @type {Parameters<typeof previewAndCommit>[0]['commit']} */
+        const commit = (terms, preview) =>
+          post(target, { ...(preview ? { give: given, take: requestItems(preview.takes) } : body), ...terms }).catch((problem) => hall.rethrow(problem));
+        return changeBooking(booking, { title: t`Make this exchange?`, confirm: t`Exchange`, target, body, commit }).catch((problem) => hall.rethrow(problem));
+      },
+      done: t`The tickets were exchanged.`,
+    });
+  });
+
+/** @returns {Promise<string[][]>} the ids of the event and the other dates of its series, with their times */
+async function datesOf(/** @type {import('../../buyer/items.js').Sale} */ sale, /** @type {AbortSignal} */ signal) {
+  /** @type {import('../../buyer/items.js').Sale[]} */
+  const all = sale.series ? (await api('GET', '/events', { base: '/api/v1', query: { series: sale.series.id }, signal })).events : [sale];
+  return all
+    .filter((date) => date.id === sale.id || !date.cancelled)
+    .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
+    .map((date) => [date.id, moment(date.startsAt, date.timeZone)]);
+}
+
+/** @type {(booking: Booking, eventId: string) => Promise<unknown>} */
+export const rebook = (booking, eventId) =>
+  whileOpen(async (signal) => {
+    let shown = new AbortController();
+    signal.addEventListener('abort', () => shown.abort());
+    let hall = await Hall.open(eventId, shown.signal);
+    /** @type {ReturnType<typeof stockFields> | null} null while another date is loading */
+    let take = stockFields(t`Take instead`, hall);
+    const stock = el('div', {}, take.node);
+    async function change(/** @type {{target: HTMLSelectElement}} */ { target }) {
+      shown.abort();
+      const own = (shown = new AbortController());
+      take = null;
+      stock.replaceChildren(el('p', { class: 'muted', text: t`Loading…` }));
+      try {
+        hall = await Hall.open(target.value, own.signal);
+        take = stockFields(t`Take instead`, hall);
+        stock.replaceChildren(take.node);
+      } catch (problem) {
+        if (!own.signal.aborted) stock.replaceChildren(problemNote(problem));
+      }
+    }
+    const give = bookedItemFields(t`Give back`, booking.items);
+    give.chooseAll();
+    const date = field(t`Date`, { name: 'date', options: await datesOf(hall.sale, signal), value: eventId, on: { change } });
+    const post = postOnce();
+    return confirmAction({
+      title: t`Rebook`,
+      text: t`The customer pays for a new booking in full. Then the old tickets are returned and refunded.`,
+      confirm: t`Preview…`,
+      fields: [give.node, date, stock, paymentField()],
+      async run({ payment }) {
+        const replaces = { reservationId: booking.reservationId, items: givenItems(give) };
+        if (!take) throw new Error(t`Choose the new tickets.`);
+        await book(hall, { ...take.wanted(), payment, replaces }, post, (step) => changeBooking(booking, { ...step, title: t`Make this rebooking?`, confirm: t`Rebook` }));
+      },
+      done: t`The new booking was made.`,
+    });
+  });
+
+export function resolveRebooking(/** @type {Booking} */ booking) {
+  return confirmAction({
+    title: t`Mark the rebooking as resolved?`,
+    text: t`This ends the alert, and changes neither booking. Refund the tickets that the customer does not want first.`,
+    confirm: t`Mark as resolved`,
+    fields: [reasonField()],
+    run: ({ reason }) => api('POST', path`/reservations/${booking.reservationId}/rebooking/resolve`, { body: { reason } }),
+    done: t`Done.`,
+  });
+}
+
+export function resend(/** @type {Booking} */ booking) {
+  const post = postOnce();
+  return confirmAction({
+    title: t`Send the tickets again?`,
+    text: t`The mail cannot be recalled, and whoever gets it can use the tickets.`,
+    confirm: t`Send`,
+    fields: [field(t`E-mail address`, { name: 'email', type: 'email', value: booking.email, hint: t`Later mail about this booking also goes there.` })],
+    run: ({ email }) => post(path`/reservations/${booking.reservationId}/mail`, email ? { email } : {}),
+    done: t`The mail is queued.`,
+  });
+}

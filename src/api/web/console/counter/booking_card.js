@@ -1,0 +1,62 @@
+// One booking, with everything that a clerk can do to it.
+import { actionButton, actions, confirmAction, el, facts } from '../frame/index.js';
+import { exchange, rebook, refund, resend, resolveRebooking } from './booking_actions.js';
+import { amountText, itemsText, reasonText, stateBadge } from './item_words.js';
+import { isOwed, owedText, settlements } from './owed.js';
+import { showTickets } from './tickets.js';
+import { t } from './words.js';
+
+/**
+ * @typedef {{reservationId: string, bookingNumber?: string, state: string, reason?: string, items: import('./item_words.js').Item[], amount: number,
+ *   currency?: string, method?: string, refundableAmount: number, orderId?: string, providerPaymentId?: string, email?: string, name?: string,
+ *   dispute?: string, refunds: {number: number, state: string, amount: number}[], createdAt: string}} Booking
+ */
+
+/**
+ * @param {Booking} booking
+ * @param {{eventId: string | null, canMail: boolean, hasFailedRebooking: boolean, reload: () => Promise<void>}} context
+ *   `eventId` is null once the event is deleted
+ */
+export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, reload }) {
+  const { currency, refunds, state } = booking;
+  const refunded = (/** @type {string} */ wanted) => {
+    const amount = refunds.filter((r) => r.state === wanted).reduce((sum, r) => sum + r.amount, 0);
+    return amount > 0 && amountText({ amount, currency });
+  };
+  // A dialog that was closed after a lost answer may have changed the booking too.
+  const action = (/** @type {string} */ text, /** @type {() => Promise<unknown>} */ run) => actionButton(text, () => run().then(reload), { class: 'small' });
+  const task = (/** @type {string} */ text, /** @type {HTMLElement[]} */ buttons) => el('div', { class: 'note warn stack' }, el('p', { text }), eventId && actions(buttons));
+  const debts = refunds.filter(isOwed).map((one) => {
+    const owed = { ...one, currency };
+    return task(owedText(owed), settlements(booking.reservationId, owed).map(([text, dialog]) => action(text, () => confirmAction(dialog()))));
+  });
+  const isConfirmed = state === 'CONFIRMED';
+  return el(
+    'div',
+    { class: 'counter-booking' },
+    el('p', { class: 'counter-line' }, el('strong', { class: 'lead', text: amountText(booking) }), stateBadge(state)),
+    el('p', { text: itemsText(booking.items) }),
+    facts([
+      [t`Reason`, state === 'FAILED' && booking.reason && reasonText(booking.reason)],
+      [t`Seat ids`, booking.items.flatMap((item) => item.seat ?? []).join(', ')],
+      [t`Refunded`, refunded('SUCCEEDED')],
+      [t`Refund pending`, refunded('PENDING')],
+      [t`Name`, booking.name],
+      [t`E-mail address`, booking.email],
+      [t`Order`, booking.orderId],
+      [t`Provider’s id`, booking.providerPaymentId && el('code', { text: booking.providerPaymentId })],
+      [t`Booking number`, booking.bookingNumber],
+      [t`Reservation`, el('code', { text: booking.reservationId })],
+    ]),
+    debts,
+    hasFailedRebooking && task(t`This booking was to replace other tickets, which could not be returned.`, [action(t`Mark as resolved…`, () => resolveRebooking(booking))]),
+    eventId &&
+      actions(
+        !['PAYING', 'FAILED'].includes(state) && action(t`Tickets`, () => showTickets(booking.reservationId)),
+        (isConfirmed || booking.refundableAmount > 0) && action(t`Refund`, () => refund(booking)),
+        isConfirmed && action(t`Exchange`, () => exchange(booking, eventId)),
+        isConfirmed && action(t`Rebook`, () => rebook(booking, eventId)),
+        isConfirmed && canMail && action(t`Resend tickets`, () => resend(booking)),
+      ),
+  );
+}

@@ -1,0 +1,49 @@
+// An event's bookings, and the money that it owes.
+import { actionButton, actions, card, confirmAction, count, el, field, form, href, moment, money, path } from '../frame/index.js';
+import { stateBadge, states } from './item_words.js';
+import { owedText, settlements } from './owed.js';
+import { pagedTable } from './paged_table.js';
+import { t } from './words.js';
+
+const placesShown = 6;
+
+const numberLink = (/** @type {any} */ { reservationId, bookingNumber }) =>
+  el('a', { href: href('/support', {}, { reservation: reservationId }), text: bookingNumber ?? reservationId });
+
+function placesText(/** @type {any} */ { places, placeNames = places }) {
+  return placeNames.slice(0, placesShown).join(', ') + (placeNames.length > placesShown ? ', …' : '');
+}
+
+export async function showBookings(/** @type {import('../frame/index.js').Context} */ { root, event, signal }) {
+  const target = path`/events/${event.id}`;
+  const bookings = pagedTable({ caption: t`Bookings`, target: `${target}/reservations`, member: 'reservations', emptyText: t`No booking matches.`, signal }, [
+    { title: t`Booking number`, cell: numberLink },
+    { title: t`Customer`, cell: (b) => [b.name ?? b.userId, b.email && el('small', { class: 'muted', text: b.email })] },
+    { title: t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
+    { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
+    { title: t`State`, cell: (b) => stateBadge(b.state) },
+    { title: t`Booked at`, cell: (b) => moment(b.createdAt, event.timeZone) },
+  ]);
+  const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['', t`All`]];
+  const filter = form(
+    [field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' })],
+    t`Show`,
+    ({ state, seat }) => bookings.show({ state, seat: seat.trim() }),
+  );
+  filter.classList.add('search-bar');
+
+  const debtOf = (/** @type {any} */ { refund, currency }) => ({ ...refund, currency });
+  const settle = (/** @type {any} */ row) =>
+    actions(settlements(row.reservationId, debtOf(row)).map(([text, dialog]) => actionButton(text, () => confirmAction(dialog()).then(showOwed), { class: 'small' })));
+  const owed = pagedTable({ caption: t`Money owed`, target: `${target}/refunds`, member: 'refunds', emptyText: t`Nothing is owed.`, signal }, [
+    { title: t`Booking number`, cell: numberLink },
+    { title: t`Owed`, cell: (row) => [owedText(debtOf(row)), el('small', { class: 'muted', text: row.refund.reason ?? '' })] },
+    { title: t`Since`, cell: (row) => moment(row.refund.createdAt, event.timeZone) },
+    { title: t`Actions`, cell: settle },
+  ]);
+  /** @type {() => Promise<void>} */
+  const showOwed = () => owed.show({ state: 'owed' });
+
+  await Promise.all([showOwed(), bookings.show({ state: 'CONFIRMED' })]);
+  root.append(card(t`Money owed`, owed.node), card(t`Bookings`, filter, bookings.node));
+}

@@ -1,0 +1,108 @@
+// Preview, then commit: shows what a booking, an exchange or a refund will do, and does exactly that.
+import { api, confirmAction, el, facts, field, money, note } from '../frame/index.js';
+import { itemsText } from './item_words.js';
+import { t } from './words.js';
+
+/**
+ * @typedef {import('./item_words.js').Item} Item
+ * @typedef {{expect?: string, gives: Item[], takes: Item[], keeps: Item[], charge: number, refund: number, currency: string, refundBy?: string,
+ *   cancels: boolean, voidsCheckIn: boolean, overrides?: string[], brokenRule?: string, waived?: number, notice?: {email?: string},
+ *   replaces?: Preview}} Preview
+ * @typedef {{expect?: string, overrides?: string[], reason?: string, paidOut?: boolean, keepOffSale?: boolean}} Terms
+ */
+
+export const reasonField = (required = true) =>
+  field(required ? t`Reason` : t`Reason (optional)`, { name: 'reason', required, maxlength: 160, hint: t`For the audit log; the customer does not see it.` });
+
+/** @returns {Promise<Preview | null>} null during an upgrade, when the cluster has no previews yet */
+async function previewOf(/** @type {string} */ target, /** @type {object} */ body) {
+  try {
+    return await api('POST', `${target}/preview`, { body });
+  } catch (problem) {
+    if (problem.code === 'ACTION_NOT_ALLOWED' && problem.detail.includes('feature level')) return null;
+    throw problem;
+  }
+}
+
+function refundText(/** @type {Preview} */ { refund, currency, refundBy }) {
+  const amount = money(refund, currency);
+  if (refundBy === 'boxOffice') return t`${amount}, which the box office pays out`;
+  return refundBy === 'shop' ? t`${amount}, which you must refund in your shop` : t`${amount}, through the payment provider`;
+}
+
+function noticeText(/** @type {Preview} */ { notice }) {
+  if (!notice) return t`Nobody`;
+  return notice.email ? t`${notice.email}, by mail` : t`The customer, but Sluice has no address for them`;
+}
+
+/** @returns {import('../frame/parts.js').Content[]} */
+function outcome(/** @type {Preview} */ preview) {
+  const returned = preview.replaces ?? preview;
+  const isBooking = preview.takes.length > 0 && !preview.gives.length;
+  const items = (/** @type {Item[]} */ list) => list.length > 0 && itemsText(list);
+  return [
+    facts([
+      [t`Gives back`, items(returned.gives)],
+      [t`Gets`, items(preview.takes)],
+      [t`Keeps`, items(returned.keeps)],
+      [t`To pay`, isBooking && el('strong', { class: 'lead', text: money(preview.charge, preview.currency) })],
+      [t`Refund`, (returned.refund > 0 || returned.gives.length > 0) && el('strong', { text: returned.refund > 0 ? refundText(returned) : t`None` })],
+      [t`Who is told`, noticeText(preview)],
+    ]),
+    returned.cancels && note(preview.replaces ? t`The old booking is cancelled.` : t`This cancels the booking.`, 'warn'),
+    returned.voidsCheckIn && note(t`A ticket that is given back was already used at the entrance.`, 'warn'),
+  ];
+}
+
+/** The clerk must tick each override that the change needs. */
+function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, waived, currency }) {
+  /** @type {Record<string, string>} */
+  const labels = {
+    offSale: t`Take what is kept off sale`,
+    waitingList: t`Go ahead of the waiting list`,
+    capacity: t`Exceed the capacity`,
+    limits: t`Ignore the limits and rules per buyer`,
+    price: t`Waive the price difference of ${money(waived ?? 0, currency)}`,
+  };
+  const fields = overrides.map((name) => field(labels[name] ?? name, { name, type: 'checkbox', required: true, hint: name === 'limits' ? brokenRule : undefined }));
+  return fields.length > 0 && el('fieldset', { class: 'counter-group note warn' }, el('legend', { text: t`This needs an exception` }), fields);
+}
+
+/**
+ * @param {object} change
+ * @param {string} change.title
+ * @param {string} change.confirm the button's text
+ * @param {boolean} [change.danger]
+ * @param {boolean} [change.needsReason] also without an override
+ * @param {string} change.target of the commit
+ * @param {object} change.body of the preview
+ * @param {() => Promise<void>} [change.check] runs after the preview
+ * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
+ * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
+ */
+export async function previewAndCommit({ title, confirm, danger, needsReason, target, body, check, commit }) {
+  const preview = await previewOf(target, body);
+  await check?.();
+  const returned = preview?.replaces ?? preview;
+  const fields = [
+    preview && overrideFields(preview),
+    returned?.refundBy === 'boxOffice' &&
+      field(t`I am paying it out now`, { name: 'paidOut', type: 'checkbox', hint: t`Otherwise it is listed as owed until somebody records the payout.` }),
+    preview?.gives.length > 0 && field(t`Keep what is given back off sale`, { name: 'keepOffSale', type: 'checkbox' }),
+    reasonField(Boolean(needsReason || preview?.overrides)),
+  ];
+  /** @type {unknown} */
+  let answer = null;
+  await confirmAction({
+    title,
+    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview)) : note(t`There is no preview until the cluster’s upgrade is complete.`, 'warn'),
+    confirm,
+    danger,
+    fields,
+    async run({ reason, paidOut, keepOffSale }) {
+      const terms = { reason: reason.trim() || undefined, paidOut: paidOut ? true : undefined, keepOffSale: keepOffSale ? true : undefined };
+      answer = await commit({ ...terms, expect: preview?.expect, overrides: preview?.takes.length ? (preview.overrides ?? []) : undefined }, preview);
+    },
+  });
+  return answer;
+}

@@ -1,0 +1,17 @@
+// What a box office does: booking, changing bookings, paying out, and keeping the stock.
+import './map_words.js'; // first, because the map's modules translate while they load
+import { showBookings } from './bookings.js';
+import { showBoxOffice } from './box_office.js';
+import { showStock } from './stock.js';
+import { t } from './words.js';
+
+export { bookingCard } from './booking_card.js';
+export { amountText, itemsText, reasonText } from './item_words.js';
+export { settlements } from './owed.js';
+
+/** @type {import('../frame/index.js').View[]} */
+export const views = [
+  { path: '/events/:event/box-office', menu: 'event', title: t`Box office`, role: 'operator', show: showBoxOffice },
+  { path: '/events/:event/bookings', menu: 'event', title: t`Bookings`, role: 'operator', show: showBookings },
+  { path: '/events/:event/stock', menu: 'event', title: t`Stock`, role: 'operator', show: showStock },
+];

@@ -1,0 +1,53 @@
+#include "domain/changes/change_rules.hpp"
+
+#include "base/core/hash/hash.hpp"
+#include "base/core/planted.hpp"
+#include "base/core/wire/wire_format.hpp"
+#include "domain/session/reservation.hpp"
+#include "domain/session/session_context.hpp"
+
+namespace sluice::domain {
+
+std::uint64_t change_preview::fingerprint() const {
+  auto outcome = *this;
+  outcome.needs = {};
+  outcome.email.clear();
+  return hash_of(wire::write(outcome));
+}
+
+std::uint64_t sales_fingerprint(std::uint64_t sold, std::int64_t revenue) {
+  return hash_of(std::to_string(sold) + ' ' + std::to_string(revenue));
+}
+
+refusal outdated_refusal() {
+  return {errc::preview_outdated, "something has changed since the preview, so nothing was done; preview it again", {}};
+}
+
+std::optional<reply> stop_before_commit(const change_terms& terms, change_preview outcome) {
+  if (terms.is_preview)
+    return outcome;
+  if (terms.expected && *terms.expected != outcome.fingerprint() && !is_planted(planted::ignores_preview))
+    return outdated_refusal();
+  return std::nullopt;
+}
+
+change_preview preview_of_return(const reservation& r, const divided_parts& parts) {
+  return {.gives = parts.returned,
+          .keeps = parts.kept,
+          .currency = r.currency,
+          .method = r.pay.method,
+          .refunds_before = static_cast<std::uint32_t>(r.refunds.size()),
+          .voids_check_in = !parts.returned.empty() && r.tickets.would_void_used(r.parts, parts.kept),
+          .email = r.contact.muted ? std::string{} : r.contact.email};
+}
+
+void keep_off_sale(const session_context& ctx, const std::vector<priced_part>& parts, const std::string& by) {
+  if (parts.empty() || is_planted(planted::restocks_written_off))
+    return;
+  auto items = wanted_of(parts);
+  for (const auto& part : items)
+    ctx.tell_stock(part, withhold_part{part.seats, part.quantity});
+  ctx.tell_event(items_withheld{std::move(items), clipped(by, reason_max)});
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,19 @@
+#include "domain/changes/overrides.hpp"
+
+namespace sluice::domain {
+
+override_set& override_set::operator|=(const override_set& other) {
+  for (const auto& name : override_names)
+    this->*name.flag = this->*name.flag || other.*name.flag;
+  return *this;
+}
+
+std::string text_of(const override_set& overrides) {
+  std::string text;
+  for (const auto& name : override_names)
+    if (overrides.*name.flag)
+      text.append(text.empty() ? "" : ", ").append(name.word);
+  return text;
+}
+
+} // namespace sluice::domain

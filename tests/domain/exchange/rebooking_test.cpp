@@ -1,0 +1,133 @@
+// A purchase that replaces items of another booking. The simulator runs it across events.
+#include "base/core/slot.hpp"
+#include "domain/exchange/counter_sale.hpp"
+#include "domain/rebooking/rebooking_handler.hpp"
+
+namespace rebooking_test {
+
+using namespace sluice;
+using namespace sluice::test;
+using parts = std::vector<wanted_part>;
+
+namespace {
+
+/// Ann has a free seat, which is all that her limit allows.
+struct upgrade : counter_sale {
+  reservation_id old;
+
+  upgrade() {
+    file.limit_per_user = 1;
+    apply();
+    enter("ann");
+    old = book("ann", holds("ann", {seats(2, {0})}));
+  }
+
+  /// Events find a booking's owner by the queue entry in its id.
+  reservation_id book(const std::string& user, const hold_reply& h, bool is_paid = true) {
+    std::array<std::uint8_t, 14> random{static_cast<std::uint8_t>(++ids_made)};
+    auto id = make_routed_id<reservation_id>(slot_of(number), number, random, visits.at(user).ticket);
+    auto method = h.amount == 0 ? payment_method::free : payment_method::card;
+    get<reservation_reply>(
+        session_of(user), pay_hold{{"pay-" + std::to_string(ids_made)}, visits.at(user).id, h.hold, id, method, "tok"});
+    if (h.amount > 0 && is_paid)
+      completes_payment();
+    return id;
+  }
+
+  void completes_payment() {
+    settle("ann", charge_step::authorise, charge_outcome::done);
+    settle("ann", charge_step::capture, charge_outcome::done);
+  }
+
+  request_hold replacing(std::vector<wanted_part> wanted, event_number of = number) {
+    auto c = wish("ann", std::move(wanted));
+    c.replaces = replaced_items{old, of, {seats(2, {0})}};
+    return c;
+  }
+
+  hold_reply holds_instead(std::vector<wanted_part> wanted, event_number of = number) {
+    return get<hold_reply>(session_of("ann"), replacing(std::move(wanted), of));
+  }
+
+  rebooking saga(const reservation_id& id) { return booking("ann", id).replaces.value(); }
+
+  reservation_state old_state() { return booking("ann", old).state; }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(upgrade, "rebooking: the old seat is returned when the new one is paid for", "[domain][rebooking]") {
+  CHECK(is_refused("ann", {seats(1, {0})}).why == errc::limit_per_user);
+  auto id = book("ann", holds_instead({seats(1, {0})}), false);
+  CHECK(old_state() == reservation_state::confirmed);
+  SECTION("paid") {
+    completes_payment();
+    CHECK(saga(id).state == rebooking_state::done);
+    CHECK(old_state() == reservation_state::cancelled);
+    CHECK(booking("ann", old).refunds.at(0).rebooked_to == id);
+  }
+  SECTION("declined") {
+    settle("ann", charge_step::authorise, charge_outcome::refused);
+    CHECK(old_state() == reservation_state::confirmed);
+  }
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: a seat makes room under the limit only once", "[domain][rebooking]") {
+  CHECK(refused(session_of("ann"), replacing({seats(1, {0, 1})})) == errc::limit_per_user);
+  auto held = holds_instead({seats(1, {0})});
+  CHECK(refused(session_of("ann"), replacing({seats(1, {1})})) == errc::not_exchangeable);
+  CHECK(refused(session_of("ann"), swap(old, {seats(2, {0})}, {seats(2, {1})})) == errc::not_exchangeable);
+  release("ann", held.hold);
+  holds_instead({seats(1, {1})});
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: if the new area is cancelled during the payment, the old seat stays",
+                 "[domain][rebooking]") {
+  auto id = book("ann", holds_instead({one(art)}), false);
+  settle("ann", charge_step::authorise, charge_outcome::done);
+  get<done>(queue, cancel_area{"art", "ill", "root", "r1"});
+  settle("ann", charge_step::capture, charge_outcome::done);
+  settles();
+  CHECK(old_state() == reservation_state::confirmed);
+  CHECK(booking("ann", id).state == reservation_state::refund_pending);
+  CHECK(board().rebookings_failed == 0);
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: if the old seat is gone, both stand until an operator resolves it",
+                 "[domain][rebooking]") {
+  auto id = book("ann", holds_instead({seats(1, {0})}), false);
+  get<reservation_reply>(session_of("ann"), moving(old, {seats(2, {0})}, {seats(2, {5})}));
+  completes_payment();
+  CHECK(saga(id).failure == "ITEM_NOT_OWNED");
+  CHECK(booked("ann", old) == parts{seats(2, {5})});
+  CHECK(board().rebookings_failed == 1);
+  get<reservation_reply>(session_of("ann"), resolve_rebooking{id, "phoned", "clerk"});
+  CHECK(board().rebookings_failed == 0);
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: an old date that never answers fails it, and a late answer counts",
+                 "[domain][rebooking]") {
+  file.limit_per_user = 2;
+  apply();
+  auto id = book("ann", holds_instead({seats(1, {0})}, event_number{2}));
+  CHECK(std::ranges::count(notes, entity_ref::of_event({2}), &note::to) == 1);
+  pass(rebooking_handler::answer_timeout);
+  pulse_all();
+  CHECK(saga(id).state == rebooking_state::failed);
+  run(queue, replacement_settled{id});
+  CHECK(saga(id).state == rebooking_state::done);
+  CHECK(board().rebookings_failed == 0);
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: a note that comes twice refunds once", "[domain][rebooking]") {
+  file.limit_per_user = 3;
+  apply();
+  auto paid = book("ann", holds("ann", {places(art, 2)}));
+  replace_items request{fresh_id<reservation_id>(), {2}, {paid, number, {one(art)}}};
+  run(queue, request);
+  run(queue, request);
+  CHECK(booked("ann", paid) == parts{one(art)});
+  CHECK(booking("ann", paid).refunds.size() == 1);
+}
+
+} // namespace rebooking_test

@@ -1,0 +1,47 @@
+// A rebooking never leaves the buyer without a seat: the old items are returned once, and only for a new booking that is paid
+// for and that no earlier cancellation takes away. Every rebooking ends, and says truly how.
+#pragma once
+
+#include "sim/checkers/check_money.hpp"
+#include "sim/sales/sale_model.hpp"
+
+namespace sluice::simulation {
+
+class rebooking_checker {
+public:
+  rebooking_checker(scene& run, const history& asked, const line_checker& lines, const sale_model& model,
+                    const money_checker& money)
+      : run_{run}, asked_{asked}, lines_{lines}, model_{model}, money_{money} {}
+
+  void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
+  void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
+  void compare(const entry_stamp& at, const domain::board_update& board);
+  void at_the_end(event_number event);
+
+  bool has_failed(const reservation_id& id) const {
+    auto found = all_.find(id);
+    return found != all_.end() && found->second.state == domain::rebooking_state::failed;
+  }
+
+private:
+  /// From the confirmation of the new booking on.
+  struct saga {
+    event_number event;
+    domain::replaced_items old;
+    bool is_doomed = false; // the new date or area was cancelled before
+    bool has_returned = false;
+    domain::rebooking_state state = domain::rebooking_state::pending;
+  };
+
+  void fail(const entry_stamp& at, event_number event, const reservation_id& id, const std::string& what);
+
+  scene& run_;
+  const history& asked_;
+  const line_checker& lines_;
+  const sale_model& model_;
+  const money_checker& money_;
+  std::map<reservation_id, saga> all_; // by the new booking
+};
+
+} // namespace sluice::simulation

@@ -1,0 +1,158 @@
+#include "sim/sales/counter_clerk.hpp"
+
+#include "sim/clients/session_finder.hpp"
+
+namespace sluice::simulation {
+
+namespace {
+
+constexpr const char* clerk = "clerk";
+
+void complete(domain::book_at_box_office& c, const domain::change_preview& preview, const std::string& key) {
+  c.parts = domain::wanted_of(preview.takes);
+  c.best.reset();
+  c.sale.reason = key;
+}
+
+void complete(domain::exchange_items& c, const domain::change_preview& preview, const std::string& key) {
+  c.take = domain::wanted_of(preview.takes);
+  c.best.reset();
+  c.key = c.reason = key;
+}
+
+void complete(domain::refund_reservation& c, const domain::change_preview&, const std::string& key) {
+  c.key = c.reason = key;
+}
+
+} // namespace
+
+void counter_clerk::begin() {
+  run_.time.after(dice_.about(600 * ms), [this] {
+    if (!run_.stormy)
+      return;
+    if (const auto* plan = checkers_.placed(dice_.one_of(operators_.shows()).number);
+        plan != nullptr && wishes_.is_active() && run_.level() >= domain::counter_level)
+      act(*plan);
+    begin();
+  });
+}
+
+void counter_clerk::act(const domain::placed_event& plan) {
+  auto choice = dice_.below(100);
+  const auto* known = some_booking();
+  if (choice < 8) {
+    set_places_off_sale(plan);
+  } else if (choice < 20) {
+    settle();
+  } else if (choice < 38 || known == nullptr) {
+    book(plan, nullptr);
+  } else if (choice < 62) {
+    book(plan, known);
+  } else {
+    for (auto clerks = dice_.between(1, 2); clerks > 0; --clerks)
+      dice_.below(3) == 0 ? refund(*known) : exchange(*known);
+  }
+}
+
+const counter_clerk::known_booking* counter_clerk::some_booking() {
+  std::vector<const known_booking*> confirmed;
+  for (const auto& known : checkers_.money.bookings())
+    if (const auto& b = known.second;
+        b.state == domain::reservation_state::confirmed && !b.parts.empty() && checkers_.placed(b.event) != nullptr)
+      confirmed.push_back(&known);
+  return confirmed.empty() ? nullptr : dice_.one_of(confirmed);
+}
+
+template <class Command>
+void counter_clerk::send(const entity_ref& to, Command command, network::handler done) {
+  auto make = [this, command]() mutable {
+    if constexpr (requires { command.hold; }) {
+      auto id = *std::optional{command.reservation};
+      command.hold = draw_id<hold_id>(dice_, id.event(), id.queue_entry());
+    }
+    return command;
+  };
+  net_.call(to, std::move(make), std::move(done));
+}
+
+/// Sometimes the clerk does not confirm the overrides that the preview names.
+template <class Command>
+void counter_clerk::preview_and_commit(const entity_ref& session, Command command) {
+  auto trial = command;
+  trial.change = {.is_preview = true};
+  send(session, trial, [this, session, command](const outcome& o) mutable {
+    const auto* preview = o.as<domain::change_preview>();
+    if (preview == nullptr || !run_.stormy)
+      return;
+    auto key = fresh_key();
+    complete(command, *preview, key);
+    command.change.expected = preview->fingerprint();
+    if (!preview->takes.empty())
+      command.change.overrides = dice_.below(5) == 0 ? domain::override_set{} : preview->needs.which;
+    checkers_.sales.changes.expect(key, *preview, command.change);
+    run_.time.after(dice_.spread(1, 1'000) * ms, [this, session, command] {
+      if (run_.stormy)
+        send(session, command, [](const outcome&) {});
+    });
+  });
+}
+
+void counter_clerk::book(const domain::placed_event& plan, const known_booking* old) {
+  domain::request_hold items;
+  items.parts = wishes_.some_items(plan, 1 + dice_.below(2));
+  wishes_.vary_hold(items, plan);
+  ticket_number for_short_codes{static_cast<std::uint32_t>(dice_.between(100'000, 300'000))};
+  domain::book_at_box_office wish{
+      draw_id<reservation_id>(dice_, plan.number, for_short_codes), {}, std::move(items.parts), items.best};
+  wish.sale = {static_cast<domain::tender>(dice_.below(4)), false, clerk};
+  auto user = "user" + std::to_string(dice_.between(1, run_.settings.users));
+  if (old != nullptr) {
+    const auto& [id, b] = *old;
+    wish.replaces = domain::replaced_items{id, b.event, wishes_.some_of(items_in(b.parts))};
+    wish.replaces->by = clerk;
+    wish.replaces->is_paid_out = dice_.coin();
+    user = b.is_restored ? user : b.user;
+  }
+  preview_and_commit(entity_ref::of_session(plan.number, user), std::move(wish));
+}
+
+void counter_clerk::exchange(const known_booking& known) {
+  const auto& [id, b] = known;
+  domain::exchange_items wish{{}, {}, {}, std::nullopt, id};
+  wish.source = domain::refund_source::admin;
+  wish.by = clerk;
+  wishes_.draw_exchange(wish, items_in(b.parts), *checkers_.placed(b.event));
+  wish.change = {.keeps_off_sale = dice_.below(4) == 0, .is_paid_out = dice_.coin()};
+  preview_and_commit(entity_ref::of_session(b.event, b.user), std::move(wish));
+}
+
+void counter_clerk::refund(const known_booking& known) {
+  const auto& [id, b] = known;
+  domain::refund_reservation wish{id, {}, wishes_.some_of(items_in(b.parts))};
+  wish.by = clerk;
+  wish.change = {.keeps_off_sale = dice_.coin(), .is_paid_out = dice_.below(3) == 0};
+  preview_and_commit(entity_ref::of_session(b.event, b.user), std::move(wish));
+}
+
+/// Two clerks pay out the same refund.
+void counter_clerk::settle() {
+  for (const auto& [id, b] : checkers_.money.bookings()) {
+    auto session = entity_ref::of_session(b.event, b.user);
+    if (checkers_.sales.rebookings.has_failed(id) && dice_.coin())
+      send(session, domain::resolve_rebooking{id, "phoned", clerk}, [](const outcome&) {});
+    for (const auto& owed : b.refunds)
+      for (int clerks = 0; clerks < 2 && owed.state == domain::refund_state::payout_due && dice_.coin(); ++clerks)
+        send(session, domain::resolve_refund{id, owed.number, false, "paid", clerk, ++keys_made_},
+             [](const outcome&) {});
+  }
+}
+
+void counter_clerk::set_places_off_sale(const domain::placed_event& plan) {
+  if (plan.definition.areas.empty())
+    return;
+  domain::set_off_sale wish{dice_.below(3) == 0, {}, {}, clerk, fresh_key()};
+  wish.places = {{dice_.one_of(plan.definition.areas).id, 1}};
+  send(entity_ref::of_event(plan.number), wish, [](const outcome&) {});
+}
+
+} // namespace sluice::simulation
