@@ -2,7 +2,8 @@
 
     tests/e2e/run search_bench [--events 2000] [--bookings 1000000] [--searches 50]
 
-sluice-bench fills the node with free bookings, each with a name and an address: a twentieth in many small events, and the rest in a few large ones, which sell much faster.
+sluice-bench fills the node with free bookings, each with a name and an address: a twentieth in many small events, and the rest in a few
+large ones, which sell much faster.
 Customers with every kind of id book before and after that.
 The searches run again after a restart, with cold caches. Exits with 1 if a search takes 200 ms or more."""
 import argparse

@@ -1,4 +1,6 @@
 """A buyer sees a change before it is made, and rebooks to dearer seats or another date."""
+import re
+
 from page_case import PageTest
 from stack import CONCERT, NEXT_YEAR
 
@@ -13,6 +15,9 @@ class Changes(PageTest):
 
     def booking(self, reservation):
         return self.stack.admin("GET", f"/reservations/{reservation}")
+
+    def reads(self, pattern):
+        self.browser.wait(lambda: re.search(pattern, self.browser.text()), pattern)
 
     def replace_by(self, seat):
         self.browser.press("button", "Choose a replacement")
@@ -52,9 +57,9 @@ class Changes(PageTest):
         self.browser.wait_text("This order replaces")
         self.browser.find('.seat.chosen[data-seat="A-1-1"]')
         self.browser.click(".basket button.main")
-        self.browser.wait_text("are returned, and €64.00 is refunded")
+        self.reads(r"Once this is booked, we take back 1 ticket of booking .*Your refund: €64.00")
         self.pay()
-        self.browser.wait_text("Their refund is €64.00.")
+        self.reads(r"This replaces 1 ticket of booking .*Your refund: €64.00")
         self.assertEqual(self.booking(old)["refunds"][0]["rebookedTo"], self.journey()["reservation"])
 
     def test_another_date_after_a_declined_card(self):
@@ -74,8 +79,8 @@ class Changes(PageTest):
         self.pay("4000000000009995")
         self.browser.press("button", "Pay again")
         self.assertEqual(self.booking(old)["state"], "CONFIRMED")
-        self.browser.wait_text("are returned, and €89.00 is refunded")
+        self.reads(r"Once this is booked, we take back 1 ticket of booking .*Your refund: €89.00")
         self.look("change-checkout")
         self.pay()
-        self.browser.wait_text("Their refund is €89.00.")
+        self.reads(r"This replaces 1 ticket of booking .*Your refund: €89.00")
         self.browser.wait(lambda: self.booking(old)["state"] == "REFUNDED", "the refund")

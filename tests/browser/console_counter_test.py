@@ -238,7 +238,8 @@ class Day(ConsoleTest):
             self.commit()
             self.browser.wait(lambda: self.waiting() == [("wanda", "OFFERED")], "the offer")
             self.go(f"/events/{self.friday}/audit")
-            self.assertRegex(self.browser.text("table"), f"(?s)waitingList, capacity.*{self.ann.name}.*the sponsor.*offSale, price.*{self.bora.name}.*broken seat")
+            exceptions = f"(?s)waitingList, capacity.*{self.ann.name}.*the sponsor.*offSale, price.*{self.bora.name}.*broken seat"
+            self.assertRegex(self.browser.text("table"), exceptions)
             self.show("audit")
             self.go("/audit")
             self.browser.wait_text(self.bora.name, "table")

@@ -59,12 +59,17 @@ TEST_CASE("upload: a series is known by its own id", "[console]") {
   CHECK(file.id == "talk");
 }
 
-TEST_CASE("upload: the demo files are read, unless they include others", "[console]") {
+TEST_CASE("upload: the demo files are read, with those that they name", "[console]") {
   for (const char* name : {"concert.yaml", "course.yaml", "festival.yaml", "flash-sale.yaml"})
     CHECK_FALSE(converted(demo(name)).id.empty());
-  CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/include") && Contains("sluicectl event apply"));
+  CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/include") && Contains("opera-house.yaml"));
+  std::vector<json::document_error> mistakes;
+  CHECK(http::convert_event_text("theatre.yaml", demo("theatre.yaml"), mistakes,
+                                 {{"opera-house.yaml", demo("opera-house.yaml")}})
+            .is_series);
+  CHECK(mistakes.empty());
   CHECK_THAT(first_mistake(talk + one_date + "organiser: {name: Us, logo: us.png}\n"),
-             Contains("/organiser/logo") && Contains("sluicectl event apply"));
+             Contains("/organiser/logo") && Contains("choose that file too"));
 }
 
 TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[console]") {
@@ -72,15 +77,15 @@ TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[consol
   CHECK_THAT(first_mistake(talk + "id: again\n"), EndsWith("appears twice (line 7)"));
   CHECK_THAT(first_mistake(""), Contains("empty"));
   CHECK_THAT(first_mistake("row,seat\n1,2\n"), Contains("not an event file"));
-  CHECK_THAT(first_mistake(talk + std::string(600'000, '\n')), Contains("512 KiB"));
+  CHECK_THAT(first_mistake(talk + std::string(4'200'000, '\n')), Contains("4 MiB"));
   CHECK_THAT(first_mistake(std::string(100, '[') + std::string(100, ']')), Contains("too deeply"));
-  std::string repeated = "a: &a " + std::string(100'000, 'x') + "\nb: &b [*a, *a, *a, *a, *a, *a]\n";
+  std::string repeated = "a: &a " + std::string(500'000, 'x') + "\nb: &b [*a, *a, *a, *a, *a, *a]\n";
   CHECK_THAT(first_mistake(repeated + "c: [*b, *b, *b, *b, *b, *b]\n"), Contains("too much text"));
 }
 
 TEST_CASE("an upload that is refused for its size is not searched for warnings") {
   std::vector<json::document_error> mistakes;
-  CHECK(http::convert_event_text("event", talk + std::string(600'000, '\n'), mistakes).doubts.empty());
+  CHECK(http::convert_event_text("event", talk + std::string(4'200'000, '\n'), mistakes).doubts.empty());
   CHECK(mistakes.size() == 1);
 }
 

@@ -10,7 +10,7 @@ namespace sluice::domain {
 
 std::uint64_t change_preview::fingerprint() const {
   auto outcome = *this;
-  outcome.needs = {};
+  outcome.needs = {.waived = needs.waived};
   outcome.email.clear();
   return hash_of(wire::write(outcome));
 }

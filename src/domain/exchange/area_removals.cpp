@@ -14,7 +14,7 @@ void remove_from_hold(const area_removals::dependencies& d, const hold_id& hold,
   auto parts = split_off(d.holds.at(hold).parts, cancelled.block);
   if (parts.returned.empty())
     return;
-  if (parts.kept.empty()) {
+  if (parts.kept.empty() || d.holds.at(hold).replaces) { // the rest is not what the buyer gives the old items for
     d.holds.lapse(d.ctx, hold);
     return end_visit_if_done(d.ctx, d.buyer);
   }

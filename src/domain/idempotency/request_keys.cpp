@@ -19,17 +19,20 @@ std::uint64_t digest_of(exchange_items c) {
   c.admission = {};
   c.hold = {};
   c.by.clear();
+  c.change.expected.reset();
   return hash_of(wire::write(c));
 }
 
 std::uint64_t digest_of(refund_reservation c) {
   c.by.clear();
+  c.change.expected.reset();
   return hash_of(wire::write(c));
 }
 
 std::uint64_t digest_of(book_at_box_office c) {
   c.hold = {};
   c.sale.by.clear();
+  c.change.expected.reset();
   return hash_of(wire::write(c));
 }
 
@@ -63,7 +66,17 @@ std::optional<idempotency> key_of(const refund_reservation& c) {
 std::optional<idempotency> key_of(const book_at_box_office& c) {
   if (c.is_after_restore || c.change.is_preview)
     return std::nullopt;
-  return key_within("book", c.reservation, std::to_string(digest_of(c)));
+  return key_within("book", c.reservation, std::to_string(digest_of(c) ^ c.change.expected.value_or(0)));
+}
+
+/// The shop voids the payment of a late order that is refused, so a delayed copy must not book it.
+std::optional<idempotency> key_of(const book_external& c) {
+  if (c.late_items.empty())
+    return std::nullopt;
+  auto order = c;
+  order.reservation = {};
+  order.contact = {};
+  return key_within("order", c.hold, std::to_string(hash_of(wire::write(order))));
 }
 
 std::optional<idempotency> key_of(const send_tickets& c) {

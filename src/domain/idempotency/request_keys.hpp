@@ -9,7 +9,7 @@
 
 namespace sluice::domain {
 
-// These leave out what a repeat may change: the token, the admin key, and the bridge's random ids.
+// These leave out what a repeat may change: the token, the admin key, the bridge's random ids, and the preview.
 std::uint64_t digest_of(exchange_items c);
 std::uint64_t digest_of(refund_reservation c);
 std::uint64_t digest_of(book_at_box_office c);
@@ -22,6 +22,7 @@ std::optional<idempotency> key_of(const extend_hold& c);
 std::optional<idempotency> key_of(const exchange_items& c);
 std::optional<idempotency> key_of(const refund_reservation& c);
 std::optional<idempotency> key_of(const book_at_box_office& c);
+std::optional<idempotency> key_of(const book_external& c);
 std::optional<idempotency> key_of(const send_tickets& c);
 // Tells that continue a command.
 std::optional<idempotency> key_of(const deferred_payment& t);

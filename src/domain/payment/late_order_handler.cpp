@@ -1,5 +1,6 @@
 #include "domain/payment/late_order_handler.hpp"
 
+#include "domain/idempotency/request_keys.hpp"
 #include "domain/payment/payment_saga.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/hold_placer.hpp"
@@ -38,10 +39,10 @@ void late_order_handler::on(const dependencies& d, const book_external& c) {
   d.placer.place(std::move(spec));
 }
 
-void late_order_handler::settle(const dependencies& d, settled_hold&& settled) {
+keyed_refusal late_order_handler::settle(const dependencies& d, settled_hold&& settled) {
   auto c = std::move(running_.extract(settled.spec.hold).mapped());
   if (auto* why = std::get_if<refusal>(&settled.outcome))
-    return d.ctx.respond(std::move(*why));
+    return refuse_keyed(d.ctx, key_of(c), std::move(*why));
   auto& held = std::get<session_hold>(settled.outcome);
   d.placer.record(settled.spec, held);
   auto r = d.reservations.add_pinned(d.ctx, c.reservation, c.hold, std::move(held));
@@ -51,6 +52,7 @@ void late_order_handler::settle(const dependencies& d, settled_hold&& settled) {
   r.confirm_seats();
   d.saga.confirm(r);
   r.respond();
+  return std::nullopt;
 }
 
 } // namespace sluice::domain

@@ -31,7 +31,7 @@ public:
 
   void on(const dependencies& d, const book_external& c);
   /// Answers the command whose hold has settled.
-  void settle(const dependencies& d, settled_hold&& settled);
+  [[nodiscard]] keyed_refusal settle(const dependencies& d, settled_hold&& settled);
 
 private:
   std::map<hold_id, book_external> running_; // empty between log entries

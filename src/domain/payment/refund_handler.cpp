@@ -20,8 +20,8 @@ namespace sluice::domain {
 namespace {
 
 std::optional<refusal> why_malformed(const refund_reservation& c) {
-  if (c.change.overrides || (c.change.is_for_operator() && c.source != refund_source::admin))
-    return refusal{errc::bad_value, "a refund has no overrides, and only an operator can withhold or pay out", {}};
+  if (c.change.overrides || (c.change.is_for_operator() && c.source == refund_source::buyer))
+    return refusal{errc::bad_value, "a refund has no overrides, and a buyer can neither withhold nor pay out", {}};
   if (c.key.empty() && !c.change.is_preview)
     return refusal{errc::idempotency_key_missing, "a refund needs an idempotency key", {}};
   if (c.key.size() > refund_key_max)

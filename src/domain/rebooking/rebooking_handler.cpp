@@ -72,8 +72,11 @@ errc rebooking_handler::return_items(const return_replaced& t) {
   if (!r)
     return errc::reservation_unknown;
   auto is_repeat = [id = booking](const refund_record& refund) { return refund.rebooked_to == id; };
-  if (r->cancelled_by != 0 || std::ranges::any_of(r->refunds, is_repeat))
-    return errc::ok; // a cancellation has returned them
+  if (std::ranges::any_of(r->refunds, is_repeat))
+    return errc::ok;
+  // A cancellation has returned them. That is no success if another rebooking made it, or if a clerk would now pay out its refund.
+  if (r->cancelled_by != 0)
+    return old.is_paid_out || r->refunds.at(r->cancelled_by - 1).rebooked_to ? errc::item_not_owned : errc::ok;
   auto source = old.by.empty() ? refund_source::buyer : refund_source::admin;
   if (auto why = old.by.empty() ? why_buyer_cannot_return(*r, old.parts) : std::nullopt)
     return why->why;

@@ -68,8 +68,8 @@ public:
   }
 
   void finish() {
+    rebookings().advance(); // first, so that it sees the cancelled areas of a new booking
     state_.cancelled_areas.advance(for_areas());
-    rebookings().advance();
     offer_handler::report_ended(for_offers());
     state_.standing.report(for_standing());
     state_.exchanges.prune(buyer_);
@@ -204,7 +204,7 @@ private:
       return report_refused(requests_.offers.settle(for_offers(), std::move(*settled)));
     case hold_purpose::booking:
       if (requests_.late_orders.is_running(settled->spec.hold))
-        return requests_.late_orders.settle(for_late_orders(), std::move(*settled));
+        return remember(requests_.late_orders.settle(for_late_orders(), std::move(*settled)));
       return remember(requests_.box_office.settle(for_box_office(), std::move(*settled)));
     }
   }

@@ -2,8 +2,7 @@
 
 #include "base/core/text/ascii.hpp"
 
-#include <unicode/normalizer2.h>
-#include <unicode/uchar.h>
+#include <unicode/translit.h>
 #include <unicode/unistr.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include <cstring>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <set>
 
 namespace sluice::support {
@@ -23,24 +23,23 @@ constexpr log_index entries_per_page = 256;
 
 using page_lines = std::set<std::pair<std::string, std::string>>; // by the key of their page
 
-/// In lower case and without accents. Hangul keeps its syllables.
+/// In lower case, and without accents and apostrophes. Hangul keeps its syllables.
 std::string folded(std::string_view text) {
-  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
-    return ascii_lower_case(text);
-  auto status = U_ZERO_ERROR;
-  const auto* compose = icu::Normalizer2::getNFKCCasefoldInstance(status);
-  const auto* decompose = icu::Normalizer2::getNFDInstance(status);
-  if (U_FAILURE(status))
-    return {};
-  auto given = icu::UnicodeString::fromUTF8({text.data(), static_cast<std::int32_t>(text.size())});
-  auto letters = decompose->normalize(compose->normalize(given, status), status);
-  icu::UnicodeString plain;
-  for (std::int32_t at = 0; at < letters.length(); at = letters.moveIndex32(at, 1))
-    if (auto letter = letters.char32At(at); ublock_getCode(letter) != UBLOCK_COMBINING_DIACRITICAL_MARKS)
-      plain.append(letter < ' ' ? UChar32{' '} : letter);
-  std::string result;
-  compose->normalize(plain, status).toUTF8String(result);
-  return result;
+  auto result = std::string{text};
+  if (!std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; })) {
+    thread_local const auto plain = [] {
+      auto status = U_ZERO_ERROR;
+      return std::unique_ptr<icu::Transliterator>{icu::Transliterator::createInstance(
+          R"(NFKD; [\u0300-\u036F] Remove; NFC; Latin-ASCII; Lower)", UTRANS_FORWARD, status)};
+    }();
+    auto letters = icu::UnicodeString::fromUTF8({text.data(), static_cast<std::int32_t>(text.size())});
+    if (plain)
+      plain->transliterate(letters);
+    result.clear();
+    letters.toUTF8String(result);
+  }
+  std::erase_if(result, [](char c) { return c == '\'' || c == '\t' || c == '\n'; });
+  return ascii_lower_case(result);
 }
 
 std::string text_of_contact(const domain::contact_noted& contact) {

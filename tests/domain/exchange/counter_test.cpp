@@ -43,6 +43,7 @@ TEST_CASE_METHOD(counter_sale, "preview: of two clerks' equal refunds, one is ma
   first.change.expected = second.change.expected = previews("ann", first).fingerprint();
   get<reservation_reply>(session_of("ann"), first);
   CHECK(refused(session_of("ann"), second) == errc::preview_outdated);
+  first.change.expected = previews("ann", first).fingerprint(); // a repeat may come after another preview
   CHECK(get<reservation_reply>(session_of("ann"), first).refunds.size() == 1);
 }
 
@@ -173,8 +174,11 @@ TEST_CASE_METHOD(counter_sale, "late order: is booked if its items are still the
     auto id = std::exchange(order.reservation, fresh_id<reservation_id>());
     CHECK(get<reservation_reply>(session_of("ann"), order).reservation == id);
   }
-  SECTION("not if somebody else has them") {
-    sells("bob", order.late_items);
+  SECTION("not if somebody else has them, nor by a copy that arrives after their return") {
+    auto other = sells("bob", order.late_items);
+    CHECK(refused(session_of("ann"), order) == errc::seat_not_available);
+    refund("bob", other, order.late_items);
+    order.reservation = fresh_id<reservation_id>();
     CHECK(refused(session_of("ann"), order) == errc::seat_not_available);
   }
   SECTION("not at another price") {

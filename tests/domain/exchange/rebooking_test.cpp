@@ -83,14 +83,34 @@ TEST_CASE_METHOD(upgrade, "rebooking: a seat makes room under the limit only onc
 
 TEST_CASE_METHOD(upgrade, "rebooking: if the new area is cancelled during the payment, the old seat stays",
                  "[domain][rebooking]") {
-  auto id = book("ann", holds_instead({one(art)}), false);
+  file.limit_per_user = 2;
+  apply();
+  auto id = book("ann", holds_instead({one(art), one(floor)}), false);
   settle("ann", charge_step::authorise, charge_outcome::done);
   get<done>(queue, cancel_area{"art", "ill", "root", "r1"});
   settle("ann", charge_step::capture, charge_outcome::done);
   settles();
   CHECK(old_state() == reservation_state::confirmed);
-  CHECK(booking("ann", id).state == reservation_state::refund_pending);
-  CHECK(board().rebookings_failed == 0);
+  CHECK(booked("ann", id) == parts{one(floor)});
+  CHECK(saga(id).failure == "EVENT_CLOSED");
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: a hold that loses an area ends", "[domain][rebooking]") {
+  file.limit_per_user = 2;
+  apply();
+  holds_instead({one(art), one(floor)});
+  get<done>(queue, cancel_area{"art", "ill", "root", "r1"});
+  settles();
+  CHECK(of("ann").state().holds.empty());
+}
+
+TEST_CASE_METHOD(upgrade, "rebooking: of two that replace the same items, the second fails", "[domain][rebooking]") {
+  for (const char* failure : {"", "ITEM_NOT_OWNED"}) {
+    run(queue, replace_items{fresh_id<reservation_id>(), {2}, {old, number, {seats(2, {0})}}});
+    auto answer = std::ranges::find(notes, entity_ref::of_event({2}), &note::to);
+    CHECK(std::get<replacement_settled>(answer->body).failure == failure);
+    notes.clear();
+  }
 }
 
 TEST_CASE_METHOD(upgrade, "rebooking: if the old seat is gone, both stand until an operator resolves it",

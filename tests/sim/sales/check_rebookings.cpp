@@ -57,8 +57,9 @@ void rebooking_checker::on(const entry_stamp& at, event_number event, const doma
             : f.what == "rebooking_failed" ? rebooking_state::failed
                                            : rebooking_state::resolved;
   run_.counts[deed::rebooking_failed] += s.state == rebooking_state::failed ? 1 : 0;
-  if (s.state == rebooking_state::done && !s.has_returned && !money_.find(s.old.reservation)->is_cancelled)
-    return fail(at, event, f.reservation, "is said to be done, but the buyer still has the old items");
+  if (s.state == rebooking_state::done && !s.has_returned &&
+      (s.old.is_paid_out || !money_.find(s.old.reservation)->is_cancelled))
+    return fail(at, event, f.reservation, "is said to be done, but has neither returned nor refunded the old items");
   if (s.state == rebooking_state::failed && s.has_returned && f.detail != code_of(errc::timed_out))
     fail(at, event, f.reservation, "is said to have failed, but the old items are returned");
 }

@@ -66,6 +66,27 @@ void write_replaces(json::json_writer& w, admin_api& api, const booking_argument
   w.end_object();
 }
 
+void print_booking(const admin_api& api, const json::document& booking) {
+  print_reservation(booking);
+  if (const auto* sale = booking.find("boxOffice");
+      sale != nullptr && sale->find("overrides") != nullptr && sale->find("reason") == nullptr)
+    say("sluicectl: the audit log has no reason for this override; next time, give --reason");
+  auto page = text_in(booking, "ticketsUrl");
+  put_line("\nThe guest's page, with the tickets: " + (page.starts_with('/') ? api.address().text() : "") +
+           printable(page));
+}
+
+void require_replaced(const json::document& booking) {
+  const auto* old = booking.find("replaces");
+  auto state = old != nullptr ? text_in(*old, "state") : "";
+  auto advice = "; pay out nothing before you have checked `sluicectl reservation show " +
+                (old != nullptr ? printable(text_in(*old, "reservationId")) : "") + "`";
+  if (state == "FAILED")
+    throw failure{exit_code::refused, "the new booking stands, but the old items could not be returned" + advice};
+  if (state == "PENDING")
+    say("sluicectl: the new booking stands, and the old items are still being returned" + advice);
+}
+
 void create_booking(const settings& s, const booking_arguments& a) {
   if (a.items.empty() && a.best == 0)
     throw failure{exit_code::usage, "name what to book with --items, --best or both"};
@@ -92,15 +113,8 @@ void create_booking(const settings& s, const booking_arguments& a) {
       s, api, {"reservation create --replaces", "/admin/v1/events/" + a.event + "/reservations", body, asks}, a.change);
   if (!told)
     return;
-  if (s.json)
-    return put_line(told->text);
-  print_reservation(told->body);
-  if (const auto* sale = told->body.find("boxOffice");
-      sale != nullptr && sale->find("overrides") != nullptr && sale->find("reason") == nullptr)
-    say("sluicectl: the audit log has no reason for this override; next time, give --reason");
-  auto page = text_in(told->body, "ticketsUrl");
-  put_line("\nThe guest's page, with the tickets: " + (page.starts_with('/') ? api.address().text() : "") +
-           printable(page));
+  s.json ? put_line(told->text) : print_booking(api, told->body);
+  require_replaced(told->body);
 }
 
 void add_best_options(CLI::App& create, booking_arguments& a, const CLI::Validator& is_id) {

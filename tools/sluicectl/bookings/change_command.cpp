@@ -35,9 +35,10 @@ std::string previewed_items(const json::document& preview, std::string_view name
   std::string text;
   for (const auto& item : list_in(preview, name)) {
     text.append(text.empty() ? "" : "; ");
-    text += item.find("seat") == nullptr ? text_in(item, "name") + " × " + figure_in(item, "quantity")
-                                         : text_in(item, "place") + ", row " + text_in(item, "row") + ", seat " +
-                                               text_in(item, "number") + " [" + text_in(item, "seat") + "]";
+    text += item.find("seat") == nullptr
+                ? text_in(item, "name") + " [" + text_in(item, "area") + "] × " + figure_in(item, "quantity")
+                : text_in(item, "place") + ", row " + text_in(item, "row") + ", seat " + text_in(item, "number") +
+                      " [" + text_in(item, "seat") + "]";
     if (auto type = text_in(item, "ticketTypeName"); !type.empty())
       text.append(" (").append(type).append(")");
   }
@@ -81,7 +82,8 @@ std::string preview_text(const json::document& preview, const change_options& op
   if (auto given = previewed_items(preview, "gives"); !given.empty()) {
     line("returns", given);
     line("", std::string{"these tickets stop being valid; "} +
-                 (options.keeps_off_sale ? "they stay off sale" : "they go to the waiting list, or back on sale"));
+                 (options.keeps_off_sale ? "they stay off sale"
+                                         : "within the capacity, they go to the waiting list or on sale"));
     line("", flag_in(preview, "voidsCheckIn") ? "one of them is checked in" : "");
     line("keeps",
          flag_in(preview, "cancels") ? "nothing: the booking is cancelled" : previewed_items(preview, "keeps"));
@@ -141,11 +143,25 @@ std::string override_advice(admin_api& api, const change_request& request, const
   }
 }
 
+/// A repeat may have none, since the first attempt has changed the booking.
+std::optional<admin_api::answer> preview_to_confirm(admin_api& api, const change_request& request,
+                                                    const change_options& options) {
+  try {
+    return try_preview(api, request.path, body_of_change(request, options, {}));
+  } catch (const failure& why) {
+    if (options.idempotency_key.empty() || why.is_temporary())
+      throw;
+    return std::nullopt;
+  }
+}
+
 } // namespace
 
 void add_preview_options(CLI::App& command, change_options& to, const std::string& effect) {
   command.add_flag("--dry-run", to.is_dry_run, "Show the seats, the money and who is told, and change nothing");
-  command.add_option("--expect", to.expect, "Do only exactly what the dry run that printed this code showed")
+  command
+      .add_option("--expect", to.expect,
+                  "Do only exactly what the dry run that printed this code showed, without asking")
       ->type_name("CODE");
   command
       .add_option("--idempotency-key", to.idempotency_key,
@@ -178,9 +194,8 @@ std::optional<admin_api::answer> try_preview(admin_api& api, const std::string& 
 
 std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, const change_request& request,
                                             const change_options& options) {
-  auto body = body_of_change(request, options, {});
   if (options.is_dry_run) {
-    auto preview = api.send(verb::post, request.path + "/preview", body, "previewing");
+    auto preview = api.send(verb::post, request.path + "/preview", body_of_change(request, options, {}), "previewing");
     auto flags = missing_overrides(preview.body, options);
     put_line(s.json ? preview.text
                     : request.heading + "This would do the following:\n" + preview_text(preview.body, options) +
@@ -189,18 +204,18 @@ std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, c
     return std::nullopt;
   }
   auto expect = options.expect;
-  if (request.asks) {
-    std::string question = request.heading + "It cannot be undone.";
-    // A repeat has no preview, since the first attempt may have changed the booking.
-    bool may_preview = is_interactive() && options.idempotency_key.empty() && expect.empty();
-    if (auto preview = may_preview ? try_preview(api, request.path, body) : std::nullopt) {
-      question = request.heading + "This does the following:\n" + preview_text(preview->body, options);
+  if (request.asks && expect.empty()) {
+    std::string question = request.heading;
+    if (auto preview = is_interactive() ? preview_to_confirm(api, request, options) : std::nullopt) {
+      question += "This does the following:\n" + preview_text(preview->body, options);
       if (auto flags = missing_overrides(preview->body, options); !flags.empty())
-        throw failure{exit_code::refused, "nothing was done; to do it anyway, add " + flags};
-      question += "It cannot be undone.";
+        throw failure{exit_code::refused, "nothing was done, since this needs the overrides " +
+                                              texts_in(preview->body, "overrides") + "; to do it anyway, add " + flags};
       expect = text_in(preview->body, "expect");
     }
-    confirm(request.command, question, "yes");
+    if (!options.idempotency_key.empty())
+      question += "If the same command was run with this key before, nothing more is done.\n";
+    confirm(request.command, question + "It cannot be undone.", "yes");
   }
   auto key = options.idempotency_key.empty() ? hex(crypto::random_bytes<12>()) : options.idempotency_key;
   api.set_idempotency_key(key);

@@ -186,8 +186,9 @@ void print_reservation(const json::document& r) {
     row("booked because", printable(text_in(*sale, "reason")));
   }
   if (const auto* old = r.find("replaces"))
-    row("replaces",
-        printable(text_in(*old, "reservationId") + ": " + text_in(*old, "state") + " " + text_in(*old, "failure")));
+    row("replaces", printable(text_in(*old, "reservationId") + ", for a refund of " +
+                              money(number_in(*old, "refund"), text_in(*old, "currency")) + ": " +
+                              text_in(*old, "state") + " " + text_in(*old, "failure")));
   text("account", "account");
   text("mode", "mode");
   text(sale != nullptr ? "receipt or invoice" : "shop's order", "orderId");
@@ -339,7 +340,7 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   api.set_idempotency_key(hex(crypto::random_bytes<12>())); // tells a repeat from a colleague's payout
   report_refund(s, api,
                 post_with_retries(api, path + "/refunds/" + a.subject.substr(hyphen + 1) + "/resolve", f.json(),
-                                  "it is safe to repeat the command"),
+                                  "it is safe to repeat the command; a payout that was recorded then names your key"),
                 a.wait_seconds);
 }
 
@@ -370,8 +371,9 @@ void list_refunds(const settings& s, const refund_arguments& a) {
     return;
   shown->size() > 0 ? shown->print() : put_line(a.state == "owed" ? "no money is owed" : "no refund matches");
   for (const auto& [currency, amount] : owed)
-    put_line("money owed: " + printable(money(amount, currency)) +
-             "; settle it with `sluicectl refund retry` or `sluicectl refund resolve`");
+    put_line(
+        "money owed: " + printable(money(amount, currency)) +
+        "; record a payout with `sluicectl refund resolve`, or send a failed refund again with `sluicectl refund retry`");
 }
 
 } // namespace sluice::ctl

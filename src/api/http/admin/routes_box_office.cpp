@@ -15,6 +15,8 @@
 
 #include <algorithm>
 
+#include <boost/asio/steady_timer.hpp>
+
 namespace sluice::http::routes {
 
 namespace {
@@ -114,6 +116,24 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
   b.answer_json(c, 201, std::move(text));
 }
 
+/// The clerk must know whether the old items were returned before paying out their refund. That usually takes milliseconds.
+void answer_once_replaced(bridge& b, const call_ptr& c, const std::string& user,
+                          const domain::reservation_reply& booked, int tries = 50) {
+  constexpr milliseconds pause{100};
+  if (!booked.replaces || booked.replaces->state != domain::rebooking_state::pending || tries == 0)
+    return answer_booked(b, c, user, booked);
+  auto on_reply = [&b, c, user, booked, tries](const domain::reply& reply, log_index) {
+    const auto* now = std::get_if<domain::reservation_reply>(&reply);
+    answer_once_replaced(b, c, user, now != nullptr ? *now : booked, now != nullptr ? tries - 1 : 0);
+  };
+  auto timer = std::make_shared<asio::steady_timer>(b.context(), pause);
+  timer->async_wait([&b, timer, session = entity_ref::of_session(c->event->number(), user), id = booked.reservation,
+                     on_reply](const boost::system::error_code& why) {
+    if (!why)
+      b.partitions().ask(session, domain::ask_reservation{id}, on_reply);
+  });
+}
+
 /// `old`: the preview of the return that the booking causes, if it replaces another. One `expect` covers both.
 void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::string old = {},
                      std::uint64_t old_fingerprint = 0) {
@@ -121,13 +141,15 @@ void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::s
   if (command.change.expected)
     *command.change.expected ^= old_fingerprint;
   auto email = command.contact.email;
-  if (is_preview(c))
-    command.contact = {}; // the log has no need of it
+  if (is_preview(c)) {
+    command.contact = {};                // the log has no need of it
+    command.sale.ignores_limits = false; // so that it names the rule that is broken
+  }
   auto on_reply = [&b, c, user = booking.user, email, old, old_fingerprint](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
     if (const auto* booked = std::get_if<domain::reservation_reply>(&reply))
-      return answer_booked(b, c, user, *booked);
+      return answer_once_replaced(b, c, user, *booked);
     auto preview = std::get<domain::change_preview>(reply);
     preview.email = email;
     std::string text;
@@ -178,7 +200,7 @@ private:
   void on_earlier_attempt(const domain::reply& reply) {
     if (const auto* made = std::get_if<domain::reservation_reply>(&reply))
       return made->replaces && made->replaces->old.reservation == request_.old.reservation
-                 ? answer_booked(b_, c_, booking_.user, *made)
+                 ? answer_once_replaced(b_, c_, booking_.user, *made)
                  : b_.fail(c_, errc::idempotency_key_reused, "the key was used for another booking of this event");
     if (const auto& why = std::get<domain::refusal>(reply); why.why != errc::reservation_unknown)
       return b_.fail(c_, why);

@@ -88,6 +88,7 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
   auto parts = read_order_parts(*c->plan, *body, r, mistakes);
   r.read("amount", command.amount, 0, order_amount_max)
       .read("allSeats", command.all_seats)
+      .read("keepOffSale", command.change.keeps_off_sale)
       .read("reason", command.reason);
   if (command.reason.size() > domain::reason_max)
     r.fail("reason", "must be at most " + std::to_string(domain::reason_max) + " bytes");
@@ -99,7 +100,7 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
       amount != nullptr && amount->is == json::document::kind::null && mistakes.empty())
     r.fail("amount", "must be a number of minor units, or left out");
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, domain::accounts_level))
+  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return;
   if (!parts)
     return b.fail(c, parts.why());

@@ -126,12 +126,12 @@ void limit_recount::take(const domain::fact& f) {
                        b->seats[part.block] -= std::min<std::uint64_t>(b->seats[part.block], part.count());
                  },
                  [&](const domain::items_held& m) {
-                   if (!m.replaces.empty())
-                     exempt_.insert(m.hold);
+                   for (const auto& part : m.replaces)
+                     exempt_[m.hold] += part.count();
                  },
                  [&](const domain::items_exchanged& m) {
                    if (m.overrides.which.limits)
-                     exempt_.insert(m.hold);
+                     exempt_[m.hold] = no_limit;
                    if (auto* b = m.reservation ? booking_of(*m.reservation) : nullptr) {
                      b->seats = seats_by_block(m.parts);
                      b->last_limit = limits_.size() - 1;
@@ -193,8 +193,11 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   }
   seat_division division{std::move(room)};
   std::uint64_t over = 0;
-  for (const auto& [hold, b] : bookings_)
-    over += exempt_.contains(hold) ? 0 : division.add(b.made_in.people, live_seats(b));
+  for (const auto& [hold, b] : bookings_) {
+    auto exempt = exempt_.find(hold);
+    auto seats = live_seats(b);
+    over += division.add(b.made_in.people, seats - (exempt != exempt_.end() ? std::min(exempt->second, seats) : 0));
+  }
   return over;
 }
 

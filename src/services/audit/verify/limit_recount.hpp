@@ -53,7 +53,7 @@ private:
   std::map<hold_id, booking> bookings_;           // a hold keeps its visit when its payment is tried again
   std::map<reservation_id, hold_id> holds_;
   std::set<block_number> cancelled_;
-  std::set<hold_id> exempt_; // by an override, or because they replace other items
+  std::map<hold_id, std::uint64_t> exempt_; // so many seats: by an override, or because they replace others
 };
 
 } // namespace sluice::audit

@@ -40,8 +40,8 @@ private:
     std::string user; // empty: not known yet
     items has;
     std::int64_t stock = 0; // what the blocks hold or have sold under this id
-    bool is_exempt =
-        false; // an operator set the rules per buyer aside, or it replaces other items; only quotas count it
+    // An operator set the rules per buyer aside, or it replaces other items. Only quotas count it.
+    bool is_exempt = false;
   };
 
   struct acquisition {

@@ -1,7 +1,7 @@
 // Rebooking: an ordinary purchase that replaces items of an earlier booking, on another date or with dearer seats.
 import * as api from '../client/api.js';
 import { button, el } from '../ui/dom.js';
-import { clock, date, itemText, money, t } from '../ui/format.js';
+import { clock, date, itemText, money, t, tickets } from '../ui/format.js';
 import { countOf } from '../items.js';
 import { phase } from '../ui/problems.js';
 import { requestItems } from '../purchase/choice.js';
@@ -10,7 +10,7 @@ import * as store from '../client/store.js';
 /**
  * @typedef {import('../items.js').Item} Item
  * @typedef {import('../items.js').Sale} Sale
- * @typedef {{reservationId: string, bookingNumber: string, refund: number, currency: string, state?: string}} Replaces
+ * @typedef {{reservationId: string, bookingNumber: string, quantity: number, refund: number, currency: string, state?: string}} Replaces
  */
 
 /**
@@ -81,14 +81,12 @@ export function rebookingNote(event, onStop) {
 }
 
 /** @returns {string} what a hold or a booking does to the tickets that it replaces */
-export function replacesText(/** @type {Replaces} */ { bookingNumber, refund, currency, state }) {
-  const amount = money(refund, currency);
-  if (state === 'FAILED') return t`Your tickets of booking ${bookingNumber} could not be returned, so you have both bookings. Contact the organiser.`;
+export function replacesText(/** @type {Replaces} */ { bookingNumber, quantity, refund, currency, state }) {
+  const old = tickets(quantity);
+  if (state === 'FAILED') return t`We could not take back ${old} of booking ${bookingNumber}, so you have both bookings. Contact the organiser.`;
   if (state === 'RESOLVED') return '';
-  if (state === 'DONE') return refund ? t`This replaces your tickets of booking ${bookingNumber}. Their refund is ${amount}.` : t`This replaces your tickets of booking ${bookingNumber}.`;
-  return refund
-    ? t`Once this is booked, your tickets of booking ${bookingNumber} are returned, and ${amount} is refunded.`
-    : t`Once this is booked, your tickets of booking ${bookingNumber} are returned.`;
+  const returns = state === 'DONE' ? t`This replaces ${old} of booking ${bookingNumber}.` : t`Once this is booked, we take back ${old} of booking ${bookingNumber}.`;
+  return refund ? `${returns} ${t`Your refund: ${money(refund, currency)}`}` : returns;
 }
 
 /**

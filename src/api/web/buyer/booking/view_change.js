@@ -64,6 +64,7 @@ export async function mount(root, { id, signal, title }) {
    * @param {Refused} refused
    */
   async function propose(step, path, body, refused = showRefusal) {
+    if (draft.sent) return send(draft.sent.path, draft.sent.body, refused); // it may have taken effect
     if (!hasPreviews(event)) return send(path, body, refused);
     box.clear();
     const preview = await previewChange(id, path, { signal, token, body }).catch((problem) => void (signal.aborted || failed(problem, refused)));

@@ -19,7 +19,7 @@ export function visitChooser(event, options) {
     save: (choice) => store.update(id, { choice }),
     booked: () => [...keptItems(id), ...(store.journey(id).offered ?? [])],
     groups: () => store.journey(id).buyerGroups,
-    mayWait: Boolean(store.journey(id).admission),
+    mayWait: Boolean(store.journey(id).admission) && !store.rebooking(id), // an offer replaces nothing
   });
   const code = accessCode(event, options.signal, made.show);
   if (code) made.node.firstChild.append(code);

@@ -135,7 +135,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   );
   if (store.journey(id).over) box.show({ code: 'NOT_ADMITTED' });
   const mine = store.ticketsAt(id);
-  const isMost = event.limitPerUser > 0 && mine >= event.limitPerUser;
+  const isMost = event.limitPerUser > 0 && mine >= event.limitPerUser && !store.rebooking(id);
   const booked = mine
     ? el('p', {
         class: 'notice small',
@@ -244,7 +244,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
     if (comesToWait && !form.hidden && wasHidden && !document.prerendering) submit.click();
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
-    if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && !mine && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
+    if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
     wantsToBook = false;
     wasHidden = form.hidden || document.prerendering;
     table.show(a);

@@ -5,7 +5,7 @@ import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { eventHead, orderTable } from '../ui/parts.js';
 import { refundList } from '../booking/refund_list.js';
-import { headings } from '../booking/reservation_words.js';
+import { headings, stageOf, words } from '../booking/reservation_words.js';
 import * as store from '../client/store.js';
 import { loadTickets } from './calls.js';
 import { receiptList } from './downloads.js';
@@ -25,7 +25,9 @@ export async function mount(root, { id, rest: [key], signal, title }) {
     if (signal.aborted) return;
     wear(organiser);
     const isValid = order.state === 'CONFIRMED' && !cancelled;
-    const heading = headings[order.state === 'CONFIRMED' && cancelled ? 'CANCELLING' : order.state];
+    const known = /** @type {import('../booking/reservation_words.js').Circumstances} */ ({ eventCancelled: Boolean(cancelled) });
+    const stage = stageOf(order, known);
+    const heading = headings[stage];
     const isOwn = store.bookings().some((/** @type {{id: string}} */ booking) => booking.id === id);
     title(heading);
     root.classList.toggle('has-tickets', isValid && booked.tickets.length > 0);
@@ -37,6 +39,7 @@ export async function mount(root, { id, rest: [key], signal, title }) {
         { class: 'card booking-summary' },
         el('h2', { text: heading }),
         cancelled && el('p', { class: 'message', text: t`The organiser has cancelled this event.` }),
+        stage === 'PAYOUT_DUE' && el('p', { text: words(order, known) }),
         orderTable(order, event),
         refundList(order),
         el('p', { class: 'muted small' }, t`Booking number`, ' ', el('code', { text: order.bookingNumber ?? id }), booked.name && ` · ${booked.name}`),

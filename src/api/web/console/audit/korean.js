@@ -2,7 +2,7 @@
 export const korean = {
   'Time': '시각',
   'Erasure': '개인정보 삭제',
-  'By': '집계 기준',
+  'By': '처리자',
   'State': '상태',
   'Reason': '사유',
   'One customer': '고객 한 명',

@@ -1,6 +1,6 @@
 // The dialogs that refund, exchange, rebook and resend a booking.
 import { itemsOf } from '../../buyer/items.js';
-import { actions, api, button, confirmAction, el, field, moment, money, path, problemNote, toMinor } from '../frame/index.js';
+import { actions, api, button, confirmAction, el, field, inform, moment, money, note, path, problemNote, toMinor } from '../frame/index.js';
 import { book, paymentField } from './box_office.js';
 import { previewAndCommit, reasonField } from './change_dialog.js';
 import { Hall } from './hall.js';
@@ -79,11 +79,15 @@ export function refund(/** @type {Booking} */ booking) {
  */
 async function changeBooking(booking, change) {
   const check = () => requireAsShown(booking);
-  const answer = await previewAndCommit({ needsReason: true, check, ...change }).catch(async (problem) => {
-    if (problem.status >= 400 && problem.status < 500) await check(); // the likeliest cause
+  async function blameColleague(/** @type {any} */ problem) {
+    if ([409, 422].includes(problem.status) && problem.code !== 'PREVIEW_OUTDATED') await check(); // the likeliest cause
     throw problem;
-  });
+  }
+  /** @type {typeof change.commit} */
+  const commit = (terms, preview) => change.commit(terms, preview).catch(blameColleague);
+  const answer = await previewAndCommit({ ...change, needsReason: true, check, commit }).catch(blameColleague);
   if (!answer) throw new DOMException('The clerk went back', 'AbortError');
+  return answer;
 }
 
 /** @type {(task: (signal: AbortSignal) => Promise<unknown>) => Promise<unknown>} for a hall that is shown only in a dialog */
@@ -102,8 +106,9 @@ function givenItems(/** @type {ReturnType<typeof bookedItemFields>} */ fields) {
 export const exchange = (booking, eventId) =>
   whileOpen(async (signal) => {
     const hall = await Hall.open(eventId, signal);
+    hall.ownSeats = booking.items.flatMap((item) => item.seat ?? []);
     const give = bookedItemFields(t`Give back`, booking.items);
-    const take = stockFields(t`Take instead`, hall);
+    const take = stockFields(t`Take instead`, hall, give);
     const target = path`/reservations/${booking.reservationId}/exchange`;
     const post = postOnce();
     return confirmAction({
@@ -140,8 +145,10 @@ export const rebook = (booking, eventId) =>
     let shown = new AbortController();
     signal.addEventListener('abort', () => shown.abort());
     let hall = await Hall.open(eventId, shown.signal);
+    const give = bookedItemFields(t`Give back`, booking.items);
+    give.chooseAll();
     /** @type {ReturnType<typeof stockFields> | null} null while another date is loading */
-    let take = stockFields(t`Take instead`, hall);
+    let take = stockFields(t`Take instead`, hall, give);
     const stock = el('div', {}, take.node);
     async function change(/** @type {{target: HTMLSelectElement}} */ { target }) {
       shown.abort();
@@ -150,14 +157,12 @@ export const rebook = (booking, eventId) =>
       stock.replaceChildren(el('p', { class: 'muted', text: t`Loading…` }));
       try {
         hall = await Hall.open(target.value, own.signal);
-        take = stockFields(t`Take instead`, hall);
+        take = stockFields(t`Take instead`, hall, give);
         stock.replaceChildren(take.node);
       } catch (problem) {
         if (!own.signal.aborted) stock.replaceChildren(problemNote(problem));
       }
     }
-    const give = bookedItemFields(t`Give back`, booking.items);
-    give.chooseAll();
     const date = field(t`Date`, { name: 'date', options: await datesOf(hall.sale, signal), value: eventId, on: { change } });
     const post = postOnce();
     return confirmAction({
@@ -168,7 +173,11 @@ export const rebook = (booking, eventId) =>
       async run({ payment }) {
         const replaces = { reservationId: booking.reservationId, items: givenItems(give) };
         if (!take) throw new Error(t`Choose the new tickets.`);
-        await book(hall, { ...take.wanted(), payment, replaces }, post, (step) => changeBooking(booking, { ...step, title: t`Make this rebooking?`, confirm: t`Rebook` }));
+        /** @type {typeof previewAndCommit} */
+        const ask = (step) => changeBooking(booking, { ...step, title: t`Make this rebooking?`, confirm: t`Rebook` });
+        const made = await book(hall, { ...take.wanted(), payment, replaces }, post, ask);
+        if (made.replaces.state !== 'DONE')
+          await inform(t`The old tickets are not returned`, note(t`The new booking stands. Pay out nothing before you have checked the old one.`, 'warn'));
       },
       done: t`The new booking was made.`,
     });

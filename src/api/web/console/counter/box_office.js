@@ -1,6 +1,6 @@
 // An event's tab for booking at the box office, or for a guest.
 import { itemsOf } from '../../buyer/items.js';
-import { actionButton, actions, button, card, el, facts, field, figures, form, href, money, path, redraw } from '../frame/index.js';
+import { actionButton, actions, button, card, el, facts, field, figures, form, href, moment, money, path, redraw } from '../frame/index.js';
 import { previewAndCommit } from './change_dialog.js';
 import { Hall } from './hall.js';
 import { group, requestItems, stockFields } from './item_fields.js';
@@ -8,19 +8,19 @@ import { postOnce } from './once.js';
 import { showTickets } from './tickets.js';
 import { t } from './words.js';
 
-export function paymentField() {
-  const options = [
-    ['cash', t`Cash`],
-    ['terminal', t`Card terminal`],
-    ['invoice', t`Invoice`],
-    ['complimentary', t`Complimentary`],
-  ];
-  return field(t`Payment`, { name: 'payment', options, hint: t`Sluice records the payment; you take the money yourself.` });
-}
+const payments = new Map([
+  ['cash', t`Cash`],
+  ['terminal', t`Card terminal`],
+  ['invoice', t`Invoice`],
+  ['complimentary', t`Complimentary`],
+]);
+
+export const paymentField = () =>
+  field(t`Payment`, { name: 'payment', options: [...payments], hint: t`Sluice records the payment; you take the money yourself.` });
 
 /**
  * @param {Hall} hall
- * @param {import('./item_fields.js').Wanted & {replaces?: object} & Record<string, unknown>} body
+ * @param {import('./item_fields.js').Wanted & {payment: string, name?: string, replaces?: object}} body
  * @param {ReturnType<typeof postOnce>} post
  * @param {typeof previewAndCommit} [ask]
  * @returns {Promise<any>} what `ask` answers
@@ -33,7 +33,12 @@ export function book(hall, body, post, ask = previewAndCommit) {
     const replaces = body.replaces && { ...body.replaces, paidOut };
     return post(target, { ...body, ...previewed, ...terms, replaces }).catch((problem) => hall.rethrow(problem));
   }
-  return ask({ title: t`Book these tickets?`, confirm: t`Book`, target, body, commit }).catch((problem) => hall.rethrow(problem));
+  const details = [
+    [t`Date`, moment(hall.sale.startsAt, hall.sale.timeZone)],
+    [t`Name`, body.name],
+    [t`Payment`, payments.get(body.payment)],
+  ];
+  return ask({ title: t`Book these tickets?`, confirm: t`Book`, details, target, body, commit }).catch((problem) => hall.rethrow(problem));
 }
 
 /**

@@ -35,8 +35,11 @@ function noticeText(/** @type {Preview} */ { notice }) {
   return notice.email ? t`${notice.email}, by mail` : t`The customer, but Sluice has no address for them`;
 }
 
-/** @returns {import('../frame/parts.js').Content[]} */
-function outcome(/** @type {Preview} */ preview) {
+/**
+ * @param {Preview} preview
+ * @param {import('../frame/parts.js').Content[][]} details
+ */
+function outcome(preview, details) {
   const returned = preview.replaces ?? preview;
   const isBooking = preview.takes.length > 0 && !preview.gives.length;
   const items = (/** @type {Item[]} */ list) => list.length > 0 && itemsText(list);
@@ -44,6 +47,7 @@ function outcome(/** @type {Preview} */ preview) {
     facts([
       [t`Gives back`, items(returned.gives)],
       [t`Gets`, items(preview.takes)],
+      ...details,
       [t`Keeps`, items(returned.keeps)],
       [t`To pay`, isBooking && el('strong', { class: 'lead', text: money(preview.charge, preview.currency) })],
       [t`Refund`, (returned.refund > 0 || returned.gives.length > 0) && el('strong', { text: returned.refund > 0 ? refundText(returned) : t`None` })],
@@ -74,13 +78,14 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {string} change.confirm the button's text
  * @param {boolean} [change.danger]
  * @param {boolean} [change.needsReason] also without an override
+ * @param {import('../frame/parts.js').Content[][]} [change.details] of the request, which the preview does not repeat
  * @param {string} change.target of the commit
  * @param {object} change.body of the preview
  * @param {() => Promise<void>} [change.check] runs after the preview
  * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
  * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
  */
-export async function previewAndCommit({ title, confirm, danger, needsReason, target, body, check, commit }) {
+export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], target, body, check, commit }) {
   const preview = await previewOf(target, body);
   await check?.();
   const returned = preview?.replaces ?? preview;
@@ -95,7 +100,7 @@ export async function previewAndCommit({ title, confirm, danger, needsReason, ta
   let answer = null;
   await confirmAction({
     title,
-    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview)) : note(t`There is no preview until the cluster’s upgrade is complete.`, 'warn'),
+    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview, details)) : note(t`There is no preview until the cluster’s upgrade is complete.`, 'warn'),
     confirm,
     danger,
     fields,

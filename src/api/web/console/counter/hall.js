@@ -1,4 +1,5 @@
 // An event's stock as staff see it: the buyers' view, and what is kept off sale.
+import { byId } from '../../buyer/items.js';
 import { Plan } from '../../buyer/seats/plan.js';
 import { SeatMap } from '../../buyer/seats/seat_map.js';
 import { Stock } from '../../buyer/seats/stock.js';
@@ -39,6 +40,8 @@ export class Hall extends Stock {
     this.offSale = { seats: [], groups: [] };
     /** @type {Set<string>} the seats that are off sale, and that nobody has */
     this.houseSeats = new Set();
+    /** @type {string[]} in an exchange; they can be taken again, with another ticket type */
+    this.ownSeats = [];
   }
 
   async load() {
@@ -53,9 +56,21 @@ export class Hall extends Stock {
     this.takeState(state, plan);
   }
 
-  /** Whether staff can book, withhold or release the seat. */
-  isUnsold(/** @type {Seat} */ seat) {
-    return this.isAvailableAt(seat.index) || this.houseSeats.has(seat.id);
+  canChoose(/** @type {Seat} */ seat) {
+    return this.isAvailableAt(seat.index) || this.houseSeats.has(seat.id) || this.ownSeats.includes(seat.id);
+  }
+
+  /** As the list of bookings names the seat. */
+  shortNameOf(/** @type {Seat} */ { block, row, number }) {
+    const { place, name } = byId(this.sale.blocks, block) ?? {};
+    return `${place || name || block}-${row}-${number}`;
+  }
+
+  /** @returns {Seat | undefined} the seat with this id, or the only one with this short name */
+  called(/** @type {string} */ word) {
+    if (this.seat(word)) return this.seat(word);
+    const named = this.plan.seats.filter((seat) => word.endsWith(`-${seat.number}`) && this.shortNameOf(seat) === word);
+    return named.length === 1 ? named[0] : undefined;
   }
 
   nameOf(/** @type {string} */ id) {
@@ -68,8 +83,8 @@ export class Hall extends Stock {
    * @param {(seat: Seat) => void} toggle
    */
   map(chosen, toggle) {
-    const mark = (/** @type {Seat} */ seat) => chosen().includes(seat.id) && 'chosen';
-    return new SeatMap(this.sale, this, { signal: this.options.signal, mark, marked: chosen, toggle });
+    const mark = (/** @type {Seat} */ seat) => (chosen().includes(seat.id) ? 'chosen' : this.ownSeats.includes(seat.id) && 'own');
+    return new SeatMap(this.sale, this, { signal: this.options.signal, mark, marked: () => [...chosen(), ...this.ownSeats], toggle });
   }
 
   /**

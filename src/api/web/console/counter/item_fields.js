@@ -8,6 +8,7 @@ import { t } from './words.js';
  * @typedef {import('./item_words.js').Item} Item
  * @typedef {import('./hall.js').Hall} Hall
  * @typedef {{items: object[], best?: object}} Wanted as a request names it
+ * @typedef {() => (string | undefined)[]} GivenTypes one for each ticket that is given back; the new tickets have them by default
  */
 
 export const group = (/** @type {string} */ title, /** @type {Node[]} */ fields) =>
@@ -48,28 +49,38 @@ const typesIn = ({ sale }, category) =>
     .filter(({ prices }) => prices[category] !== undefined)
     .map(({ id, name, prices }) => [id, `${name || id} · ${money(prices[category], sale.currency)}`]);
 
-/** Seats on the map, each with its ticket type. */
-function particularSeats(/** @type {Hall} */ hall) {
-  /** @type {Map<string, string>} by seat id */
-  const typeOf = new Map();
+/**
+ * Seats on the map, each with its ticket type.
+ * @param {Hall} hall
+ * @param {GivenTypes} givenTypes
+ */
+function particularSeats(hall, givenTypes) {
+  /** @type {Map<string, string>} by seat id, where the clerk has chosen one */
+  const chosenTypes = new Map();
   const typeFields = el('div', { class: 'counter-types' });
-  const seats = seatField(hall, showTypes);
+  const seats = seatField(hall, update);
 
-  function showTypes() {
-    const fields = seats.seats().flatMap(({ id, category }) => {
+  const typed = () =>
+    seats.seats().map(({ id, category }, i) => {
       const options = typesIn(hall, category);
-      const change = (/** @type {{target: HTMLSelectElement}} */ { target }) => typeOf.set(id, target.value);
-      return options.length ? field(hall.nameOf(id), { name: `type-${id}`, options, value: typeOf.get(id), on: { change } }) : [];
+      return { id, options, type: chosenTypes.get(id) ?? (options.find(([type]) => type === givenTypes()[i]) ?? options[0])?.[0] };
+    });
+
+  function update() {
+    const fields = typed().flatMap(({ id, options, type }) => {
+      const change = (/** @type {{target: HTMLSelectElement}} */ { target }) => chosenTypes.set(id, target.value);
+      return options.length ? field(hall.nameOf(id), { name: `type-${id}`, options, value: type, on: { change } }) : [];
     });
     typeFields.replaceChildren(...fields);
   }
 
   return {
     nodes: [seats.node, typeFields],
+    update,
     /** @returns {Wanted} */
     wanted() {
       seats.check();
-      return { items: seats.seats().map(({ id, category }) => ({ seat: id, ticketType: typeOf.get(id) ?? typesIn(hall, category)[0]?.[0] })) };
+      return { items: typed().map(({ id, type }) => ({ seat: id, ticketType: type })) };
     },
   };
 }
@@ -77,15 +88,21 @@ function particularSeats(/** @type {Hall} */ hall) {
 /**
  * One field for each ticket type, since a family's order mixes them.
  * @param {Hall} hall
+ * @param {GivenTypes} givenTypes
  * @param {string} category
  * @param {string} [area] without it, the best seats of the category
  */
-function quantities(hall, category, area) {
+function quantities(hall, givenTypes, category, area) {
   const sold = typesIn(hall, category);
   const types = sold.length ? sold : [[]];
-  const nodes = types.map(([, name], i) => field(name ?? t`Quantity`, { name: `quantity-${i}`, type: 'number', min: 0, value: i === 0 ? 1 : 0 }));
+  const nodes = types.map(([, name], i) => field(name ?? t`Quantity`, { name: `quantity-${i}`, type: 'number', min: 0 }));
+  function update() {
+    const places = (givenTypes().length ? givenTypes() : [undefined]).map((given) => Math.max(types.findIndex(([type]) => type === given), 0));
+    nodes.forEach((node, i) => (node.querySelector('input').value = String(places.filter((place) => place === i).length)));
+  }
   return {
     nodes,
+    update,
     /** @returns {Wanted} */
     wanted() {
       const lines = types.map(([ticketType], i) => ({ ticketType, quantity: Number(nodes[i].querySelector('input').value) })).filter((line) => line.quantity > 0);
@@ -100,15 +117,17 @@ function quantities(hall, category, area) {
 /**
  * @param {string} title
  * @param {Hall} hall
+ * @param {ReturnType<typeof bookedItemFields>} [give]
  */
-export function stockFields(title, hall) {
+export function stockFields(title, hall, give) {
+  const givenTypes = () => give?.chosen().flatMap((item) => Array(item.quantity).fill(item.ticketType)) ?? [];
   const { categories, areas } = hall.sale;
-  const seats = hall.plan && particularSeats(hall);
+  const seats = hall.plan && particularSeats(hall, givenTypes);
   /** @type {[string, string, () => ReturnType<typeof quantities>][]} */
   const ways = [];
   if (seats) ways.push(['seats:', t`Particular seats`, () => seats]);
-  for (const { id, name } of categories) if (hall.plan?.categories.includes(id)) ways.push([`best:${id}`, t`Best available seats: ${name || id}`, () => quantities(hall, id)]);
-  for (const { id, name, category, cancelled } of areas) if (!cancelled) ways.push([`area:${id}`, name || id, () => quantities(hall, category, id)]);
+  for (const { id, name } of categories) if (hall.plan?.categories.includes(id)) ways.push([`best:${id}`, t`Best available seats: ${name || id}`, () => quantities(hall, givenTypes, id)]);
+  for (const { id, name, category, cancelled } of areas) if (!cancelled) ways.push([`area:${id}`, name && name !== id ? `${name} (${id})` : id, () => quantities(hall, givenTypes, category, id)]);
   if (!ways.length) throw new Error(t`This event has nothing to sell.`);
   const where = field(t`Where`, { name: 'where', options: ways.map(([value, text]) => [value, text]) });
   const select = where.querySelector('select');
@@ -117,8 +136,10 @@ export function stockFields(title, hall) {
   let shown;
   function showDetails() {
     shown = ways[select.selectedIndex][2]();
+    shown.update();
     details.replaceChildren(...shown.nodes);
   }
+  give?.node.addEventListener('input', () => shown.update());
   select.addEventListener('change', showDetails);
   showDetails();
   return { node: group(title, [where, details]), wanted: () => shown.wanted() };

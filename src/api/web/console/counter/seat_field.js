@@ -1,4 +1,4 @@
-// Chooses seats on the map. The choice is kept in a field of seat ids, where it can also be typed.
+// Chooses seats on the map. The choice is kept in a field, where it can also be typed.
 import { el, field, toast } from '../frame/index.js';
 import { t } from './words.js';
 
@@ -7,26 +7,37 @@ import { t } from './words.js';
  * @param {() => void} [onChange]
  */
 export function seatField(hall, onChange = () => {}) {
-  const typed = field(t`Seat ids`, {
+  const typed = field(t`Seats`, {
     name: 'seats',
-    hint: t`Choose seats on the map, or type their ids with commas between them. Seats that are kept off sale can be chosen too.`,
+    hint: t`Choose seats on the map, or type their ids or names with commas between them. Seats that are kept off sale can be chosen too.`,
   });
   const input = typed.querySelector('input');
-  const ids = () => [...new Set(input.value.match(/[^\s,;]+/g) ?? [])];
+  /** @type {{word: string, seat?: import('./hall.js').Seat}[]} */
+  let named = [];
+  const seats = () => [...new Set(named.flatMap(({ seat }) => seat ?? []))];
+  const ids = () => seats().map(({ id }) => id);
 
-  function set(/** @type {string[]} */ chosen) {
-    input.value = chosen.join(', ');
+  function set(/** @type {string[]} */ words) {
+    input.value = words.join(', ');
     changed();
   }
 
+  /** An id such as a UUID means nothing to a clerk. */
+  function wordFor(/** @type {import('./hall.js').Seat} */ seat) {
+    const name = hall.shortNameOf(seat);
+    return seat.id.endsWith(`-${seat.number}`) || /[,;]/.test(name) || hall.called(name) !== seat ? seat.id : name;
+  }
+
   function changed() {
+    const words = input.value.split(/[,;]/).flatMap((part) => (hall.called(part.trim()) ? part.trim() : part.split(/\s+/)));
+    named = words.filter(Boolean).map((word) => ({ word, seat: hall.called(word) }));
     map.paint();
     onChange();
   }
 
   const map = hall.map(ids, (seat) => {
-    if (ids().includes(seat.id)) set(ids().filter((id) => id !== seat.id));
-    else if (hall.isUnsold(seat)) set([...ids(), seat.id]);
+    if (ids().includes(seat.id)) set(named.filter((one) => one.seat?.id !== seat.id).map(({ word }) => word));
+    else if (hall.canChoose(seat)) set([...named.map(({ word }) => word), wordFor(seat)]);
     else toast(t`Not free: ${hall.nameOf(seat.id)}. Choose other seats.`);
   });
   input.addEventListener('input', changed);
@@ -35,10 +46,10 @@ export function seatField(hall, onChange = () => {}) {
     node: el('div', { class: 'stack' }, map.node, typed),
     clear: () => set([]),
     /** Without those that the hall does not have. */
-    seats: () => ids().flatMap((id) => hall.seat(id) ?? []),
+    seats,
     /** Throws unless the field names seats, and only seats. */
     check() {
-      const unknown = ids().filter((id) => !hall.seat(id));
+      const unknown = named.flatMap(({ word, seat }) => (seat ? [] : word));
       if (unknown.length) throw new Error(t`This event has no such seat: ${unknown.join(', ')}. Check the id, or choose the seat on the map.`);
       if (!ids().length) throw new Error(t`Name at least one seat.`);
     },
