@@ -28,13 +28,13 @@ class Changes(PageTest):
 
     def test_two_seats_for_one_are_shown_first_and_a_new_price_is_not_taken_unasked(self):
         self.sell(CONCERT)
-        self.browser.size(375, 740, True)
         booked = self.book("A-1-1", "A-1-2")
         self.browser.press("a", "Exchange or return")
         for seat in (1, 2):
             self.browser.press(".tick", f"seat {seat}")
         self.replace_by("L-1-1")
         self.browser.wait_text("Your refund: €136.00")
+        self.browser.size(375, 740, True)
         self.look("change-preview")
         self.assertEqual(len(self.booking(booked)["seats"]), 2)
         self.change(categories=[{**c, "price": 5000} if c["id"] == "balcony" else c for c in CONCERT["categories"]])

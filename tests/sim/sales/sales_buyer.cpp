@@ -22,8 +22,9 @@ void sales_buyer::begin() {
 
 void sales_buyer::act(const domain::placed_event& plan) {
   auto choice = dice_.below(100);
-  if (run_.level() >= domain::rebooking_level && user_.admission() && dice_.below(4) == 0) {
-    rebook(plan);
+  const auto* old = run_.level() >= domain::rebooking_level && user_.admission() ? some_booking({}) : nullptr;
+  if (old != nullptr && dice_.below(is_paid_outside(old->second.method) ? 10 : 2) == 0) {
+    rebook(plan, old->first, old->second);
   } else if (choice < 12) {
     hold_twice(plan);
   } else if (choice < 27) {
@@ -122,11 +123,7 @@ void sales_buyer::return_items(event_number event) {
 }
 
 /// For another date, a bridge first previews the return of the old items.
-void sales_buyer::rebook(const domain::placed_event& plan) {
-  const auto* chosen = some_booking({});
-  if (chosen == nullptr)
-    return;
-  const auto& [id, b] = *chosen;
+void sales_buyer::rebook(const domain::placed_event& plan, const reservation_id& id, const booking& b) {
   domain::request_hold wish{
       {fresh_key(), {dice_.next(), dice_.next()}}, *user_.admission(), {}, wishes_.some_items(plan, 1)};
   wishes_.vary_hold(wish, plan);
@@ -155,8 +152,30 @@ void sales_buyer::hold_replacement(event_number event, domain::request_hold wish
         if (const auto* h = o.as<domain::hold_reply>(); h != nullptr && run_.stormy) {
           user_.note_hold(*h);
           user_.pay_offer(h->hold, h->amount);
+          if (h->amount > 0 && dice_.coin())
+            have_cancelled(*h);
         }
       });
+}
+
+/// An operator cancels the new area or date while the buyer's payment is being captured.
+void sales_buyer::have_cancelled(const domain::hold_reply& hold) {
+  const auto* plan = checkers_.placed(hold.hold.event());
+  auto stage = checkers_.stock.stage_of(hold.hold);
+  if (plan == nullptr || !run_.stormy || !stage)
+    return;
+  if (stage != hold_stage::confirmed)
+    return run_.time.after(5 * ms, [this, hold] { have_cancelled(hold); });
+  auto area = std::ranges::find_if(hold.parts, &domain::priced_part::area);
+  auto key = user_.name() + fresh_key();
+  auto send = [&](const test::any_message& m) {
+    net_.call(
+        entity_ref::of_event(plan->number), [m] { return m; }, [](const outcome&) {});
+  };
+  if (area != hold.parts.end())
+    send(domain::cancel_area{plan->blocks.at(area->block.value - 1).id, "the lecturer is ill", "operator", key});
+  else
+    send(domain::cancel_event{"the singer is ill", "operator", key});
 }
 
 void sales_buyer::join_list(const domain::placed_event& plan) {

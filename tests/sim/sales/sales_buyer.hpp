@@ -22,7 +22,8 @@ private:
   void exchange_booking(const domain::placed_event& plan);
   void send_exchange(event_number event, const domain::exchange_items& wish);
   void return_items(event_number event);
-  void rebook(const domain::placed_event& plan);
+  void rebook(const domain::placed_event& plan, const reservation_id& id, const booking& b);
+  void have_cancelled(const domain::hold_reply& hold);
   void hold_replacement(event_number event, domain::request_hold wish);
   void join_list(const domain::placed_event& plan);
   void read_lists(event_number event);
