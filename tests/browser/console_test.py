@@ -131,7 +131,7 @@ class Events(ConsoleTest):
 
     def test_includes_come_with_the_file_or_after_it_and_a_colleagues_change_is_not_undone(self):
         self.open("/events/upload")
-        self.upload("include: parts/talk.yaml\n" + ONE_DATE)
+        self.upload("include: parts/talk.yaml\nid: parts\nname: Parts\n" + ONE_DATE)
         self.browser.wait_text("choose that file too")
         self.upload(TALK.format(id="parts", price=900), "talk.yaml")
         self.browser.wait_text("Would be created")

@@ -226,6 +226,7 @@ class University(SaleTest):
         self.add("CS102-B")
         self.in_both_languages("university-4-swap", ".weekday li.booked")
         self.browser.press(".basket button", "변경하기")
+        self.browser.press("button", "네, 교환합니다")
         self.at_step("booking")
         self.assertEqual(sorted(i["area"] for i in self.booked()), ["CS101-A", "CS102-B"])
 

@@ -112,8 +112,8 @@ class ThreeNodes(ClusterCase):
         next(node for node in cluster.nodes if "event.archived" in node.log_text()).kill()
         for at, user, live in moments:
             self.assertEqual(replayed(cluster.any(), "tour", at, user), live)
-        self.assertIn("buyer2", cluster.any().ctl("reservations", "tour", "--seat", "A-2-2").stdout)
-        self.assertIn("never had a seat", cluster.any().ctl("reservations", "tour", "--seat", "a-2-2").stderr)
+        self.assertIn("buyer2", cluster.any().ctl("reservations", "tour", "--seat", "a-2-2").stdout)
+        self.assertIn("never had a seat", cluster.any().ctl("reservations", "tour", "--seat", "A-2-99").stderr)
 
 
 if __name__ == "__main__":

@@ -48,7 +48,7 @@ class BoxOffice(Office):
         self.ctl("seats", "withhold", "gala", "A-1-1")
         order = ("reservation", "create", "gala", "--items", "A-1-1", "--best", "2", "--payment", "cash", "--name", "김민준",
                  "--email", "kim@example.org", "--reason", "walk-up", "--idempotency-key", "till-1")
-        self.assertIn("set offSale", self.ctl(*order, exits=1))
+        self.assertIn("add --off-sale", self.ctl(*order, exits=1))
         self.assertIn("the total is 150.00 EUR", self.ctl(*order, "--off-sale", "--amount", "100", exits=1))
         first = self.ctl(*order, "--off-sale")
         self.assertRegex(first, r"(?s)user +guest-\w+.*CONFIRMED.*150\.00 EUR.*payment +cash.*/#/tickets/")

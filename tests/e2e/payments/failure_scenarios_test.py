@@ -222,13 +222,14 @@ class Money(Case):
         cy.buy("A-1-2")
 
     def test_5_planted_mismatches_are_found_in_the_log(self):
-        node = self.start("spoiled", "--reconcile-every", "1s")
+        node = self.start("spoiled", "--reconcile-every", "1d")  # a check would archive the records before they are spoilt
         number = node.put_event(definition("show", rows=7, seats=11, area=10, price=99))["number"]
         Customer(node, "show").enter().buy("A-1-1")
         node.stop()
         # Block 1 has 78 seats instead of 77; a confirmed reservation cost 98 instead of 99.
         for bytes_, others in (("\x32\x04\x08\x01\x10\x4d", "\x32\x04\x08\x01\x10\x4e"), ("\x20\x02\x28\x01\x30\x63", "\x20\x02\x28\x01\x30\x62")):
             subprocess.run([PROGRAMS / "spoil-state", node.data, str(partition_of(number)), bytes_, others], check=True)
+        node.options = (*node.options[:-1], "1s")
         node.start()
         wait_for(lambda: "blocks are off sale" in warnings(node), 60, "it is found unasked", 0.2)
         self.assertEqual(facts(node, type="check.mismatch")[0]["data"]["stopped"], ["A"])

@@ -147,8 +147,8 @@ class Refunds(RefundCase):
         ann = Customer(self.node, "club").enter()
         booking = ann.await_state(ann.pay(ann.hold_area("floor", 3)), "CONFIRMED")["reservationId"]
         self.assertIn("needs confirmation", self.ctl("refund", "create", booking, "--reason", "ill", expect=2))
-        self.assertIn("what is left, 150.00 EUR", self.question_of("refund", "create", booking, "--reason", "ill"))
-        self.assertIn("at most 150.00 EUR", self.question_of("refund", "create", booking, "--area", "floor", "--quantity", "3", "--reason", "ill"))
+        self.assertRegex(self.question_of("refund", "create", booking, "--reason", "ill"), r"(?s)is cancelled.*refunds +150.00 EUR")
+        self.assertRegex(self.question_of("refund", "create", booking, "--area", "floor", "--quantity", "2", "--reason", "ill"), r"refunds +100.00 EUR")
         for places in (("--seat", "A-1-1"), ("--area", "floor", "--quantity", "4")):
             self.assertIn("does not have", self.ctl("refund", "create", booking, *places, "--reason", "ill", expect=1))
         for amount in ("19.505", "-5", "19.50 USD", ""):

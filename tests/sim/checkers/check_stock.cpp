@@ -74,6 +74,7 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
   itemized_[f.hold] = domain::wanted_of(f.parts);
   changes_[event].holds.insert(f.hold);
+  run_.counts[deed::booked_late] += f.purpose == domain::hold_purpose::booking && !asked_.hold(f.hold)->booking ? 1 : 0;
   auto replaced = items_in(f.replaces).size();
   if (asked_.hold(f.hold)->ignores_limits() || items_in(f.parts).size() <= replaced)
     changes_[event].got_bookings.insert(f.user);

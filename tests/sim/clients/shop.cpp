@@ -9,14 +9,23 @@ namespace sluice::simulation {
 void shop::check_out(const hold_id& hold, std::int64_t amount, const std::string& user) {
   order o{hold, user, "order-" + std::to_string(++orders_made_), amount};
   if (const auto* asked = checkers_.asked.hold(hold);
-      asked != nullptr && run_.level() >= domain::counter_level && orders_made_ % 2 == 0)
+      asked != nullptr && run_.level() >= domain::counter_level && orders_made_ % 8 != 0)
     o.items = asked->parts;
+  if (run_.stormy && !o.items.empty() &&
+      dice_.below(5) < 2) // the payment arrives at about the hold's end, and perhaps twice
+    for (auto copies = dice_.between(1, 2); copies > 0; --copies)
+      book(o, dice_.between(5, 12) * second);
+  else
+    begin_checkout(o);
+}
+
+void shop::begin_checkout(const order& o) {
   milliseconds window{dice_.between(2'000, 12'000)};
   if (dice_.below(4) == 0) // pinning the hold is optional
     return take_payment(o, window);
   send(
       o,
-      [this, hold, window] {
+      [this, hold = o.hold, window] {
         return domain::begin_external_checkout{hold, fresh_id(hold), window};
       },
       [this, o, window](const outcome&) { take_payment(o, window); });
@@ -34,8 +43,6 @@ void shop::take_payment(const order& o, milliseconds window) {
   if (choice < 13)
     return;
   auto takes = choice < 85 ? soon : (window.count() + dice_.between(-300, 2'000)) * ms;
-  if (!o.items.empty() && dice_.coin())
-    takes += dice_.between(2, 20) * second; // perhaps after the hold's end
   if (dice_.below(6) == 0) {
     auto wrong = o;
     if (dice_.coin())

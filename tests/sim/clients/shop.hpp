@@ -27,6 +27,7 @@ private:
     std::vector<domain::wanted_part> items = {}; // for the case that the hold has ended
   };
 
+  void begin_checkout(const order& o);
   void take_payment(const order& o, milliseconds window);
   void book(const order& o, micros after);
   void release(const order& o, micros after);

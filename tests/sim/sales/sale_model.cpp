@@ -58,7 +58,6 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
   a.overrides = asked->overrides;
   a.replaces = items_in(f.replaces);
   a.is_late_order = is_late_order;
-  run_.counts[deed::booked_late] += is_late_order ? 1 : 0;
   if (asked->booking) {
     a.source = domain::refund_source::admin;
     a.may_be_off_sale = asked->booking->takes_off_sale || a.overrides.off_sale;

@@ -206,7 +206,7 @@ std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, c
   auto expect = options.expect;
   if (request.asks && expect.empty()) {
     std::string question = request.heading;
-    if (auto preview = is_interactive() ? preview_to_confirm(api, request, options) : std::nullopt) {
+    if (auto preview = preview_to_confirm(api, request, options)) {
       question += "This does the following:\n" + preview_text(preview->body, options);
       if (auto flags = missing_overrides(preview->body, options); !flags.empty())
         throw failure{exit_code::refused, "nothing was done, since this needs the overrides " +

@@ -292,9 +292,8 @@ result<std::string> search_reservations(const archive& all, const views::plan_vi
   else if (!asked.user.empty())
     among = all.of_user(asked.user);
   if (!asked.place.empty() && !among)
-    return error{
-        errc::seat_unknown,
-        "the event never had a seat or area with this id or name; capitals count, and a seat's name is BLOCK-ROW-NUMBER"};
+    return error{errc::seat_unknown,
+                 "the event never had a seat or area with this id or name; a seat's name is BLOCK-ROW-NUMBER"};
   if (!asked.reference.empty()) {
     auto named = with_reference(all, asked.reference);
     std::erase_if(named, [&](auto number) { return among && !among->contains(number); });
