@@ -331,8 +331,8 @@ class Walk(Running):
     def example(self, method, path):
         return self.specification.operation(method, path)["requestBody"]["content"]["application/json"]["example"]
 
-    def send_example(self, path, expect, token=None, **changes):
-        return self.ask("POST", path, expect, {**self.example("POST", path), **changes}, token, **self.once())
+    def send_example(self, path, status, token=None, **changes):
+        return self.ask("POST", path, status, {**self.example("POST", path), **changes}, token, **self.once())
 
     def redirects(self):
         key = self.stack.key

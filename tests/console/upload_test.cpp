@@ -65,7 +65,7 @@ TEST_CASE("upload: the demo files are read, with those that they name", "[consol
   CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/include") && Contains("opera-house.yaml"));
   std::vector<json::document_error> mistakes;
   CHECK(http::convert_event_text("theatre.yaml", demo("theatre.yaml"), mistakes,
-                                 {{"opera-house.yaml", demo("opera-house.yaml")}})
+                                 {{"opera-house.yaml", demo("imported/opera-house.yaml")}})
             .is_series);
   CHECK(mistakes.empty());
   CHECK_THAT(first_mistake(talk + one_date + "organiser: {name: Us, logo: us.png}\n"),

@@ -64,7 +64,7 @@ const counter_clerk::known_booking* counter_clerk::some_booking() {
 }
 
 template <class Command>
-void counter_clerk::send(const entity_ref& to, Command command, network::handler done) {
+void counter_clerk::send(const entity_ref& to, Command command, const network::handler& done) {
   auto make = [this, command]() mutable {
     if constexpr (requires { command.hold; }) {
       auto id = *std::optional{command.reservation};
@@ -72,7 +72,7 @@ void counter_clerk::send(const entity_ref& to, Command command, network::handler
     }
     return command;
   };
-  net_.call(to, std::move(make), std::move(done));
+  net_.call(to, std::move(make), done);
 }
 
 /// Sometimes the clerk does not confirm the overrides that the preview names.

@@ -31,7 +31,7 @@ private:
   template <class Command>
   void preview_and_commit(const entity_ref& session, Command command);
   template <class Command>
-  void send(const entity_ref& to, Command command, network::handler done);
+  void send(const entity_ref& to, Command command, const network::handler& done);
   /// Of any event; null: there is none.
   const known_booking* some_booking();
 

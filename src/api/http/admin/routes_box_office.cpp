@@ -145,7 +145,8 @@ void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::s
     command.contact = {};                // the log has no need of it
     command.sale.ignores_limits = false; // so that it names the rule that is broken
   }
-  auto on_reply = [&b, c, user = booking.user, email, old, old_fingerprint](const domain::reply& reply, log_index) {
+  auto on_reply = [&b, c, user = booking.user, email, old = std::move(old), old_fingerprint](const domain::reply& reply,
+                                                                                             log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
     if (const auto* booked = std::get_if<domain::reservation_reply>(&reply))
