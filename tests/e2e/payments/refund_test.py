@@ -149,8 +149,8 @@ class Refunds(RefundCase):
         self.assertIn("needs confirmation", self.ctl("refund", "create", booking, "--reason", "ill", expect=2))
         self.assertRegex(self.question_of("refund", "create", booking, "--reason", "ill"), r"(?s)is cancelled.*refunds +150.00 EUR")
         self.assertRegex(self.question_of("refund", "create", booking, "--area", "floor", "--quantity", "2", "--reason", "ill"), r"refunds +100.00 EUR")
-        for places in (("--seat", "A-1-1"), ("--area", "floor", "--quantity", "4")):
-            self.assertIn("does not have", self.ctl("refund", "create", booking, *places, "--reason", "ill", expect=1))
+        for places, cause in ((("--seat", "A-1-1"), "has no seat A-1-1"), (("--area", "floor", "--quantity", "4"), "does not have")):
+            self.assertIn(cause, self.ctl("refund", "create", booking, *places, "--reason", "ill", expect=1))
         for amount in ("19.505", "-5", "19.50 USD", ""):
             self.assertIn("written like 19.50", self.refund(booking, "--amount", amount, expect=2))
         self.assertIn("REFUND_TOO_LARGE", self.refund(booking, "--amount", "150.01", expect=1))

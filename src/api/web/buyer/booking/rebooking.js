@@ -58,10 +58,10 @@ export function keptItems(/** @type {string} */ event) {
   const replaced = old?.event === event ? old.items.map((/** @type {Item} */ item) => ({ ...item, quantity: countOf([item]) })) : [];
   return store.itemsAt(event).flatMap((/** @type {Item} */ item) => {
     const same = replaced.find((one) => one.quantity > 0 && one.seat === item.seat && one.area === item.area && one.ticketType === item.ticketType);
-    if (!same) return item;
+    if (!same) return [item];
     const left = countOf([item]) - same.quantity;
     same.quantity = Math.max(-left, 0);
-    return left > 0 ? { ...item, quantity: left } : [];
+    return left > 0 ? [{ ...item, quantity: left }] : [];
   });
 }
 

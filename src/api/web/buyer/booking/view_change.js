@@ -149,7 +149,7 @@ export async function mount(root, { id, signal, title }) {
   }
 
   async function chooseDate() {
-    const dates = await otherDates(event, signal, rebook).catch((problem) => void (signal.aborted || box.show(problem)));
+    const dates = await otherDates(event, signal, (to) => rebook(to, undefined)).catch((problem) => void (signal.aborted || box.show(problem)));
     if (!dates) return;
     replacing.replaceChildren(el('section', { class: 'card' }, dates, el('div', { class: 'actions' }, button(t`Back`, pickAgain))));
     picking.replaceWith(replacing);

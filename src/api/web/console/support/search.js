@@ -128,6 +128,7 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     await load();
   }
 
+  /** @returns {Promise<void>} */
   async function find(/** @type {Search} */ search) {
     const own = showNext();
     results.replaceChildren();
