@@ -11,6 +11,7 @@
 #include "domain/replies.hpp"
 #include "domain/rules/rule_facts.hpp"
 #include "domain/seating/seating_messages.hpp"
+#include "domain/session/saved_selection.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/ticket_facts.hpp"
 #include "domain/waitlist/waitlist_facts.hpp"
@@ -205,13 +206,14 @@ struct reservation_moved {
   /// Of a cancelled reservation: its latest refund that Sluice was asked for, without `parts`.
   std::optional<refund_record> refund = std::nullopt;
   std::optional<box_office_sale> box_office = std::nullopt;
+  std::uint32_t link_generation = 0; // see `reservation`
 
   static constexpr std::uint32_t wire_number = 8;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency);
     f(9, m.parts)(10, m.method).unless(payment_account{}, 11, m.account).unless(provider_ref{}, 12, m.ref);
-    f(13, m.order_id)(14, m.restored)(15, m.refund)(215, m.box_office);
+    f(13, m.order_id)(14, m.restored)(15, m.refund)(215, m.box_office)(241, m.link_generation);
   }
 };
 
@@ -263,13 +265,14 @@ struct refund_moved {
   bool cancels = false;                              // the reservation is cancelled, by this refund or earlier
   std::string by = {};                               // these two of a resolution by an operator
   std::string note = {};
-  bool is_by_hand = false; // of a box office booking: the organiser returns the money
+  bool is_by_hand = false;           // of a box office booking: the organiser returns the money
+  std::uint32_t link_generation = 0; // see `reservation`
 
   static constexpr std::uint32_t wire_number = 18;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new)(6, m.before)(7, m.cancels)(8, m.by);
-    f(9, m.note)(215, m.is_by_hand);
+    f(9, m.note)(215, m.is_by_hand)(241, m.link_generation);
   }
 };
 
@@ -305,11 +308,13 @@ struct user_rescheduled {
   std::optional<reservation_id> reservation = std::nullopt; // a confirmed booking, if the start or the venue changed
   bool is_readmitted = false;                               // the change has undone check-ins of theirs
   bool is_checked_in = false;                               // they have a ticket that stays checked in
+  std::uint32_t link_generation = 0;                        // see `reservation`
 
   static constexpr std::uint32_t wire_number = 20;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation)(5, m.is_readmitted)(6, m.is_checked_in);
+    f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation)(5, m.is_readmitted)(6, m.is_checked_in)(241,
+                                                                                                     m.link_generation);
   }
 };
 
@@ -318,6 +323,6 @@ using fact = large_variant<
                  reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
                  visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted, items_held,
                  rules_defined, user_rescheduled, ticket_scanned, tickets_requested, contact_noted, off_sale_changed,
-                 items_exchanged, waiting_entry_moved, users_erased, holder_messaged>>;
+                 items_exchanged, waiting_entry_moved, users_erased, holder_messaged, selection_saved>>;
 
 } // namespace sluice::domain

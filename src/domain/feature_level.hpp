@@ -136,6 +136,10 @@ constexpr std::uint32_t announcements_level = 6;
 constexpr std::uint32_t counter_level = 6;
 /// A booking can replace items of another.
 constexpr std::uint32_t rebooking_level = 6;
+/// Logins and sign-outs, saved selections, staff, and keys with a scope, an expiry and a creator.
+constexpr std::uint32_t login_level = 6;
+/// A booking's link and codes can be replaced, and so can the secret that signs them.
+constexpr std::uint32_t reissue_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

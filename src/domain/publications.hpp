@@ -270,16 +270,6 @@ struct former_event {
   friend bool operator==(const former_event&, const former_event&) = default;
 };
 
-struct key_entry {
-  std::string name;
-  std::string hash;
-  key_role role{};
-
-  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.hash)(3, m.role); }
-
-  friend bool operator==(const key_entry&, const key_entry&) = default;
-};
-
 struct catalogue_update {
   bool founded = false;
   std::string cluster_id;
@@ -298,6 +288,12 @@ struct catalogue_update {
   std::vector<former_event> lost_events = {};
   std::string ticket_secret = {};
   erasure_ledger erasures = {};
+  ticket_secret_ring ticket_secrets = {};
+
+  /// The one that signs tickets and links. Empty: the catalogue's leader is of a version without tickets.
+  const std::string& newest_ticket_secret() const {
+    return ticket_secrets.newer.empty() ? ticket_secret : ticket_secrets.newer.front();
+  }
 
   static constexpr std::uint32_t wire_number = 6;
 
@@ -306,6 +302,7 @@ struct catalogue_update {
     f(8, m.replication)(9, m.feature_level)(10, m.bans)(11, m.former_events);
     f.fixed(12, m.sale_seed)(13, m.restored_at)(14, m.lost_events);
     f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
+    f.unless(ticket_secret_ring{}, 241, m.ticket_secrets);
   }
 
   friend bool operator==(const catalogue_update&, const catalogue_update&) = default;
@@ -331,7 +328,8 @@ struct ranking_update {
   friend bool operator==(const ranking_update&, const ranking_update&) = default;
 };
 
-using publication = large_variant<std::variant<board_update, block_update, event_placed, event_removed,
-                                               reservation_update, catalogue_update, ranking_update, tickets_drawn>>;
+using publication =
+    large_variant<std::variant<board_update, block_update, event_placed, event_removed, reservation_update,
+                               catalogue_update, ranking_update, tickets_drawn, sign_outs_update>>;
 
 } // namespace sluice::domain

@@ -147,8 +147,11 @@ struct booking_tickets {
   // For receipts; a leader of an older version sends neither.
   std::vector<priced_part> bought = {}; // the items as they were paid for; empty: those of `booking`
   wall_time confirmed{};                // zero: not known
+  std::uint32_t link_generation = 0;
 
-  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.tickets)(3, m.contact)(4, m.bought)(5, m.confirmed); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.booking)(2, m.tickets)(3, m.contact)(4, m.bought)(5, m.confirmed)(6, m.link_generation);
+  }
 
   friend bool operator==(const booking_tickets&, const booking_tickets&) = default;
 };

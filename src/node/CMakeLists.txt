@@ -1,4 +1,4 @@
-sluice_library(sluice_config SOURCES config/config*.cpp SPEED background HEADERS none LINKS sluice_abuse sluice_backup sluice_delivery sluice_gate)
+sluice_library(sluice_config SOURCES config/config*.cpp SPEED background HEADERS none LINKS sluice_abuse sluice_backup sluice_delivery sluice_gate sluice_login)
 sluice_library(sluice_node SPEED background HEADERS asio
   LINKS sluice_config sluice_admission sluice_alerts sluice_analytics sluice_control sluice_http sluice_privacy sluice_support
   PRIVATE_LINKS prometheus-cpp::core ${SLUICE_ALLOCATOR})

@@ -18,6 +18,7 @@
 #include "node/services/continuous_backup.hpp"
 #include "node/services/http_server.hpp"
 #include "node/services/inspection_service.hpp"
+#include "node/services/login_service.hpp"
 #include "node/services/payment_service.hpp"
 #include "node/services/sale_report_service.hpp"
 #include "platform/diagnosis/diagnose.hpp"
@@ -29,7 +30,9 @@
 #include "services/delivery/consumer_watch.hpp"
 #include "services/delivery/feed_reader.hpp"
 #include "services/delivery/feed_server.hpp"
+#include "services/login/webhook_mail_sender.hpp"
 #include "services/privacy/erasure_service.hpp"
+#include "services/support/buyer_service.hpp"
 #include "services/support/customer_service.hpp"
 
 #include <algorithm>
@@ -105,6 +108,9 @@ struct node::components {
       {models, pools, calls, event_feeds, indexes,
        [this](const std::string& account) { return peers.payments_away_since(account).has_value(); }}};
   support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds, pools}};
+  support::buyer_service buyers{indexes, calls, pools};
+  login_service logins{settings};
+  login::webhook_mail_sender link_mail{commands, who.seal_key, outbound_of(settings)};
   audit::audit_jobs audits{
       {folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds, payments.accounts(),
        job_actors.system(), pools, std::chrono::seconds{settings.reconcile_seconds}, feed_retention, leads, secrets,
@@ -199,7 +205,10 @@ void node::components::start() {
                  .feed = &feed,
                  .downloads = &pools.downloads,
                  .cards = &payments.cards(),
-                 .accounts = &payments.accounts()});
+                 .accounts = &payments.accounts(),
+                 .buyers = &buyers,
+                 .logins = logins.clients(),
+                 .mail = &link_mail});
   jobs.every(milliseconds{250}, "rate limits", [this](auto) { abuse.tick(); });
   jobs.every(std::chrono::seconds{1}, "audits and consumers", [this, has_started = false](auto) mutable {
     has_started = has_started || diagnosis::has_started(health.observe_readiness());
@@ -235,6 +244,8 @@ void node::components::stop() {
   erasures.stop();
   audits.stop();
   customers.stop();
+  buyers.stop();
+  logins.stop();
   timelines.stop();
   indexes.stop();
   feed.stop();

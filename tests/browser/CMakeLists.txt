@@ -10,6 +10,7 @@ foreach(file IN LISTS story_files)
   browser_test(${stories} page_test OPTIONS ${stories} TIMEOUT 900 SECONDS 45)
 endforeach()
 browser_test(payment_tests payments_test)
+browser_test(sign_in_tests sign_in_test)
 browser_test(suspension_tests suspension_test NEEDS sluiced-faulty)
 
 file(GLOB console_files CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" console*_test.py)

@@ -18,9 +18,8 @@ class Identity(PageTest):
     def assert_hidden(self, journey):
         self.browser.open(f"{self.stack.url}/#/booking/{journey['reservation']}")
         self.browser.find(".notice[role=alert]")
-        self.browser.open(self.stack.url + "/#/")
-        self.browser.find(".event")
-        self.assertNotIn(journey["reservation"], self.browser.run("return document.body.innerHTML"))
+        self.assertNotIn(journey["reservation"], self.browser.run("return JSON.stringify(localStorage)"))
+        self.assertNotIn(journey["token"], self.browser.run("return JSON.stringify(localStorage)"))
         self.assertEqual([r["state"] for r in self.stack.reservations(journey["token"])], ["CONFIRMED"])
 
     def test_a_link_wins_over_a_booking(self):
@@ -32,25 +31,31 @@ class Identity(PageTest):
         self.at_step("seats")
         self.assertTrue(bobs_link.endswith(self.journey()["token"]))
         self.assert_hidden(ann)
-        self.assertNotIn("earlier visit", self.browser.text("main"))  # only Ann's link leads to her booking
         self.browser.open(bobs_link)
         bob = self.book("A-2-10")
         self.browser.open(anns_link)
         self.browser.wait_text(self.stack.reservations(ann["token"])[0]["bookingNumber"])
         self.assert_hidden(bob)
 
-    def test_a_guest_can_return(self):
-        self.sell(CONCERT)
+    def test_a_guest_keeps_their_booking(self):
+        self.sell(CONCERT, limitPerUser=1)
         self.join("Ann")
-        ann = self.book("A-2-9")
+        self.book("A-2-9")
         self.browser.open(self.link_of("bob"))
-        self.at_step("seats")
-        self.assertEqual(self.browser.run("return ['visitor', 'receipt'].map((k) => localStorage.getItem(`sluice.${k}.${arguments[0]}`))",
-                                          self.event), [None, None])  # Bob cannot join again as Ann
-        self.assert_hidden(ann)
-        self.browser.press("button", "Return to the earlier visit")
-        self.browser.wait_text("Your booking is confirmed")
-        self.assertEqual(self.journey()["reservation"], ann["reservation"])
+        self.book("A-2-10")  # Ann's seat does not count against Bob's limit
+        self.browser.click("#account a")
+        self.browser.wait(lambda: len(self.browser.all("[data-kind=booking]")) == 2, "both bookings")
+
+    def test_what_version_0_3_has_hidden_is_removed_unless_it_is_the_guests(self):
+        self.sell(CONCERT)
+        tokens = {user: self.stack.join(self.event, user)["token"] for user in ("ann", "guest")}
+        self.browser.run("""localStorage.setItem('sluice.bookings', JSON.stringify(arguments[0]));
+                            localStorage.setItem(`sluice.others.${arguments[1]}`, '[{"user":"ann"},{"user":"guest","key":"k"}]')""",
+                         [{"id": user, "token": token, "hidden": True, "event": {"id": self.event}} for user, token in tokens.items()], self.event)
+        self.browser.reload()
+        self.wait_phase()
+        kept = self.browser.run("return JSON.stringify(localStorage)")
+        self.assertEqual([text in kept for text in (tokens["ann"], tokens["guest"], "sluice.others")], [False, True, False])
 
     def test_a_link_wins_over_a_place_in_line(self):
         self.sell(SMALL)

@@ -64,9 +64,8 @@ class Journey(PageTest):
         number = self.browser.text(".reservation-number code").replace("\n", "")
         self.assertEqual(number, mine[0]["bookingNumber"])
 
-        self.browser.press("a", "All events")
-        self.browser.find(".event")  # the list pushes the bookings down
-        self.browser.press(".own a", CONCERT["name"])
+        self.browser.press("#account a", "My bookings")
+        self.browser.press(".holdings a", "Show, change or cancel")
         self.browser.wait_text("Your booking is confirmed")
         self.no_complaints()
 
@@ -310,11 +309,13 @@ class Journey(PageTest):
         self.browser.wait_text("Your booking is confirmed")
         number = self.browser.text(".reservation-number code")
         self.browser.press("a", "All events")
-        self.browser.find(".event")  # the list pushes the bookings down, and so does the banner
+        self.browser.find(".event")
         self.browser.offline(True)
         try:
             self.browser.wait_text("You are offline", "#banner")
-            self.browser.press(".own a", CONCERT["name"])
+            self.browser.press("#account a", "My bookings")
+            self.browser.wait_text("This list may be incomplete")
+            self.browser.press(".holdings a", "Show, change or cancel")
             self.browser.wait_text("Your booking is confirmed")
             self.assertEqual(self.browser.text(".reservation-number code"), number)
             self.browser.wait_text("Row 6, seat 3")
@@ -334,8 +335,8 @@ class Journey(PageTest):
         self.browser.wait_text("Your refund is complete", seconds=20)
         self.look("10-refunded")
         self.assertEqual(self.stack.stats(self.event)["confirmed"], 0)
-        self.browser.press("a", "All events")
-        self.browser.wait_text("Cancelled", ".own")
+        self.browser.press("#account a", "My bookings")
+        self.browser.wait_text("Cancelled", ".holdings")
 
     def test_no_cancelling_after_the_deadline(self):
         self.sell(CONCERT)

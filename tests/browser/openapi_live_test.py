@@ -169,7 +169,8 @@ class Examples(Running):
                       "assignReservation", "resendOwnMail", "resendMail", "checkIn", "undoCheckIn",
                       "exchangeHold", "exchangeOwnReservation", "returnItems", "exchangeOrder", "exchangeReservation", "cancelArea",
                       "previewOwnExchange", "previewReturn", "previewExchange", "previewRefund", "previewAreaCancellation", "resolveRebooking",
-                      "checkInAtCounter", "undoCheckInAtCounter", "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount"}
+                      "checkInAtCounter", "undoCheckInAtCounter", "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount",
+                      "reissueTickets", "addStaff", "openMailLink", "requestMailLink", "saveSelection", "issueBuyerToken"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -198,6 +199,7 @@ class Walk(Running):
         self.exchanges()
         self.counter()
         self.tickets()
+        self.logins()
         self.mistakes()
         self.readers()
         self.reports()
@@ -205,7 +207,7 @@ class Walk(Running):
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
         text = (r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$"
-                r"|/order/log$|embed.js| /plain|/pdf$|/sales-receipt$")
+                r"|/start$|/callback$|/order/log$|embed.js| /plain|/pdf$|/sales-receipt$")
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 
@@ -455,7 +457,7 @@ class Walk(Running):
         self.assertTrue(self.ask("POST", "/admin/v1/customers/search", 200, {"query": booked}, key)["customers"])
         for route in ("history", "export"):
             self.assertTrue(self.ask("POST", f"/admin/v1/customers/{route}", 200, {"userId": "ada"}, key)["events"])
-        code = self.ask("GET", f"/api/v1/reservations/{booked}/tickets", 200, token=token)["tickets"][0]["qr"]
+        code = self.ask("GET", f"/api/v1/reservations/{booked}/tickets", 200, token=token)["tickets"][-1]["qr"]
         door = "/api/v1/door/events"
         self.send_example(door + "/gala/check-ins", 404, key)
         self.send_example(door + "/gala/check-ins", 200, key, code=code)
@@ -463,6 +465,27 @@ class Walk(Running):
         for path in (door, door + "/gala", f"/admin/v1/reservations/{booked}/tickets", "/admin/v1/events/gala/stats"):
             self.ask("GET", path, 200, token=key)
         self.send_example(door + "/gala/check-ins/undo", 200, key, code=code)
+        self.send_example(f"/admin/v1/reservations/{booked}/reissue", 204, key)
+        self.send_example(door + "/gala/check-ins", 409, key, code=code, scanId="third")
+        self.ask("GET", f"/admin/v1/reservations/{booked}/tickets", 200, token=key)
+        for action in ("rotate-ticket-secret", "retire-ticket-secrets"):
+            self.send_example(f"/admin/v1/cluster/actions/{action}", 204, key)
+
+    def logins(self):
+        key = self.stack.key
+        self.stack.put_event(**{**CONCERT, "id": "members", "identity": "keyed"})
+        token = self.send_example("/api/v1/events/members/buyer-token", 200, key)["token"]
+        self.ask("PUT", "/api/v1/events/members/selection", 204, self.example("put", "/api/v1/events/members/selection"), token)
+        tokens = [token, *(queued for _, queued in self.stack.inside)]
+        wait_for(lambda: any("selection" in own for own in self.ask("POST", "/api/v1/me/bookings", 200, {"tokens": tokens})["events"]), 10, "it is listed")
+        self.ask("POST", "/api/v1/me/sign-out", 204, {"tokens": [token]})
+        self.ask("GET", "/api/v1/reservations", 401, token=token)
+        for path in ("/api/v1/me", "/api/v1/logins", "/admin/v1/logins", "/admin/v1/staff"):
+            self.ask("GET", path, 200, token=key)
+        self.send_example("/api/v1/me/link", 204)
+        self.send_example("/api/v1/me/link/open", 401)
+        self.send_example("/admin/v1/staff", 422, key)
+        self.ask("DELETE", "/admin/v1/staff/nobody", 404, token=key)
 
     def lines(self, path):
         self.specification.operation("GET", path.split("?")[0])

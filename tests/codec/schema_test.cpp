@@ -96,14 +96,6 @@ struct sample {
   loaded_pieces pieces;
 };
 
-/// The catalogue lists keys in the form they are added in, without who asked for it.
-void as_listed(google::protobuf::RepeatedPtrField<proto::AddKey>& keys) {
-  for (auto& key : keys) {
-    key.clear_request_id();
-    key.clear_by();
-  }
-}
-
 /// Each alternative of a oneof, once with amounts above and once below zero.
 template <class Proto>
 void add_each(std::vector<sample>& to, const std::string& kind) {
@@ -123,9 +115,8 @@ void add_each(std::vector<sample>& to, const std::string& kind) {
           p.mutable_board_update()->set_gone_steps(1, 70'000);
         }
         if (p.has_catalogue_update())
-          as_listed(*p.mutable_catalogue_update()->mutable_keys());
-        for (int b = 0; p.has_event_placed() && b < 2; ++b)
-          p.mutable_event_placed()->mutable_event()->mutable_blocks(b)->set_number(static_cast<std::uint32_t>(b) + 1);
+          for (int b = 0; p.has_event_placed() && b < 2; ++b)
+            p.mutable_event_placed()->mutable_event()->mutable_blocks(b)->set_number(static_cast<std::uint32_t>(b) + 1);
         if (p.has_block_update())
           p.mutable_block_update()->set_statuses("\1\2");
       }
@@ -153,7 +144,6 @@ std::vector<sample> all_samples() {
   add("ranking", {{0, filled<proto::RankingRecord>().SerializeAsString()}});
   for (int answer = 0; answer < 10; ++answer) {
     auto record = filled<proto::CatalogueRecord>(answer);
-    as_listed(*record.mutable_keys());
     add("catalogue", {{0, record.SerializeAsString()}});
   }
 

@@ -50,12 +50,13 @@ struct searched_feed : test::written_feed {
 
   texts find(const std::string& text, std::uint32_t event = 0, std::vector<rpc::seat_ref> seats = {}) {
     REQUIRE(indexes.catch_up(partition, std::chrono::hours{1}));
-    return described(search.find({partition, text, {event}, std::move(seats)}, secret));
+    return described(search.find({partition, text, {event}, std::move(seats)}, catalogue));
   }
 
   texts find_part(const std::string& text, std::uint32_t event = 0) {
     REQUIRE(indexes.catch_up(partition, std::chrono::hours{1}));
-    return described(search.find({.partition = partition, .text = text, .event = {event}, .is_partial = true}, secret));
+    return described(
+        search.find({.partition = partition, .text = text, .event = {event}, .is_partial = true}, catalogue));
   }
 
   texts scan(const std::string& user, std::uint32_t event = 0) {
@@ -72,6 +73,7 @@ struct searched_feed : test::written_feed {
     return all;
   }
 
+  catalogue_update catalogue{.ticket_secret = std::string{secret}};
   indexing::follower indexes{{store, store}};
   support::partition_search search{store, indexes};
 };

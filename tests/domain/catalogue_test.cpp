@@ -66,6 +66,39 @@ TEST_CASE("catalogue: it is founded once, and keeps one admin key at least", "[d
   CHECK(refused(c, remove_key{"second"}) == last_one);
 }
 
+TEST_CASE("catalogue: an admin who is limited or expires cannot be the last one", "[domain][catalogue]") {
+  catalogue c;
+  feed(c, found_cluster{"one", "keys", "hash"});
+  auto terms = GENERATE(key_terms{.scope = {{"gala"}}}, key_terms{.expires = wall_time{} + 1h},
+                        key_terms{.staff = {"campus", "groups", "it"}});
+  feed(c, add_key{"second", "h", key_role::admin, {}, {}, terms});
+  CHECK(refused(c, remove_key{"admin"}).why == errc::action_not_allowed);
+}
+
+TEST_CASE("catalogue: the only ticket secret cannot be retired", "[domain][catalogue]") {
+  catalogue c;
+  CHECK(refused(c, change_ticket_secrets{{}, true}).why == errc::action_not_allowed);
+  feed(c, change_ticket_secrets{"second"});
+  feed(c, change_ticket_secrets{"third"});
+  feed(c, change_ticket_secrets{{}, true});
+  CHECK(c.state().ticket_secrets == ticket_secret_ring{{"third"}, true});
+}
+
+TEST_CASE("sign-outs: each is published once, kept beyond its login, and one person cannot fill the list",
+          "[domain][catalogue]") {
+  sign_out_list list;
+  wall_time now{1000h};
+  for (std::uint64_t id = 1; id <= sign_out_list::per_person_max; ++id)
+    REQUIRE(list.add({id, now + 1h, 7}, now));
+  CHECK(list.take_new().size() == sign_out_list::per_person_max);
+  CHECK(list.add({1, now + 1h, 7}, now));
+  CHECK(list.take_new().empty());
+  CHECK(list.add({900, now + 9h, 8}, now));
+  CHECK_FALSE(list.add({901, now + 9h, 7}, now + 1h + sign_out_list::margin - 1ms));
+  CHECK(list.add({901, now + 9h, 7}, now + 1h + sign_out_list::margin));
+  CHECK(list.all().at(0).logins.size() == 2);
+}
+
 TEST_CASE("catalogue: nodes hear at once of a key that comes or goes", "[domain][catalogue]") {
   catalogue c;
   feed(c, found_cluster{"one", "keys", "hash"});

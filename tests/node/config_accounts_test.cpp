@@ -44,7 +44,7 @@ payment_config parse(const std::string& text, written_payments written = {"127.0
   std::string data;
   app.add_option("--data", data);
   config_file file{app};
-  file.collect_accounts(written.accounts);
+  file.collect(payment_section(), written.accounts);
   std::istringstream in{text};
   file.from_config(in);
   return read_payments(written);
@@ -96,7 +96,7 @@ TEST_CASE("accounts: a section and a flag mean the same", "[node][config]") {
     CHECK_THAT(setting.second, !Contains("hidden"));
   from_flag.payment_provider = "http://" + from_file.payment_provider + "/";
   CHECK(shared_settings(from_file) == shared_settings(from_flag));
-  CHECK_THROWS_WITH(parse_account_flag("provider=toss"), Contains("must begin with the account's name"));
+  CHECK_THROWS_WITH(parse_account_flag("provider=toss"), Contains("must begin with a payment account's name"));
   CHECK_THROWS_WITH(parse_account_flag("a,secret=sk_live_hidden"), Contains("secret-file") && !Contains("hidden"));
 }
 

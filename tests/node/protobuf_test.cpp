@@ -2,6 +2,7 @@
 #include "base/core/feed_offset.hpp"
 #include "platform/history/stretch.hpp"
 #include "platform/rpc/budget_calls.hpp"
+#include "platform/rpc/buyers_calls.hpp"
 #include "platform/rpc/customers_calls.hpp"
 #include "platform/rpc/erasure_calls.hpp"
 #include "platform/rpc/rpc_channel.hpp"
@@ -59,6 +60,8 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   check.compare<decltype(rpc::calls::find_customers::body)>(proto::FindCustomersCall{});
   check.compare<rpc::calls::find_customers::answer>(proto::FindCustomersAnswer{});
   check.compare<decltype(rpc::calls::customer_history::body)>(proto::CustomerHistoryCall{});
+  check.compare<decltype(rpc::calls::read_buyers::body)>(proto::ReadBuyersCall{});
+  check.compare<rpc::calls::read_buyers::answer>(proto::ReadBuyersAnswer{});
   check.compare<decltype(rpc::calls::mentions::body)>(proto::MentionsCall{});
   check.compare<rpc::calls::mentions::answer>(proto::MentionsAnswer{});
   check.compare<decltype(rpc::calls::erasure_step::body)>(proto::ErasureStepCall{});

@@ -13,6 +13,7 @@
 #include "sim/clients/page_buyers.hpp"
 #include "sim/clients/refund_operator.hpp"
 #include "sim/clients/shop.hpp"
+#include "sim/clients/sign_out_client.hpp"
 #include "sim/clients/user_client.hpp"
 #include "sim/clock_faults.hpp"
 #include "sim/hosts/entry_packer.hpp"
@@ -32,6 +33,7 @@
 #include "sim/storms.hpp"
 
 #include <deque>
+#include <utility>
 
 namespace sluice::simulation {
 
@@ -104,6 +106,7 @@ private:
     guest_desk_.begin();
     clerks_.begin();
     door_.begin();
+    sign_outs_.begin();
   }
 
   /// Nobody visits it, so only its partition can make it follow a corrected clock.
@@ -188,6 +191,7 @@ private:
     if (!going())
       return;
     backups_.check_at_end();
+    sign_outs_.check(std::exchange(checkers_.signed_out, {}));
     std::size_t stopped = 0;
     for (auto& n : home_.nodes())
       n.stop_cleanly([&] { ++stopped; });
@@ -198,6 +202,7 @@ private:
     quiet_moment();
     last.everything_ended();
     bans_.check(checkers_.catalogue());
+    sign_outs_.check(checkers_.signed_out);
     last.replicas_agree();
     if (going())
       erasures_.check_disks();
@@ -250,6 +255,7 @@ private:
   counter_clerk clerks_{run_, checkers_, net_, operators_};
   erasure_operator erasures_{run_, checkers_, net_, home_};
   door_staff door_{run_, checkers_, net_};
+  sign_out_client sign_outs_{run_, net_};
   entry_faults entry_faults_{run_, checkers_, home_};
   backup_drill backups_{run_, checkers_, net_, home_};
   std::deque<user_client> users_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/http/node_services.hpp"
+#include "platform/rpc/buyers.hpp"
 #include "platform/rpc/customers.hpp"
 #include "support/fake_accounts.hpp"
 
@@ -102,6 +103,12 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
   void abuse_reports(std::size_t, std::function<void(std::vector<std::string>)> done) override { done({*reply}); }
 };
 
+struct fake_buyers final : rpc::buyers {
+  rpc::found_holdings reply;
+
+  void find(std::vector<std::string>, const std::string&, on_found done) override { done(reply); }
+};
+
 struct fake_customers final : rpc::customers {
   result<std::string> reply{std::string{"{}"}};
   rpc::customer_request last;
@@ -146,6 +153,7 @@ struct fake_services {
   fake_erasures erasures;
   fake_analytics analytics;
   fake_customers customers;
+  fake_buyers buyers;
   fake_health health;
   fake_cluster cluster;
   fake_documents documents;
@@ -159,6 +167,7 @@ struct fake_services {
     services.cluster = &cluster;
     services.reports = &documents;
     services.customers = &customers;
+    services.buyers = &buyers;
     services.erasures = &erasures;
     services.backups = &documents;
     services.inspection = &documents;

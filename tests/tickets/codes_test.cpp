@@ -1,6 +1,7 @@
 // Codes, short codes, booking keys and calendar files. tests/browser/ticket_stories.py reads the QR code with zbarimg.
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/publications.hpp"
 #include "formats/tickets/calendar.hpp"
 #include "formats/tickets/qr_code.hpp"
 #include "formats/tickets/ticket_codes.hpp"
@@ -72,9 +73,33 @@ TEST_CASE("codes: a short code names its queue entry, and has no confusable char
 TEST_CASE("codes: a booking's key opens no other booking", "[tickets]") {
   ticket_signer signer{"secret"};
   auto key = signer.booking_key_of(ticket_of(5).reservation);
-  CHECK(signer.opens(key, ticket_of(5).reservation));
-  CHECK_FALSE(signer.opens(key, ticket_of(6).reservation));
-  CHECK_FALSE(signer.opens("bk_", ticket_of(5).reservation));
+  CHECK(signer.generation_of(key, ticket_of(5).reservation) == 0u);
+  CHECK_FALSE(signer.generation_of(key, ticket_of(6).reservation));
+  CHECK_FALSE(signer.generation_of("bk_", ticket_of(5).reservation));
+}
+
+TEST_CASE("codes: no change to a replaced link gives the new one", "[tickets]") {
+  ticket_signer signer{"secret"};
+  auto id = ticket_of(5).reservation;
+  auto key = signer.booking_key_of(id, 1);
+  CHECK(signer.generation_of(key, id) == 1u);
+  for (std::size_t i = 0; i < key.size(); ++i)
+    for (char other : {key[i] == '2' ? '3' : '2', '!'})
+      REQUIRE_FALSE(signer.generation_of(std::string{key}.replace(i, 1, 1, other), id));
+}
+
+TEST_CASE("codes: the newest secret signs, and older ones verify until they are retired", "[tickets]") {
+  ticket_signer old{"first"};
+  domain::catalogue_update catalogue;
+  catalogue.ticket_secret = "first";
+  catalogue.ticket_secrets = {{"second"}, GENERATE(false, true)};
+  ticket_signer now{catalogue};
+  auto ticket = ticket_of(5);
+  bool is_kept = !catalogue.ticket_secrets.is_first_retired;
+  CHECK(now.code_of(ticket) == ticket_signer{"second"}.code_of(ticket));
+  CHECK(now.verify(old.code_of(ticket)).has_value() == is_kept);
+  CHECK(now.has_short_code(ticket, old.short_code_of(ticket)) == is_kept);
+  CHECK(now.generation_of(old.booking_key_of(ticket.reservation), ticket.reservation).has_value() == is_kept);
 }
 
 TEST_CASE("QR code: it has its quiet zone, and a text that does not fit gives none", "[tickets]") {

@@ -36,7 +36,7 @@ void abuse_filter::set_secrets(const auth::credentials& secrets) {
 }
 
 abuse::caller abuse_filter::caller_of(const call& c, std::string_view identity, domain::limited_call what) const {
-  abuse::caller who{c.event->number(), identity, {}, {}};
+  abuse::caller who{c.event ? c.event->number() : event_number{}, identity, {}, {}};
   if (!c.key_name.empty() && what != domain::limited_call::admin)
     return who; // a server: many users share its address and device
   who.address = net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
@@ -109,7 +109,7 @@ std::optional<net::response> abuse_filter::check(call& c, domain::limited_call w
   auto told = call_limits_->count(limits, who, counts);
   bool is_usual = views::is_only_built_in(limits);
   if ((counts || told.beyond != nullptr) && !is_usual)
-    c.limit_fields = std::move(told.fields);
+    c.extra_fields = std::move(told.fields);
   if (told.beyond == nullptr) {
     if (counts && !is_usual) {
       c.counted = what;
@@ -130,13 +130,11 @@ std::optional<net::response> abuse_filter::check(call& c, domain::limited_call w
 }
 
 bool abuse_filter::may_cause_mail(const call& c) {
-  using domain::identity_mode;
   constexpr std::uint32_t mails_per_hour = 60;
   if (!call_limits_)
     return true;
   // Users whom the organiser's site names count one by one, even if a whole campus shares an address.
-  auto identity = c.plan->definition().identity;
-  bool is_vouched = identity == identity_mode::keyed || identity == identity_mode::signed_;
+  bool is_vouched = c.plan && c.plan->definition().has_verified_users();
   auto who = caller_of(c, c.who.user, domain::limited_call::pay);
   who.event = {};
   auto per = is_vouched ? domain::limit_scope::identity : domain::limit_scope::address;

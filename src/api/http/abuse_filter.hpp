@@ -39,6 +39,7 @@ public:
   /// The response if the block list has the client's identity, device or address.
   std::optional<net::response> check_block_list(const call& c, const abuse::caller& who);
   /// Counts a mail to an address that the visitor chose, for all events together. False: the client has had its share.
+  /// The call needs no event.
   bool may_cause_mail(const call& c);
   /// Records one call in 64 in the statistics of the busiest addresses.
   void sample(const call& c);

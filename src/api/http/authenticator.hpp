@@ -1,8 +1,9 @@
-// Establishes who sends a request: an operator or server by API key, a visitor by token.
+// Establishes who sends a request: an operator or server by API key, staff by their login, a visitor by token.
 #pragma once
 
 #include "api/http/bridge_services.hpp"
 #include "api/http/call.hpp"
+#include "api/http/login/key_access.hpp"
 #include "api/http/route.hpp"
 #include "domain/replies.hpp"
 #include "platform/auth/admin_session.hpp"
@@ -22,7 +23,7 @@ public:
 
   void set_secrets(const auth::credentials& secrets);
 
-  /// False until the node knows the cluster's secrets. The five accessors below require them.
+  /// False until the node knows the cluster's secrets. The accessors below require them.
   bool has_secrets() const { return signers_ != nullptr; }
 
   auth::token_office& tokens() { return signers_->tokens; }
@@ -35,21 +36,37 @@ public:
 
   auth::session_cookie_signer& sessions() { return signers_->sessions; }
 
+  const auth::login_sealer& logins() const { return signers_->logins; }
+
+  /// It has neither expired nor been signed out.
+  bool is_live(const auth::login_ref& login) const;
+  /// Empty unless it is live.
+  std::optional<auth::login> open_login(auth::login_use use, std::string_view sealed) const;
+
+  /// The cookie that takes a login of staff from the provider's redirect to the console, which exchanges it for a session.
+  static constexpr std::string_view staff_login_cookie = "sluice_staff_login";
+
   /// The valid console session of a request that has no API key of its own.
   std::optional<auth::admin_session> session_of(const net::request& r) const;
-  /// The request's API key, or that of its session, if its role covers `needed`. A refused key is recorded, so
-  /// call this once for a request.
-  result<domain::key_entry> key_of(const net::request& r, domain::key_role needed) const;
-  /// The same check; on success it fills c.key_name and c.role.
-  [[nodiscard]] std::optional<error> authorise(call& c, domain::key_role needed) const;
+  /// Empty: the session is of a key.
+  std::optional<auth::login> login_of(const auth::admin_session& session) const;
+  /// Who sends the request, with the grants whose role covers `needed`. A refused key is recorded, so call this once for a
+  /// request.
+  result<principal> principal_of(const net::request& r, domain::key_role needed) const;
+  /// Also checks the scope of c.matched, and fills c.key_name, c.role and c.scope.
+  result<principal> authorise(call& c, domain::key_role needed) const;
 
   /// Verifies the visitor's token; on success it fills c.who and c.token. With `needs.event` the token must be for
   /// c.event, and c.who.ticket becomes the number that its owner has after a raffle.
   [[nodiscard]] std::optional<error> authenticate(call& c, const preconditions& needs);
-  /// The claims of a valid token for c.event, expired or not; empty without one.
+  /// Checks a token's signature and its login, but not its own times.
+  result<auth::claims> verify(std::string_view token);
+  /// The claims of a valid queue or admission token for c.event, expired or not; empty without one.
   std::optional<auth::claims> recognise(const call& c);
   /// The claims of a new queue token for c.event.
   auth::claims queue_claims(const call& c, const std::string& user, ticket_number ticket) const;
+  /// The claims of a buyer token, which ends with the login.
+  auth::claims buyer_claims(const views::plan_view& plan, const std::string& user, const auth::login_ref& login) const;
   /// The claims of an admission token for the visit of c.who.
   auth::claims admission_claims(const call& c, const domain::visit_reply& visit) const;
   /// True if the token was issued for an unproven user id, before the event began to require proof of identity.
@@ -65,10 +82,11 @@ private:
     auth::order_secrets order;
     auth::gate_seal gate;
     auth::session_cookie_signer sessions;
+    auth::login_sealer logins;
   };
 
-  /// The key that the request proves, whatever its role.
-  result<domain::key_entry> proven_key(const net::request& r) const;
+  /// Whatever its roles.
+  result<principal> proven_principal(const net::request& r) const;
   /// Counts and logs a refused key, whose name is empty unless it is known. True: the client has tried too many.
   bool record_refusal(const net::request& r, abuse::key_refusal why, const std::string& key_name = {}) const;
 

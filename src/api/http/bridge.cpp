@@ -2,8 +2,10 @@
 
 #include "actors/request_scope.hpp"
 #include "api/http/cors.hpp"
+#include "api/http/login/address_check.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/catalogue/catalogue.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 
@@ -38,8 +40,8 @@ net::body_terms bridge::terms_for(const net::request& r) {
   if (found == nullptr || found->body != body_kind::file)
     return usual(errc::body_too_large);
   if (found->role)
-    if (auto key = auth_.key_of(r, *found->role); !key)
-      return usual(key.why().code);
+    if (auto who = auth_.principal_of(r, *found->role); !who)
+      return usual(who.why().code);
   auto permit = services_.room_for_file(limits().files_max);
   if (!permit)
     return usual(errc::overloaded);
@@ -71,8 +73,8 @@ void bridge::handle(net::request& r, net::exchange reply) {
   c->is_logged = request_recorder::is_logged(*c);
   refresh_secrets();
   if (found.role) {
-    if (auto why = auth_.authorise(*c, *found.role))
-      return fail(c, *why);
+    if (!authorise(c, *found.role))
+      return;
     c->is_logged = request_recorder::is_logged(*c);
     if (!passes_admin_limits(c, found))
       return;
@@ -91,6 +93,12 @@ void bridge::run(const call_ptr& c, const route& r) {
   if (r.needs.token != token_need::none)
     if (auto why = auth_.authenticate(*c, r.needs))
       return fail(c, *why);
+  if (c->who.address.empty())
+    return run_handler(c, r);
+  check_address(*this, c, [this, c, &r] { run_handler(c, r); });
+}
+
+void bridge::run_handler(const call_ptr& c, const route& r) {
   if (r.needs.current && !is_current(c))
     return;
   if (!r.needs.limit || passes_limits(c, *r.needs.limit, c->who.user))
@@ -130,6 +138,26 @@ void bridge::refresh_secrets() {
 }
 
 // ---- checks ----------------------------------------------------------------------------------------------------------
+
+bool bridge::authorise(const call_ptr& c, domain::key_role needed) {
+  auto who = auth_.authorise(*c, needed);
+  if (!who) {
+    fail(c, who.why());
+    return false;
+  }
+  const auto& key = *who->best();
+  if (who->catalogue->feature_level < domain::login_level || !key.is_use_due(clock().wall()))
+    return true;
+  if (uses_reported_.size() > domain::catalogue::keys_max)
+    uses_reported_.clear();
+  // Requests keep coming until the catalogue is published, and for as long as it has no leader.
+  if (auto& next = uses_reported_[key.name]; next <= clock().steady()) {
+    next = clock().steady() + std::chrono::minutes{1};
+    requester_.propose(entity_ref::of_catalogue(), domain::note_key_use{key.name},
+                       [](const domain::reply&, log_index) {});
+  }
+  return true;
+}
 
 bool bridge::find_event(const call_ptr& c) {
   const auto& slug = c->parameters.front();
@@ -255,7 +283,7 @@ void bridge::answer(const call_ptr& c, net::response r) {
     filter_.uncount(*c);
   if (r.status < 400)
     r.field("X-Request-ID", c->request_id);
-  r.fields += c->limit_fields;
+  r.fields += c->extra_fields;
   if (r.cacheable || !c->req.origin.empty())
     r.fields += fields_for_origin(c);
   c->reply.answer(r);

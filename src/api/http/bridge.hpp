@@ -13,6 +13,7 @@
 #include "domain/replies.hpp"
 #include "platform/rpc/requester.hpp"
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -57,6 +58,8 @@ public:
 
   // ---- checks that a route's row cannot declare; if one fails, it answers the call and returns false ----
 
+  /// The request has a key or session with this role for the route's subject.
+  bool authorise(const call_ptr& c, domain::key_role needed);
   /// Fills c->event and c->plan from the first path parameter.
   bool find_event(const call_ptr& c);
   /// The node knows the cluster's secrets.
@@ -107,6 +110,7 @@ public:
 private:
   /// Checks the route's preconditions and calls its handler.
   void run(const call_ptr& c, const route& r);
+  void run_handler(const call_ptr& c, const route& r);
   bool passes_admin_limits(const call_ptr& c, const route& r);
   /// After IDEMPOTENCY_KEY_REUSED, asks whether the request's fingerprint under an older secret matches.
   rpc::requester::on_reply or_repeat(const call_ptr& c, rpc::requester::on_reply done);
@@ -122,7 +126,8 @@ private:
   abuse_filter filter_;
   long_polls polls_;
   std::shared_ptr<const auth::credentials> secrets_;
-  std::uint64_t secrets_seen_ = 0; // of secrets_changes
+  std::uint64_t secrets_seen_ = 0;                   // of secrets_changes
+  std::map<std::string, steady_time> uses_reported_; // by the key's name
   std::uint64_t requests_ = 0;
   std::uint64_t request_prefix_ = 0;
 };

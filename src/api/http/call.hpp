@@ -32,8 +32,9 @@ struct call {
   std::string token;                            // as sent
   std::string key_name;                         // set on routes that need a key
   domain::key_role role{};
+  domain::key_scope scope;                     // in which the key has the route's role
   std::string fingerprinted;                   // body and path, whose fingerprint goes with the Idempotency-Key
-  std::string limit_fields;                    // header lines added to any response, such as RateLimit
+  std::string extra_fields;                    // header lines added to any response, such as RateLimit
   std::optional<domain::limited_call> counted; // the kind of rate limit that counted it
   std::string counted_as;                      // the identity
   std::uint64_t counted_by = 0;                // call_limits::verdict::counted

@@ -71,7 +71,7 @@ void write_preview(json::json_writer& w, const views::plan_view& plan, const dom
   const auto& d = plan.definition();
   if (d.notices == domain::notice_languages::off || domain::is_restored_owner(user))
     return;
-  bool is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
+  bool is_vouched = d.has_verified_users();
   w.key("notice").begin_object();
   if (!preview.email.empty())
     w.field("email", preview.email);

@@ -44,7 +44,7 @@ std::optional<net::response> cors_preflight(const views::read_models& models, co
   allowed.status = 204;
   allowed.field("Access-Control-Allow-Origin", r.origin).field("Vary", "Origin");
   allowed.field("Access-Control-Allow-Credentials", "true"); // the response to the request itself decides
-  allowed.field("Access-Control-Allow-Methods", "GET, POST, DELETE").field("Access-Control-Max-Age", "600");
+  allowed.field("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE").field("Access-Control-Max-Age", "600");
   allowed.field("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-None-Match, Prefer, "
                                                 "X-Challenge, X-Device, X-Queue-Token, X-Request-ID, X-User-Token");
   return allowed;

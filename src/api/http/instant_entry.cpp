@@ -31,9 +31,9 @@ bool is_challenged(bridge& b, const call& c, const std::string& user) {
 }
 
 bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool counts) {
-  auto fields = c.limit_fields; // `check` replaces them
+  auto fields = c.extra_fields; // `check` replaces them
   bool passes = !b.filter().check(c, domain::limited_call::join, user, counts);
-  c.limit_fields = std::move(fields);
+  c.extra_fields = std::move(fields);
   return passes;
 }
 

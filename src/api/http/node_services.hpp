@@ -22,11 +22,17 @@ namespace sluice::delivery {
 class feed_port;
 } // namespace sluice::delivery
 
+namespace sluice::login {
+class mail_sender;
+class oidc_client;
+} // namespace sluice::login
+
 namespace sluice::payments {
 class account_directory;
 } // namespace sluice::payments
 
 namespace sluice::rpc {
+class buyers;
 class customers;
 } // namespace sluice::rpc
 
@@ -51,6 +57,9 @@ struct node_services {
   actors::task_queue* downloads = nullptr;         // null: files are written on the caller's thread
   actors::card_keeper* cards = nullptr;            // null: card numbers go into the log unchanged
   payments::account_directory* accounts = nullptr; // null: only the default account, as a test account
+  rpc::buyers* buyers = nullptr;
+  std::vector<login::oidc_client*> logins = {};
+  login::mail_sender* mail = nullptr;
 };
 
 } // namespace sluice::http

@@ -26,6 +26,8 @@ std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c
       b.fail(c, errc::reservation_unknown, "there is no such reservation to replace");
     return std::nullopt;
   }
+  if (!has_event(c->scope, *b.services().models.catalogue(), event))
+    return reject(b, c, {errc::forbidden, "this key is limited to other events than that of the replaced booking"});
   replacement_request request{{*id, event}, plan};
   auto& old = request.old;
   if (source == domain::refund_source::buyer || given.find("items") != nullptr)

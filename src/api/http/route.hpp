@@ -30,6 +30,7 @@ struct preconditions {
   std::optional<domain::limited_call> limit = std::nullopt; // counted for the token's user; needs event and token
   bool current = false;    // the route shows or relies on read models, which must not be stale; needs event
   bool for_offers = false; // where the event has waiting lists, any of its tokens will do, and the session decides
+  bool filters_by_scope = false; // the handler shows a limited key only what `call::scope` has; see `route_scope`
 };
 
 struct route {

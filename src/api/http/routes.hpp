@@ -44,13 +44,18 @@ std::vector<route> feed_routes();
 std::vector<route> consumer_routes();
 std::vector<route> letter_routes();
 std::vector<route> erasure_routes();
+std::vector<route> sign_in_routes();
+std::vector<route> me_routes();
+std::vector<route> my_booking_routes();
 std::vector<route> sale_routes(); // before event_routes, whose actions/{action} matches any word
 
 // Shared by several files:
 
 /// For a route whose first path parameter names an event.
 inline constexpr preconditions an_event{.event = true};
-/// The same for a route that shows the present state of the event's queue or stock.
+/// For a route that limited keys may call although its path names no event.
+inline constexpr preconditions within_scope{.filters_by_scope = true};
+/// `an_event`, for a route that shows the present state of the event's queue or stock.
 inline constexpr preconditions a_current_event{.event = true, .current = true};
 
 /// For an admitted visitor's command with an Idempotency-Key. An expired token is accepted, so that a retry still gets
@@ -64,6 +69,10 @@ inline std::nullopt_t reject(bridge& b, const call_ptr& c, const error& why) {
   b.fail(c, why);
   return std::nullopt;
 }
+
+/// Reads a JSON body with `fields`, and refuses unknown members. False: the call was answered.
+bool read_body(bridge& b, const call_ptr& c, bool may_be_absent,
+               const std::function<void(json::object_reader&)>& fields);
 
 /// The hold in the second path parameter, if it is one of c.event.
 result<hold_id> hold_in_path(const call& c);
@@ -91,6 +100,7 @@ struct joiner {
   std::string access_code;
   std::vector<std::string> groups; // by the claims of the signed identity
   bool claims_turn = false;        // claim the turn within the join, if it has come
+  auth::login_ref login = {};
 };
 
 /// The row of queue_routes that needs a file of its own, and two of its parts.

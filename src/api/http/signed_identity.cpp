@@ -1,5 +1,8 @@
 #include "api/http/signed_identity.hpp"
 
+#include "api/http/login/buyer_login.hpp"
+#include "platform/auth/claim_groups.hpp"
+
 #include <boost/asio/post.hpp>
 
 namespace sluice::http {
@@ -32,6 +35,13 @@ struct token_check {
 } // namespace
 
 void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on) {
+  if (const auto& d = c->plan->definition(); !d.provider.login.empty() && c->req.user_token.empty()) {
+    auto login = acting_login(b, c->req);
+    if (!login || login->provider != d.provider.login)
+      return b.fail(c, errc::login_required, "sign in first, at /api/v1/logins/" + d.provider.login + "/start");
+    return go_on(
+        {.user = login->user, .groups = auth::groups_by_claims(login->claims, d.buyer_groups), .login = login->ref});
+  }
   token_check first{b, *c};
   if (!first.claim.is_key_unknown)
     return first.conclude(b, c, go_on);

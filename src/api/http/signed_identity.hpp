@@ -8,7 +8,7 @@
 
 namespace sluice::http {
 
-/// Calls `go_on` with the user id and buyer groups in the request's X-User-Token, at once or after the identity provider's keys have
+/// Calls `go_on` with the user id and buyer groups in the request's X-User-Token or login, at once or after the identity provider's keys have
 /// been downloaded. Answers the call instead if the token is not accepted.
 void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on);
 

@@ -104,6 +104,8 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::already_checked_in, "ALREADY_CHECKED_IN"},
     {errc::ticket_refunded, "TICKET_REFUNDED"},
     {errc::ticket_exchanged, "TICKET_EXCHANGED"},
+    {errc::ticket_reissued, "TICKET_REISSUED"},
+    {errc::login_required, "LOGIN_REQUIRED"},
     {errc::ticket_cancelled, "TICKET_CANCELLED"},
     {errc::wrong_event, "WRONG_EVENT"},
     {errc::scan_undone, "SCAN_UNDONE"},

@@ -154,6 +154,10 @@ enum class errc : std::uint8_t {
   wrong_event = 184,
   scan_undone = 185,
   not_checked_in = 186,
+  ticket_reissued = 187,
+
+  // 190..: logins
+  login_required = 190, // there is none, or it has ended
 
   // 215..: personal data
   erasure_blocked = 215,

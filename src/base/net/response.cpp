@@ -81,6 +81,7 @@ unsigned status_of(errc e) {
   case errc::unauthenticated:
   case errc::token_invalid:
   case errc::token_expired:
+  case errc::login_required:
     return 401;
   case errc::forbidden:
   case errc::join_token_invalid:
@@ -145,6 +146,7 @@ unsigned status_of(errc e) {
   case errc::already_checked_in:
   case errc::ticket_refunded:
   case errc::ticket_exchanged:
+  case errc::ticket_reissued:
   case errc::ticket_cancelled:
   case errc::wrong_event:
   case errc::scan_undone:

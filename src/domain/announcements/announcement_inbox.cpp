@@ -63,6 +63,7 @@ void announcement_inbox::on(const session_context& ctx, const event_rescheduled&
     ctx.record(record);
   for (const auto& id : bookings) {
     record.reservation = id;
+    record.link_generation = reservations.at(id).link_generation;
     ctx.record(record);
   }
 }
@@ -74,7 +75,8 @@ void announcement_inbox::on(const session_context& ctx, const deliver_message& t
     return;
   for (const auto& id : addressed_bookings(reservations, message.blocks)) {
     last_message_ = message.number;
-    ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text});
+    ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text,
+                               reservations.at(id).link_generation});
   }
 }
 

@@ -53,10 +53,13 @@ struct holder_messaged {
   std::uint32_t number = 0;
   std::string subject;
   std::string text;
+  std::uint32_t link_generation = 0; // see `reservation`
 
   static constexpr std::uint32_t wire_number = 240;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text)(241, m.link_generation);
+  }
 };
 
 } // namespace sluice::domain

@@ -11,22 +11,6 @@
 
 namespace sluice::domain {
 
-std::string_view word_of(key_role role) {
-  switch (role) {
-  case key_role::viewer:
-    return "viewer";
-  case key_role::operator_:
-    return "operator";
-  case key_role::caller:
-    return "caller";
-  case key_role::door:
-    return "door";
-  case key_role::admin:
-    break;
-  }
-  return "admin";
-}
-
 void catalogue::apply(const moment& at, const catalogue_message& m, effects& out) {
   std::visit(
       [&](const auto& body) {
@@ -42,12 +26,21 @@ void catalogue::audit(cluster_changed what, effects& out) const {
     out.push_back(fact{std::move(what)});
 }
 
-void catalogue::finish(const moment& at, effects& out) {
+void catalogue::finish(const moment&, effects& out) {
+  if (auto ended = state_.sign_outs.take_new(); !ended.empty())
+    out.push_back(publish{sign_outs_update{std::move(ended)}});
   if (std::exchange(changed_, false))
-    publish_all(at.now, out);
+    publish_catalogue(out);
 }
 
+/// The sign-outs come first: a node accepts tokens as soon as it has the catalogue.
 void catalogue::publish_all(const entry_time&, effects& out) {
+  for (auto& update : state_.sign_outs.all())
+    out.push_back(publish{std::move(update)});
+  publish_catalogue(out);
+}
+
+void catalogue::publish_catalogue(effects& out) const {
   catalogue_update update{state_.founded,
                           state_.cluster_id,
                           state_.epoch,
@@ -72,6 +65,7 @@ void catalogue::publish_all(const entry_time&, effects& out) {
   update.restored_at = state_.restored_at;
   update.lost_events = state_.lost_events;
   update.erasures = state_.erasures;
+  update.ticket_secrets = state_.ticket_secrets;
   out.push_back(publish{std::move(update)});
 }
 
@@ -132,7 +126,7 @@ void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
 std::string catalogue::settle_keys(const found_cluster& c) {
   if (c.admin_key_hash.empty()) // founded anew by a node that has none: the keys of before stay
     return {};
-  auto is_admin = [](const auto& key) { return key.second.role == key_role::admin; };
+  auto is_admin = [](const auto& key) { return key.second.is_full_admin(); };
   if (c.keys == old_keys::prevail && std::any_of(state_.keys.begin(), state_.keys.end(), is_admin))
     return {};
   std::string ended;
@@ -212,52 +206,6 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
   entry.starts_at = n.starts_at;
   entry.time_zone = n.time_zone;
   entry.series = n.series.id;
-}
-
-void catalogue::on(const moment&, const add_key& c, effects& out) {
-  if (state_.keys.contains(c.name)) {
-    out.push_back(answer{refusal{errc::action_not_allowed, "a key of this name exists; remove it first", {}}});
-    return;
-  }
-  if (state_.keys.size() >= keys_max) {
-    out.push_back(answer{refusal{errc::action_not_allowed, "too many keys; remove some", {}}});
-    return;
-  }
-  state_.keys[c.name] = key_entry{c.name, c.hash, c.role};
-  changed_ = true;
-  audit(cluster_changed{"key added", c.name, std::string{word_of(c.role)}, c.by}, out);
-  out.push_back(answer{done{}});
-}
-
-void catalogue::on(const moment&, const remove_key& c, effects& out) {
-  auto known = state_.keys.find(c.name);
-  if (known == state_.keys.end()) {
-    out.push_back(answer{refusal{errc::key_unknown, {}, {}}});
-    return;
-  }
-  auto admins = std::count_if(state_.keys.begin(), state_.keys.end(),
-                              [](const auto& entry) { return entry.second.role == key_role::admin; });
-  if (known->second.role == key_role::admin && admins == 1) {
-    out.push_back(answer{refusal{errc::action_not_allowed, "this is the last admin key; add another first", {}}});
-    return;
-  }
-  state_.keys.erase(known);
-  changed_ = true;
-  audit(cluster_changed{"key removed", c.name, {}, c.by}, out);
-  out.push_back(answer{done{}});
-}
-
-void catalogue::on(const moment&, const renew_keys& c, effects& out) {
-  if (c.replaced_keys != state_.wrapped_keys) {
-    out.push_back(answer{refusal{errc::action_not_allowed, "the keys were just rotated by another request", {}}});
-    return;
-  }
-  if (state_.feature_level >= accounts_level)
-    keep_lasting_secrets();
-  state_.wrapped_keys = c.wrapped_keys;
-  changed_ = true;
-  audit(cluster_changed{"signing keys renewed", {}, {}, c.by}, out);
-  out.push_back(answer{done{}});
 }
 
 void catalogue::on(const moment& at, const ban_client& c, effects& out) {

@@ -23,8 +23,6 @@ struct join_token {
   friend bool operator==(const join_token&, const join_token&) = default;
 };
 
-std::string_view word_of(key_role role);
-
 struct catalogue_state {
   bool founded = false;
   std::string cluster_id;
@@ -47,6 +45,9 @@ struct catalogue_state {
   std::vector<former_event> lost_events; // the numbers that current events had in a lost cluster
   std::string ticket_secret; // signs tickets and links to bookings; empty: it still follows from `wrapped_keys`
   erasure_ledger erasures;
+  // The rest since feature level 6.
+  sign_out_list sign_outs;
+  ticket_secret_ring ticket_secrets;
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -57,6 +58,7 @@ struct catalogue_state {
     f.unless(request_memory{}, 13, m.requests).values(14, m.bans, &ban::client)(15, m.former_events);
     f.fixed(16, m.sale_seed)(17, m.restored_at)(18, m.lost_events);
     f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
+    f.unless(sign_out_list{}, 240, m.sign_outs).unless(ticket_secret_ring{}, 241, m.ticket_secrets);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -95,12 +97,16 @@ private:
   void on(const moment& at, const found_cluster& c, effects& out);
   void on(const moment& at, const register_event& c, effects& out);
   void on(const moment& at, const event_summary& n, effects& out);
-  void on(const moment& at, const add_key& c, effects& out);
-  void on(const moment& at, const remove_key& c, effects& out);
   void on(const moment& at, const note_deed& c, effects& out);
-  void on(const moment& at, const renew_keys& c, effects& out);
   void on(const moment& at, const ban_client& c, effects& out);
   void on(const moment& at, const lift_ban& c, effects& out);
+  // catalogue_keys.cpp
+  void on(const moment& at, const add_key& c, effects& out);
+  void on(const moment& at, const remove_key& c, effects& out);
+  void on(const moment& at, const note_key_use& c, effects& out);
+  void on(const moment& at, const sign_out& c, effects& out);
+  void on(const moment& at, const renew_keys& c, effects& out);
+  void on(const moment& at, const change_ticket_secrets& c, effects& out);
   // privacy/catalogue_erasures.cpp
   void on(const moment& at, const request_erasure& c, effects& out);
   void on(const moment& at, const settle_erasure& c, effects& out);
@@ -114,6 +120,7 @@ private:
   void on(const moment& at, const set_replication& c, effects& out);
   void on(const moment& at, const activate_feature& c, effects& out);
 
+  void publish_catalogue(effects& out) const;
   std::uint64_t sale_seed() const;
   std::string ticket_secret() const;
   /// Stores what follows from `wrapped_keys` and must outlast them.

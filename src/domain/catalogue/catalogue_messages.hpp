@@ -4,6 +4,8 @@
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/catalogue/key_messages.hpp"
+#include "domain/catalogue/sign_outs.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
@@ -12,66 +14,9 @@
 #include <optional>
 #include <string>
 #include <variant>
+#include <vector>
 
 namespace sluice::domain {
-
-// ---- admin keys ------------------------------------------------------------------------------------------------------
-
-enum class key_role : std::uint8_t {
-  viewer = 1,
-  operator_ = 2,
-  admin = 3,
-  caller = 4, // joins lines for buyers, and nothing else
-  door = 5,   // checks tickets in, and nothing else
-};
-
-constexpr bool is_known(key_role r) {
-  return r >= key_role::viewer && r <= key_role::door;
-}
-
-/// Whether a key with the role `has` may do what `needed` may. The numbers are in logs and give no order: a caller acts as
-/// any buyer, which a viewer must not.
-constexpr bool covers(key_role has, key_role needed) {
-  switch (has) {
-  case key_role::admin:
-    return true;
-  case key_role::operator_:
-    return needed != key_role::admin;
-  case key_role::viewer:
-  case key_role::caller:
-  case key_role::door:
-    return needed == has;
-  }
-  return false;
-}
-
-/// Command.
-struct add_key {
-  std::string name;
-  std::string hash; // SHA-256 of the key, hex
-  key_role role{};
-  std::string request_id = {};
-  std::string by = {}; // name of the admin key that it was asked with
-
-  static constexpr std::uint32_t wire_number = 43;
-
-  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.hash)(3, m.role)(4, m.request_id)(5, m.by); }
-
-  std::uint32_t level() const {
-    return role == key_role::door ? tickets_level : role == key_role::caller ? identity_level : 1;
-  }
-};
-
-/// Command.
-struct remove_key {
-  std::string name;
-  std::string request_id = {};
-  std::string by = {};
-
-  static constexpr std::uint32_t wire_number = 44;
-
-  static void fields(auto& m, auto& f) { f(1, m.name)(2, m.request_id)(3, m.by); }
-};
 
 // ---- nodes -----------------------------------------------------------------------------------------------------------
 
@@ -253,6 +198,32 @@ struct renew_keys {
   static std::uint32_t level() { return secrets_level; }
 };
 
+/// The secrets that sign tickets and links to bookings, beyond the cluster's first one.
+struct ticket_secret_ring {
+  static constexpr std::size_t secrets_max = 8;
+
+  std::vector<std::string> newer = {}; // the newest first
+  bool is_first_retired = false;
+
+  static void fields(auto& m, auto& f) { f(1, m.newer)(2, m.is_first_retired); }
+
+  friend bool operator==(const ticket_secret_ring&, const ticket_secret_ring&) = default;
+};
+
+/// Command.
+struct change_ticket_secrets {
+  std::string added;          // signs from now on; empty: none
+  bool retires_older = false; // only the newest stays valid
+  std::string by = {};
+  std::string request_id = {};
+
+  static constexpr std::uint32_t wire_number = 247;
+
+  static void fields(auto& m, auto& f) { f(1, m.added)(2, m.retires_older)(3, m.by)(4, m.request_id); }
+
+  static std::uint32_t level() { return reissue_level; }
+};
+
 /// Who may not join, hold or pay for a while.
 struct ban {
   std::string client; // "203.0.113.7", "203.0.113.0/24", "user:ann" or "device:…"
@@ -346,9 +317,10 @@ struct event_summary {
   friend bool operator==(const event_summary&, const event_summary&) = default;
 };
 
-using catalogue_message = large_variant<
-    std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node, found_cluster,
-                 set_replication, activate_feature, renew_keys, ban_client, lift_ban, note_deed, register_event,
-                 event_summary, request_erasure, settle_erasure, begin_purge, note_purged>>;
+using catalogue_message =
+    large_variant<std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node,
+                               found_cluster, set_replication, activate_feature, renew_keys, ban_client, lift_ban,
+                               note_deed, register_event, event_summary, request_erasure, settle_erasure, begin_purge,
+                               note_purged, note_key_use, sign_out, change_ticket_secrets>>;
 
 } // namespace sluice::domain

@@ -41,12 +41,15 @@ struct consumer_terms {
   std::string sender_name = {};
   std::string sealed_previous_secret = {}; // also signs requests, until `previous_secret_until`
   wall_time previous_secret_until{};
+  std::string created_by = {}; // the key that added it, or last changed its URL; since `login_level`
 
   bool is_webhook() const { return !url.empty(); }
 
   bool is_mail() const { return !sender.empty(); }
 
   std::uint32_t level() const {
+    if (!created_by.empty())
+      return login_level;
     return concurrency != 0 || !sender_name.empty() || !sealed_previous_secret.empty() ? delivery_level
                                                                                        : consumers_level;
   }
@@ -54,6 +57,7 @@ struct consumer_terms {
   static void fields(auto& m, auto& f) {
     f(1, m.events)(2, m.types)(3, m.lease_seconds)(4, m.url).bytes(5, m.sealed_secret)(6, m.sender)(7, m.retry_seconds);
     f(8, m.concurrency)(9, m.sender_name).bytes(10, m.sealed_previous_secret)(11, m.previous_secret_until);
+    f(12, m.created_by);
   }
 
   friend bool operator==(const consumer_terms&, const consumer_terms&) = default;

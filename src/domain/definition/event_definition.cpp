@@ -307,8 +307,10 @@ void check_payment(const event_definition& d, checker& c) {
 void check_identity(const event_definition& d, checker& c) {
   constexpr std::size_t listed_max = 20;
   const auto& p = d.provider;
-  if (d.identity == identity_mode::signed_ && d.identity_key.empty() && p.keys.empty() && p.jwks_url.empty())
-    c.fail("/identityKey", "is missing: with identity \"signed\" it says whose tokens name the user");
+  if (d.identity == identity_mode::signed_ && d.identity_key.empty() && p.keys.empty() && p.jwks_url.empty() &&
+      p.login.empty())
+    c.fail("/identityKey",
+           "is missing: with identity \"signed\" it says whose tokens name the user; or set identityProvider.login");
   if (auto wrong = complaint_about_pem(d.identity_key); !wrong.empty())
     c.fail("/identityKey", wrong);
   if (!p.is_set())
@@ -322,6 +324,7 @@ void check_identity(const event_definition& d, checker& c) {
       c.fail(pointer_to("/identityProvider/keys", i), wrong);
   for (const auto& audience : p.audiences)
     c.text("/identityProvider/audience", audience, 500, false);
+  c.text("/identityProvider/login", p.login, 64);
   c.text("/identityProvider/issuer", p.issuer, 500);
   c.text("/identityProvider/userClaim", p.user_claim, 200);
   c.text("/identityProvider/jwksUrl", p.jwks_url, 2'000);
@@ -400,6 +403,7 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
   put("/name", d.name);
   put("/venue", d.venue);
   put("/identityKey", d.identity_key);
+  put("/identityProvider/login", d.provider.login);
   put("/identityProvider/issuer", d.provider.issuer);
   put("/identityProvider/jwksUrl", d.provider.jwks_url);
   put("/identityProvider/userClaim", d.provider.user_claim);

@@ -435,6 +435,9 @@ struct event_definition {
   std::string tax_name; // empty: VAT
   booking_fee fee;
 
+  /// The organiser's site or identity provider says who a user is.
+  bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
+
   bool pays_externally() const { return payment == external_payment; }
 
   /// The first moment at which a buyer can no longer cancel a reservation. Empty: buyers can never cancel.

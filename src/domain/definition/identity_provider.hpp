@@ -15,12 +15,15 @@ struct identity_provider {
   std::string jwks_url = {};               // where the provider publishes its keys
   std::vector<std::string> keys = {};      // PEM
   std::string user_claim = {};             // the claim with the user id; empty: `sub`
+  std::string login = {};                  // the nodes' OpenID Connect client that buyers sign in with
 
   std::string claim_of_user() const { return user_claim.empty() ? "sub" : user_claim; }
 
   bool is_set() const { return *this != identity_provider{}; }
 
-  static void fields(auto& m, auto& f) { f(1, m.issuer)(2, m.audiences)(3, m.jwks_url)(4, m.keys)(5, m.user_claim); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.issuer)(2, m.audiences)(3, m.jwks_url)(4, m.keys)(5, m.user_claim)(6, m.login);
+  }
 
   friend bool operator==(const identity_provider&, const identity_provider&) = default;
 };

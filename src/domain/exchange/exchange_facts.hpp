@@ -26,13 +26,14 @@ struct items_exchanged {
   refund_source source = refund_source::buyer;
   std::string reason = {};
   std::string by = {};
-  needed_overrides overrides = {}; // since feature level 6
+  needed_overrides overrides = {};   // since feature level 6
+  std::uint32_t link_generation = 0; // see `reservation`
 
   static constexpr std::uint32_t wire_number = 120;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.gave)(5, m.took)(6, m.parts)(7, m.refund)(8, m.currency);
-    f(9, m.source)(10, m.reason)(11, m.by).unless(needed_overrides{}, 240, m.overrides);
+    f(9, m.source)(10, m.reason)(11, m.by).unless(needed_overrides{}, 240, m.overrides)(241, m.link_generation);
   }
 };
 

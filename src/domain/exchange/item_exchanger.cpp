@@ -150,6 +150,7 @@ void item_exchanger::change_booking(items_exchanged change, const hold_spec& spe
   refund.by = change.by;
   change.refund = refund.amount;
   change.currency = r->currency;
+  change.link_generation = r->link_generation;
   ctx_.record(std::move(change));
   if (refund.amount > 0)
     make_refund(r, std::move(refund), {});

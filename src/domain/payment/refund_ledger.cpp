@@ -19,6 +19,7 @@ refund_moved refund_fact(reservation_handle r, std::uint32_t number) {
   moved.refund.key.clear();
   moved.cancels = r->cancelled_by != 0;
   moved.is_by_hand = r->box_office.has_value();
+  moved.link_generation = is_planted(planted::mails_replaced_link) ? 0 : r->link_generation;
   return moved;
 }
 

@@ -148,6 +148,7 @@ void anonymise(session_state& state) {
   state.holds.forget_ended();
   state.contact = {};
   state.standing = {};
+  state.selections = {};
   if (state.reservations.empty())
     state.groups = {}; // otherwise they decide which exchanges are allowed
   state.exchanges.erase_keys();

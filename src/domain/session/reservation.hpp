@@ -152,6 +152,7 @@ struct reservation {
   std::uint32_t refunds_reviewed = 0; // what a lost dispute withheld from this many refunds has been recorded as owed
   wall_time confirmed{};              // zero below feature level 6
   std::optional<rebooking> replaces = std::nullopt;
+  std::uint32_t link_generation = 0; // counts its reissues; only the link with this number opens it
 
   std::uint32_t count() const;
 
@@ -193,7 +194,7 @@ struct reservation {
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
     f(47, m.refunds_reviewed)(48, m.confirmed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
-    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces);
+    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;

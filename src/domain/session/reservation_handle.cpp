@@ -51,6 +51,7 @@ void reservation_handle::move_to(reservation_state state) const {
       moved.refund->parts.clear();
     }
   }
+  moved.link_generation = r.link_generation;
   if (state == reservation_state::failed)
     r.contact = {};
   if (state == reservation_state::confirmed && r.confirmed == wall_time{} && ctx_->now.level >= billing_level)

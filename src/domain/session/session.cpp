@@ -148,6 +148,7 @@ private:
   void on(const book_at_box_office& c) { requests_.box_office.on(for_box_office(), c); }
   void on(const one_of<check_in_ticket, undo_check_in, send_tickets> auto& c) { tickets().on(c); }
   void on(const set_offer_contact& c) { state_.contact.on(ctx_, c); }
+  void on(const save_selection& c) { state_.selections.on(ctx_, c); }
   void on(const event_rescheduled& t) { announcement_inbox::on(ctx_, t, state_.reservations); }
   void on(const deliver_message& t) { state_.announcements.on(ctx_, t, state_.reservations); }
   void on(const prepare_erasure&) { wake_partners(ctx_, state_); }

@@ -11,6 +11,7 @@
 #include "domain/session/active_visit.hpp"
 #include "domain/session/purchase_limit.hpp"
 #include "domain/session/reservation_table.hpp"
+#include "domain/session/saved_selection.hpp"
 #include "domain/session/session_holds.hpp"
 #include "domain/tickets/contact_store.hpp"
 #include "domain/waitlist/offer_table.hpp"
@@ -33,10 +34,11 @@ struct session_state {
   refusal_memory refusals;
   standing_reporter standing;
   announcement_inbox announcements;
+  selection_limit selections;
 
   bool empty() const {
     return !visit && holds.empty() && reservations.empty() && keys.empty() && limit.shares().empty() &&
-           groups.names().empty() && contact.empty() && refusals.empty() && !standing.is_active();
+           groups.names().empty() && contact.empty() && refusals.empty() && !standing.is_active() && selections.empty();
   }
 
   /// In the order of the field numbers.
@@ -57,6 +59,7 @@ struct session_state {
     f.unless(refusal_memory{}, 240, m.refusals);
     standing_reporter::fields(m.standing, f);
     announcement_inbox::fields(m.announcements, f);
+    f.unless(selection_limit{}, 243, m.selections);
   }
 
   bool operator==(const session_state&) const = default;

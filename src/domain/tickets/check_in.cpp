@@ -23,6 +23,8 @@ errc why_void(ticket_status status) {
     return errc::ticket_refunded;
   case ticket_status::exchanged:
     return errc::ticket_exchanged;
+  case ticket_status::reissued:
+    return errc::ticket_reissued;
   case ticket_status::cancelled:
     return errc::ticket_cancelled;
   case ticket_status::valid:

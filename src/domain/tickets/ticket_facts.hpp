@@ -33,10 +33,14 @@ struct tickets_requested {
   std::string user;
   std::vector<priced_part> parts;
   std::string by;
+  bool is_reissue = false;           // the booking has got a new link and new codes
+  std::uint32_t link_generation = 0; // see `reservation`
 
   static constexpr std::uint32_t wire_number = 161;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.user)(3, m.parts)(4, m.by); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.user)(3, m.parts)(4, m.by)(5, m.is_reissue)(241, m.link_generation);
+  }
 };
 
 /// The only record with an e-mail address or a guest's name; either may be empty. Readers of the feed never get it.

@@ -1,5 +1,6 @@
 #include "domain/tickets/ticket_handler.hpp"
 
+#include "base/core/text/ascii.hpp"
 #include "domain/session/session_context.hpp"
 #include "domain/tickets/check_in.hpp"
 #include "domain/tickets/contact_store.hpp"
@@ -13,6 +14,7 @@ namespace {
 
 constexpr std::size_t buyer_resends_max = 5;
 constexpr std::size_t resends_remembered = 16;
+constexpr std::uint32_t reissues_max = 20; // each one keeps the tickets that it has replaced
 
 bool is_scan_id(const std::string& id) {
   return !id.empty() && id.size() <= scan_id_bytes_max;
@@ -20,6 +22,14 @@ bool is_scan_id(const std::string& id) {
 
 refusal bad_scan_id() {
   return {errc::bad_value, "scanId must be 1 to " + std::to_string(scan_id_bytes_max) + " characters", {}};
+}
+
+/// A first address replaces nothing: no mail has gone to anybody else.
+bool asks_for_reissue(const send_tickets& c, const reservation& r) {
+  if (c.reissue != reissue_rule::if_address_changes)
+    return c.reissue == reissue_rule::always;
+  return c.contact && !r.contact.email.empty() &&
+         ascii_lower_case(c.contact->email) != ascii_lower_case(r.contact.email);
 }
 
 /// `record` lacks the ticket's type.
@@ -69,6 +79,14 @@ void ticket_handler::on(const send_tickets& c) {
                          "this booking's customer was erased, so it takes no address; use the link to its tickets");
     if (c.by.empty() && r->resends.size() >= buyer_resends_max)
       return ctx_.refuse(errc::action_not_allowed, "this booking's mail was sent too often; contact the organiser");
+    bool reissues = ctx_.now.level >= reissue_level && asks_for_reissue(c, *r);
+    if (reissues && r->link_generation >= reissues_max)
+      return ctx_.refuse(errc::action_not_allowed,
+                         "this booking was reissued too often; cancel it, and book its seats again");
+    if (reissues) {
+      r->tickets.reissue(r->parts);
+      ++r->link_generation;
+    }
     r->resends.push_back(std::move(request));
     if (r->resends.size() > resends_remembered)
       r->resends.erase(r->resends.begin());
@@ -76,7 +94,8 @@ void ticket_handler::on(const send_tickets& c) {
       ctx_.record(contact_noted{ctx_.user, c.reservation, c.contact->email, r->contact.name});
     r->contact.email = c.contact.value_or(r->contact).email;
     r->contact.muted = c.contact && c.contact->muted;
-    ctx_.record(tickets_requested{c.reservation, ctx_.user, r->parts, clipped(c.by, reason_max)});
+    ctx_.record(
+        tickets_requested{c.reservation, ctx_.user, r->parts, clipped(c.by, reason_max), reissues, r->link_generation});
   }
   ctx_.respond(done{});
 }
@@ -85,7 +104,8 @@ reply list_tickets(const ask_tickets& q, const reservation_table& reservations) 
   tickets_reply found;
   for (const auto& [id, r] : reservations)
     if (q.reservation ? id == *q.reservation : was_confirmed(r))
-      found.bookings.push_back({describe_reservation(id, r), tickets_of(r), r.contact, r.bought, r.confirmed});
+      found.bookings.push_back(
+          {describe_reservation(id, r), tickets_of(r), r.contact, r.bought, r.confirmed, r.link_generation});
   if (q.reservation && found.bookings.empty())
     return refusal{errc::reservation_unknown, {}, {}};
   return found;

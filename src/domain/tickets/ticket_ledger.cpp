@@ -39,10 +39,16 @@ std::vector<std::size_t> match_tickets(const std::vector<issued_ticket>& tickets
   return surplus;
 }
 
-void issue_tickets(std::vector<issued_ticket>& tickets, const ticket_demand& needed) {
-  std::map<std::pair<block_number, seat_index>, std::uint32_t> earlier;
+/// The next serial for each seat or area.
+auto tickets_per_place(const std::vector<issued_ticket>& tickets) {
+  std::map<std::pair<block_number, seat_index>, std::uint32_t> counts;
   for (const auto& t : tickets)
-    ++earlier[{t.key.block, t.key.seat}];
+    ++counts[{t.key.block, t.key.seat}];
+  return counts;
+}
+
+void issue_tickets(std::vector<issued_ticket>& tickets, const ticket_demand& needed) {
+  auto earlier = tickets_per_place(tickets);
   for (const auto& [kind, count] : needed) {
     const auto& [block, seat, type] = kind;
     for (std::uint32_t i = 0; i < count; ++i)
@@ -89,6 +95,22 @@ void ticket_ledger::replace(const std::vector<priced_part>& before, const std::v
   auto first_new = issued_.size();
   issue_tickets(issued_, needed);
   move_check_ins(issued_, voided, first_new);
+}
+
+void ticket_ledger::reissue(const std::vector<priced_part>& parts) {
+  if (issued_.empty())
+    issued_ = list(parts);
+  auto earlier = tickets_per_place(issued_);
+  for (std::size_t i = 0, count = issued_.size(); i < count; ++i) {
+    auto& old = issued_[i];
+    if (old.status != ticket_status::valid)
+      continue;
+    issued_ticket fresh{{old.key.block, old.key.seat, earlier[{old.key.block, old.key.seat}]++}, old.ticket_type};
+    if (!is_planted(planted::reissue_readmits))
+      fresh.used = std::exchange(old.used, std::nullopt);
+    old.status = ticket_status::reissued;
+    issued_.push_back(std::move(fresh));
+  }
 }
 
 bool ticket_ledger::would_void_used(const std::vector<priced_part>& /*before*/,

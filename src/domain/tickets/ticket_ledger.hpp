@@ -25,10 +25,10 @@ struct ticket_key {
   friend auto operator<=>(const ticket_key&, const ticket_key&) = default;
 };
 
-enum class ticket_status : std::uint8_t { valid = 0, refunded = 1, exchanged = 2, cancelled = 3 };
+enum class ticket_status : std::uint8_t { valid = 0, refunded = 1, exchanged = 2, cancelled = 3, reissued = 4 };
 
 constexpr bool is_known(ticket_status s) {
-  return s <= ticket_status::cancelled;
+  return s <= ticket_status::reissued;
 }
 
 struct check_in {
@@ -71,6 +71,9 @@ public:
   /// Gives the status `why` to the tickets that `after` has no item for, and issues tickets for its new items. Of equal
   /// places in an area, the newest that is not checked in goes first.
   void replace(const std::vector<priced_part>& before, const std::vector<priced_part>& after, ticket_status why);
+
+  /// Replaces each valid ticket with a new one, which keeps its check-in.
+  void reissue(const std::vector<priced_part>& parts);
 
   /// Whether `replace` would void a ticket that is checked in.
   bool would_void_used(const std::vector<priced_part>& before, const std::vector<priced_part>& after) const;

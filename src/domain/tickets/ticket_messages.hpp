@@ -41,18 +41,26 @@ struct undo_check_in {
   static std::uint32_t level() { return tickets_level; }
 };
 
+/// Whether a booking gets a new link and new codes, which ends the old ones. It never does below feature level 6.
+enum class reissue_rule : std::uint8_t { if_address_changes = 0, always = 1, never = 2 };
+
+constexpr bool is_known(reissue_rule r) {
+  return r <= reissue_rule::never;
+}
+
 /// Command to a session: a confirmed booking's mail goes out again.
 struct send_tickets {
   reservation_id reservation;
   std::optional<buyer_contact> contact; // replaces the booking's
   std::string request_id;
   std::string by = {}; // name of the operator's key; empty: the buyer
+  reissue_rule reissue{};
 
   static constexpr std::uint32_t wire_number = 162;
 
-  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.contact)(3, m.request_id)(4, m.by); }
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.contact)(3, m.request_id)(4, m.by)(5, m.reissue); }
 
-  static std::uint32_t level() { return tickets_level; }
+  std::uint32_t level() const { return reissue == reissue_rule{} ? tickets_level : reissue_level; }
 };
 
 /// Command to a session: where offers from waiting lists are announced.

@@ -308,7 +308,7 @@ private:
   void read_identity_provider(const json::document& d) {
     auto& p = d_.provider;
     json::object_reader r{d, "/identityProvider", errors_};
-    r.read("issuer", p.issuer).read("jwksUrl", p.jwks_url).read("userClaim", p.user_claim);
+    r.read("issuer", p.issuer).read("jwksUrl", p.jwks_url).read("userClaim", p.user_claim).read("login", p.login);
     p.audiences = texts(r, "audience");
     for (const auto& key : texts(r, "keys"))
       p.keys.push_back(tidy_pem(key));

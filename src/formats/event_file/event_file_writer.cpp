@@ -107,7 +107,8 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     w.field("identityKey", d.identity_key);
   if (const auto& p = d.provider; p.is_set()) {
     w.key("identityProvider").begin_object();
-    for (auto [name, value] : {std::pair{"issuer", &p.issuer}, {"jwksUrl", &p.jwks_url}, {"userClaim", &p.user_claim}})
+    for (auto [name, value] :
+         {std::pair{"login", &p.login}, {"issuer", &p.issuer}, {"jwksUrl", &p.jwks_url}, {"userClaim", &p.user_claim}})
       if (!value->empty())
         w.field(name, *value);
     for (auto [name, texts] : {std::pair{"audience", &p.audiences}, {"keys", &p.keys}}) {

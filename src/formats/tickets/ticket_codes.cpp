@@ -2,7 +2,9 @@
 
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/publications.hpp"
 
+#include <algorithm>
 #include <span>
 
 namespace sluice::tickets {
@@ -64,6 +66,34 @@ std::string signature_text(const std::array<char, 32>& mac) {
   return base32({reinterpret_cast<const std::uint8_t*>(mac.data()), mac.size()}).substr(0, signature_characters);
 }
 
+std::string code_by(crypto::hmac_sha256& secret, const ticket_ref& ticket) {
+  auto text = to_text(ticket.reservation) + key_text(ticket.key);
+  return text + signature_text(secret.sign("ticket " + text));
+}
+
+std::string short_code_by(crypto::hmac_sha256& secret, const ticket_ref& ticket) {
+  constexpr std::size_t routing_bytes = 6; // they change if a restore has lost the event
+  auto entry = ticket.reservation.queue_entry().value;
+  if (entry >= short_range(entry_characters_max))
+    return {};
+  auto mac =
+      secret.sign("short " + hex(std::span{ticket.reservation.bytes}.subspan(routing_bytes)) + key_text(ticket.key));
+  std::uint64_t check = 0;
+  for (std::size_t i = 0; i < sizeof(check); ++i)
+    check = check << 8 | static_cast<std::uint8_t>(mac[i]);
+  check %= short_range(check_characters);
+  auto size = entry < short_range(entry_characters_min) ? entry_characters_min : entry_characters_max;
+  return (digits_of(entry + entry_offset(check), short_digits, size) + digits_of(check, short_digits, check_characters))
+      .insert(short_group, "-");
+}
+
+/// The first generation adds nothing, so its keys are those of earlier versions.
+std::string booking_key_by(crypto::hmac_sha256& secret, const reservation_id& reservation, std::uint32_t generation) {
+  auto suffix = generation == 0 ? std::string{} : std::to_string(generation);
+  return std::string{booking_key_prefix} + signature_text(secret.sign("booking " + to_text(reservation) + suffix)) +
+         suffix;
+}
+
 } // namespace
 
 std::optional<short_code> read_short_code(std::string_view typed) {
@@ -83,9 +113,15 @@ std::optional<short_code> read_short_code(std::string_view typed) {
   return short_code{text.insert(short_group, "-"), {(*shifted + range - offset) % range}};
 }
 
+ticket_signer::ticket_signer(const domain::catalogue_update& catalogue) {
+  for (const auto& secret : catalogue.ticket_secrets.newer)
+    secrets_.emplace_back(secret);
+  if (!catalogue.ticket_secrets.is_first_retired || secrets_.empty())
+    secrets_.emplace_back(catalogue.ticket_secret);
+}
+
 std::string ticket_signer::code_of(const ticket_ref& ticket) {
-  auto text = to_text(ticket.reservation) + key_text(ticket.key);
-  return text + signature_text(mac_.sign("ticket " + text));
+  return code_by(secrets_.front(), ticket);
 }
 
 std::optional<ticket_ref> ticket_signer::verify(std::string_view scanned) {
@@ -100,31 +136,30 @@ std::optional<ticket_ref> ticket_signer::verify(std::string_view scanned) {
   if (!id)
     return std::nullopt;
   ticket_ref ticket{*id, {{number(0)}, number(1), number(2)}};
-  return crypto::equal_secrets(code_of(ticket), code) ? std::optional{ticket} : std::nullopt;
+  auto has_signed = [&](auto& secret) { return crypto::equal_secrets(code_by(secret, ticket), code); };
+  return std::ranges::any_of(secrets_, has_signed) ? std::optional{ticket} : std::nullopt;
 }
 
 std::string ticket_signer::short_code_of(const ticket_ref& ticket) {
-  constexpr std::size_t routing_bytes = 6; // they change if a restore has lost the event
-  auto entry = ticket.reservation.queue_entry().value;
-  if (entry >= short_range(entry_characters_max))
-    return {};
-  auto mac =
-      mac_.sign("short " + hex(std::span{ticket.reservation.bytes}.subspan(routing_bytes)) + key_text(ticket.key));
-  std::uint64_t check = 0;
-  for (std::size_t i = 0; i < sizeof(check); ++i)
-    check = check << 8 | static_cast<std::uint8_t>(mac[i]);
-  check %= short_range(check_characters);
-  auto size = entry < short_range(entry_characters_min) ? entry_characters_min : entry_characters_max;
-  return (digits_of(entry + entry_offset(check), short_digits, size) + digits_of(check, short_digits, check_characters))
-      .insert(short_group, "-");
+  return short_code_by(secrets_.front(), ticket);
 }
 
-std::string ticket_signer::booking_key_of(const reservation_id& reservation) {
-  return std::string{booking_key_prefix} + signature_text(mac_.sign("booking " + to_text(reservation)));
+bool ticket_signer::has_short_code(const ticket_ref& ticket, std::string_view text) {
+  return std::ranges::any_of(secrets_, [&](auto& secret) { return short_code_by(secret, ticket) == text; });
 }
 
-bool ticket_signer::opens(std::string_view booking_key, const reservation_id& reservation) {
-  return crypto::equal_secrets(booking_key_of(reservation), booking_key);
+std::string ticket_signer::booking_key_of(const reservation_id& reservation, std::uint32_t generation) {
+  return booking_key_by(secrets_.front(), reservation, generation);
+}
+
+std::optional<std::uint32_t> ticket_signer::generation_of(std::string_view booking_key,
+                                                          const reservation_id& reservation) {
+  auto digits = booking_key.substr(std::min(booking_key.size(), booking_key_prefix.size() + signature_characters));
+  auto generation = number_in(digits, "0123456789").value_or(0);
+  auto has_signed = [&](auto& secret) {
+    return crypto::equal_secrets(booking_key_by(secret, reservation, generation), booking_key);
+  };
+  return std::ranges::any_of(secrets_, has_signed) ? std::optional{generation} : std::nullopt;
 }
 
 std::string qr_text(std::string_view public_url, std::string_view code) {

@@ -7,6 +7,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
+
+namespace sluice::domain {
+struct catalogue_update;
+} // namespace sluice::domain
 
 namespace sluice::tickets {
 
@@ -28,10 +33,13 @@ struct short_code {
 /// Ignores case, spaces and hyphens, and reads letters that codes never have as the digits that they look like.
 std::optional<short_code> read_short_code(std::string_view typed);
 
-/// Not thread-safe.
+/// The newest secret signs, and all verify. Not thread-safe.
 class ticket_signer {
 public:
-  explicit ticket_signer(std::string_view secret) : mac_{secret} {}
+  explicit ticket_signer(std::string_view secret) { secrets_.emplace_back(secret); }
+
+  /// With all the cluster's secrets that are not retired.
+  explicit ticket_signer(const domain::catalogue_update& catalogue);
 
   /// 72 letters and digits, in which case does not matter.
   std::string code_of(const ticket_ref& ticket);
@@ -40,13 +48,16 @@ public:
 
   /// Such as "7KQ4M-XD2HC". Empty if the reservation's id names no queue entry, as before feature level 5.
   std::string short_code_of(const ticket_ref& ticket);
+  /// `text` is that of a `short_code`.
+  bool has_short_code(const ticket_ref& ticket, std::string_view text);
 
-  /// Lets its holder read the booking and its tickets.
-  std::string booking_key_of(const reservation_id& reservation);
-  bool opens(std::string_view booking_key, const reservation_id& reservation);
+  /// Lets its holder read the booking and its tickets, while the booking has this `link_generation`.
+  std::string booking_key_of(const reservation_id& reservation, std::uint32_t generation = 0);
+  /// The generation of the key; empty: it is not one of this booking.
+  std::optional<std::uint32_t> generation_of(std::string_view booking_key, const reservation_id& reservation);
 
 private:
-  crypto::hmac_sha256 mac_;
+  std::vector<crypto::hmac_sha256> secrets_; // the newest first
 };
 
 /// What the QR code says: a link to the door page, or the code alone if there is no public URL.

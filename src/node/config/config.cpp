@@ -4,6 +4,7 @@
 #include "base/core/text/host_port.hpp"
 #include "base/net/health_call.hpp"
 #include "node/config/config_file.hpp"
+#include "node/config/config_logins.hpp"
 #include "node/config/config_monitoring.hpp"
 #include "node/config/config_recovery.hpp"
 #include "platform/version/version.hpp"
@@ -182,7 +183,7 @@ void add_payment_options(CLI::App& app, written_payments& to, std::vector<std::s
                  "endpoint-calls-per-second, list-lag, mode");
   app.add_option("--public-url", to.public_url,
                  "URL at which buyers and payment providers reach the cluster, such as https://tickets.example; needed "
-                 "for Stripe and Toss Payments");
+                 "for Stripe, Toss Payments and logins");
   app.add_option("--outbound-proxy", to.proxy,
                  "HTTP proxy for webhooks, email and HTTPS calls to providers, such as http://proxy.example:3128");
   app.add_option("--outbound-proxy-login-file", to.proxy_login_file,
@@ -207,6 +208,8 @@ config read_command_line(int argc, char** argv) {
   monitoring_options monitoring;
   recovery_options recovery{c};
   std::vector<std::string> account_flags;
+  std::vector<std::string> login_flags;
+  std::vector<written_account> logins;
   std::string role = "member";
   CLI::App app{"sluiced: one node of the Sluice booking engine (waiting room, seat inventory, payments)."};
   app.set_version_flag("--version", version::version_text());
@@ -214,7 +217,8 @@ config read_command_line(int argc, char** argv) {
   app.set_config("--config", "", "Read options from this TOML file");
   auto file = std::make_shared<config_file>(app);
   file->divert("restore", c.restore_in_file);
-  file->collect_accounts(payment.accounts);
+  file->collect(payment_section(), payment.accounts);
+  file->collect(login_section(), logins);
   app.config_formatter(file);
   app.add_option("--data", c.data, "Data directory of the node")->capture_default_str();
   app.add_option("--listen", c.listen, "Address and port to serve HTTP on")->capture_default_str();
@@ -226,6 +230,11 @@ config read_command_line(int argc, char** argv) {
   app.add_option("--payment-provider", c.payment_provider, "HOST:PORT or URL of the default payment account's provider")
       ->capture_default_str();
   add_payment_options(app, payment, account_flags);
+  app.add_option(
+      "--login", login_flags,
+      "An OpenID Connect provider for buyers and staff, such as campus,issuer=URL,client-id=ID,"
+      "client-secret-file=FILE; repeatable. In the configuration file, write a section [login.NAME] instead. "
+      "Further options: label, scope, user-claim, ca-file, console-url, userinfo, lifetime");
   app.add_option(
       "--sale-health", c.sale_health,
       "Health check URL (http://HOST:PORT/PATH) of a downstream system; while it does not return 2xx, events with "
@@ -392,6 +401,9 @@ config read_command_line(int argc, char** argv) {
     for (const auto& flag : account_flags)
       payment.accounts.push_back(parse_account_flag(flag));
     c.payment = read_payments(payment);
+    for (const auto& flag : login_flags)
+      logins.push_back(parse_account_flag(flag, login_section()));
+    c.logins = read_logins(logins, c.payment.public_url);
     monitoring.read(c);
     recovery.read();
   } catch (const option_error& e) {

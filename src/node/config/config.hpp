@@ -9,6 +9,7 @@
 #include "services/backup/destination_settings.hpp"
 #include "services/control/cluster_options.hpp"
 #include "services/delivery/receiver_address.hpp"
+#include "services/login/provider_settings.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -58,6 +59,7 @@ struct config : control::cluster_options {
   std::uint32_t feed_retention_seconds = 0; // 0: facts never expire
   std::uint32_t reconcile_seconds = 20;
   payment_config payment;
+  std::vector<login::provider_settings> logins;
   net::server_limits limits;
   abuse::challenge_provider::settings challenges; // without a name: work of our own
   std::optional<gate::settings> gate;             // set: a gate before a site, and no node

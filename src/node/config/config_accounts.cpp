@@ -235,22 +235,13 @@ payments::account_settings read_common_proxy(const written_payments& written) {
   return common;
 }
 
-std::string read_public_url(const std::string& text) {
-  if (text.empty())
-    return {};
-  written_option o{text, "--public-url"};
-  auto address = read_url(o, "https://tickets.example");
-  if (address.path != "/")
-    throw option_error{o.origin, "must have no path, as in https://tickets.example"};
-  return canonical_url(address);
-}
-
 } // namespace
 
 payment_config read_payments(const written_payments& written) {
   constexpr std::size_t accounts_max = 32;
   auto common = read_common_proxy(written);
-  payment_config c{read_account(written_default_account(written), common), {}, read_public_url(written.public_url)};
+  payment_config c{
+      read_account(written_default_account(written), common), {}, read_site_url({written.public_url, "--public-url"})};
   c.proxy = common.proxy;
   c.proxy_login = common.proxy_login;
   std::set<std::string> names;
@@ -265,24 +256,44 @@ payment_config read_payments(const written_payments& written) {
   return c;
 }
 
-written_account parse_account_flag(std::string_view text) {
+const section_kind& payment_section() {
+  static const section_kind kind{"payment",
+                                 "a payment account",
+                                 "--payment-account",
+                                 "shop,provider=stripe,secret-file=FILE",
+                                 "secret-file or webhook-secret-file",
+                                 {"provider", "secret-file", "webhook-secret-file", "url", "ca-file", "proxy",
+                                  "calls-per-second", "endpoint-calls-per-second", "list-lag", "mode"}};
+  return kind;
+}
+
+std::string read_site_url(const written_option& o) {
+  if (o.value.empty())
+    return {};
+  auto address = read_url(o, "https://tickets.example");
+  if (address.path != "/")
+    throw option_error{o.origin, "must have no path, as in https://tickets.example"};
+  return canonical_url(address);
+}
+
+written_account parse_account_flag(std::string_view text, const section_kind& kind) {
   auto next_item = [&text] {
     auto item = text.substr(0, text.find(','));
     text.remove_prefix(std::min(text.size(), item.size() + 1));
     return trimmed(item);
   };
-  written_account w{next_item(), "--payment-account"};
+  written_account w{next_item(), std::string{kind.flag}};
   if (w.name.find('=') != std::string::npos || looks_like_secret(w.name))
-    throw option_error{w.origin, "must begin with the account's name, as in shop,provider=stripe,secret-file=FILE"};
+    throw option_error{w.origin,
+                       "must begin with " + std::string{kind.noun} + "'s name, as in " + std::string{kind.example}};
   w.origin += " " + w.name;
-  const std::vector<std::string> known{account_option_names.begin(), account_option_names.end()};
   while (!text.empty()) {
     auto item = next_item();
     auto equals = std::min(item.find('='), item.size());
     auto name = trimmed(item.substr(0, equals));
     auto value = trimmed(item.substr(std::min(equals + 1, item.size())));
-    if (std::find(known.begin(), known.end(), name) == known.end())
-      throw option_error{w.origin, complaint_about_account_option(name, known)};
+    if (!kind.has(name))
+      throw option_error{w.origin, complaint_about_section_option(kind, name, kind.options)};
     if (value.empty())
       throw option_error{w.origin, "'" + name + "' has no value"};
     if (!w.options.emplace(name, written_option{value, w.origin + ": " + name}).second)
@@ -291,16 +302,17 @@ written_account parse_account_flag(std::string_view text) {
   return w;
 }
 
-std::string complaint_about_account_option(const std::string& name, const std::vector<std::string>& known) {
+std::string complaint_about_section_option(const section_kind& kind, const std::string& name,
+                                           const std::vector<std::string>& known) {
   auto plain = without_style(name);
   if (looks_like_secret(name) || plain.ends_with("secret") || plain.ends_with("key"))
-    return "a secret must be in a file of its own; name that file with secret-file or webhook-secret-file";
+    return "a secret must be in a file of its own; name that file with " + std::string{kind.secret_options};
   if (auto meant = word_meant(name, known); !meant.empty())
     return "'" + name + "' is not known; did you mean '" + std::string{meant} + "'?";
   std::string all;
-  for (auto option : account_option_names)
+  for (const auto& option : kind.options)
     all.append(all.empty() ? "" : ", ").append(option);
-  return "'" + name + "' is not known; an account's options are " + all;
+  return "'" + name + "' is not known; " + std::string{kind.noun} + "'s options are " + all;
 }
 
 std::string provider_url(const std::string& payment_provider) {

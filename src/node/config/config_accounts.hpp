@@ -3,7 +3,7 @@
 
 #include "node/config/config_secrets.hpp"
 
-#include <array>
+#include <algorithm>
 #include <map>
 #include <stdexcept>
 #include <string>
@@ -12,10 +12,19 @@
 
 namespace sluice::node {
 
-/// The options of a section [payment.NAME].
-constexpr std::array<std::string_view, 10> account_option_names{
-    "provider", "secret-file",      "webhook-secret-file",       "url",      "ca-file",
-    "proxy",    "calls-per-second", "endpoint-calls-per-second", "list-lag", "mode"};
+/// A kind of section [WORD.NAME] in the configuration file, which the command line has as one flag.
+struct section_kind {
+  std::string_view word;
+  std::string_view noun; // with its article
+  std::string_view flag;
+  std::string_view example; // of the flag's value, which begins with a name
+  std::string_view secret_options;
+  std::vector<std::string> options;
+
+  bool has(std::string_view option) const { return std::ranges::find(options, option) != options.end(); }
+};
+
+const section_kind& payment_section();
 
 struct written_option {
   std::string value = {};
@@ -54,10 +63,14 @@ struct option_error : std::runtime_error {
 /// Reads the secret files too. Throws `option_error`.
 payment_config read_payments(const written_payments& written);
 /// Parses "NAME,provider=stripe,secret-file=FILE". Throws `option_error`.
-written_account parse_account_flag(std::string_view text);
+written_account parse_account_flag(std::string_view text, const section_kind& kind = payment_section());
 
-/// The error for an account's option that does not exist. It suggests the nearest of `known`.
-std::string complaint_about_account_option(const std::string& name, const std::vector<std::string>& known);
+/// The error for a section's option that does not exist. It suggests the nearest of `known`.
+std::string complaint_about_section_option(const section_kind& kind, const std::string& name,
+                                           const std::vector<std::string>& known);
+
+/// A URL without a path, in its usual spelling; empty if the value is. Throws `option_error`.
+std::string read_site_url(const written_option& o);
 
 /// The URL that a valid --payment-provider stands for. Equivalent spellings give equal URLs.
 std::string provider_url(const std::string& payment_provider);

@@ -49,20 +49,19 @@ std::optional<std::string> value_in(const std::string& written) {
   return std::nullopt;
 }
 
-/// The NAME of "[payment.NAME]"; empty for any other section.
-std::optional<std::string> account_in(const std::string& line) {
-  constexpr std::string_view opening = "[payment.";
-  auto header = trimmed(line.substr(0, line.find('#')), blanks);
-  if (!header.starts_with(opening) || !header.ends_with(']'))
-    return std::nullopt;
-  return trimmed(header.substr(opening.size(), header.size() - opening.size() - 1), " \t\"'");
-}
-
-bool is_account_option(std::string_view name) {
-  return std::find(account_option_names.begin(), account_option_names.end(), name) != account_option_names.end();
-}
-
 } // namespace
+
+const config_file::section_list* config_file::begin_section(const std::string& line, const std::string& origin) const {
+  auto header = trimmed(line.substr(0, line.find('#')), blanks);
+  for (const auto& section : sections_)
+    if (auto opening = "[" + std::string{section.kind->word} + ".";
+        header.starts_with(opening) && header.ends_with(']')) {
+      auto name = trimmed(header.substr(opening.size(), header.size() - opening.size() - 1), " \t\"'");
+      section.all->push_back({name, origin});
+      return &section;
+    }
+  return nullptr;
+}
 
 std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const {
   std::string text{std::istreambuf_iterator<char>{input}, {}};
@@ -78,7 +77,7 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
   std::map<std::string, int> seen;
   std::istringstream lines{text};
   int number = 0;
-  written_account* account = nullptr; // of the present section
+  const section_list* section = nullptr;
   for (std::string line; std::getline(lines, line);) {
     ++number;
     line = trimmed(line, blanks);
@@ -87,26 +86,26 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
     auto origin = "--config, line " + std::to_string(number);
     auto fail = [&origin](const std::string& why) { throw CLI::ConfigError{(origin + ": ").append(why)}; };
     if (line.front() == '[') {
-      auto name = accounts_ != nullptr ? account_in(line) : std::nullopt;
-      if (!name)
-        throw CLI::ConfigError{origin + ": sections are not supported, except [payment.NAME]; write other options at "
-                                        "the top level, such as: listen = \"127.0.0.1:8080\""};
-      account = &accounts_->emplace_back(written_account{*name, origin});
-      std::erase_if(seen, [](const auto& entry) { return is_account_option(entry.first); });
+      section = begin_section(line, origin);
+      if (section == nullptr)
+        throw CLI::ConfigError{origin +
+                               ": sections are not supported, except [payment.NAME] and [login.NAME]; write other "
+                               "options at the top level, such as: listen = \"127.0.0.1:8080\""};
+      std::erase_if(seen, [section](const auto& entry) { return section->kind->has(entry.first); });
       continue;
     }
     auto equals = line.find('=');
     auto name = trimmed(line.substr(0, equals), blanks);
     if (looks_like_secret(name))
-      fail(complaint_about_unknown(name, true));
+      fail(complaint_about_section_option(payment_section(), name, {}));
     if (equals == std::string::npos)
       fail("'" + name + "' has no value; write: name = value");
     if (auto [before, is_new] = seen.emplace(name, number); !is_new)
       fail("'" + name + "' is already set in line " + std::to_string(before->second));
     const auto* option = app_.get_option_no_throw("--" + name);
-    auto* owner = is_account_option(name) ? account : nullptr;
+    auto* owner = section != nullptr && section->kind->has(name) ? &section->all->back() : nullptr;
     if (option == nullptr && owner == nullptr)
-      fail(complaint_about_unknown(name, account != nullptr));
+      fail(complaint_about_unknown(name, section));
     auto written = with_plain_quotes(trimmed(line.substr(equals + 1), blanks));
     auto value = value_in(written);
     bool is_quoted = written.starts_with('"') || written.starts_with('\'');
@@ -129,17 +128,17 @@ std::vector<CLI::ConfigItem> config_file::from_config(std::istream& input) const
   return items;
 }
 
-std::string config_file::complaint_about_unknown(const std::string& name, bool is_in_account) const {
-  if (accounts_ != nullptr && is_account_option(name))
-    return "'" + name + "' is an option of a payment account; write it below a line such as [payment.shop]";
-  std::vector<std::string> known;
-  if (is_in_account)
-    known.assign(account_option_names.begin(), account_option_names.end());
+std::string config_file::complaint_about_unknown(const std::string& name, const section_list* within) const {
+  for (const auto& [kind, all] : sections_)
+    if (kind->has(name))
+      return "'" + name + "' is an option of " + std::string{kind->noun} + "; write it below a line such as [" +
+             std::string{kind->word} + "." + std::string{kind->example.substr(0, kind->example.find(','))} + "]";
+  auto known = within != nullptr ? within->kind->options : std::vector<std::string>{};
   for (const auto* option : app_.get_options())
     for (const auto& long_name : option->get_lnames())
       known.push_back(long_name);
-  if (is_in_account)
-    return complaint_about_account_option(name, known);
+  if (within != nullptr)
+    return complaint_about_section_option(*within->kind, name, known);
   auto meant = std::string{word_meant(name, known)};
   return "'" + name + "' is not known" + (meant.empty() ? "; see sluiced --help" : "; did you mean '" + meant + "'?");
 }

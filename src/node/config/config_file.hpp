@@ -13,7 +13,7 @@
 
 namespace sluice::node {
 
-/// One "name = value" a line, as in TOML; the only sections are [payment.NAME]. Reads byte-order marks, typographic quotes around a value and no-break
+/// One "name = value" a line, as in TOML; the only sections are those of `collect`. Reads byte-order marks, typographic quotes around a value and no-break
 /// spaces; refuses with its line what is no option, has no value, or stands twice. An empty string ("") leaves an option without a
 /// default unset; for any other it is refused, because the default would apply unnoticed.
 class config_file final : public CLI::ConfigTOML {
@@ -24,18 +24,26 @@ public:
   /// the command line.
   void divert(const std::string& name, std::string& to) { diverted_[name] = &to; }
 
-  /// Allows sections [payment.NAME], and appends them to `to`. A node's option counts as that wherever it stands, so that a
+  /// Allows this kind of section, and appends them to `to`. A node's option counts as that wherever it stands, so that a
   /// line can be appended to any file.
-  void collect_accounts(std::vector<written_account>& to) { accounts_ = &to; }
+  void collect(const section_kind& kind, std::vector<written_account>& to) { sections_.push_back({&kind, &to}); }
 
   std::vector<CLI::ConfigItem> from_config(std::istream& input) const override;
 
 private:
-  std::string complaint_about_unknown(const std::string& name, bool is_in_account) const;
+  struct section_list {
+    const section_kind* kind;
+    std::vector<written_account>* all;
+  };
+
+  /// Appends the section that this header begins. Null: no kind has such a header.
+  const section_list* begin_section(const std::string& line, const std::string& origin) const;
+  /// `within` is null outside a section.
+  std::string complaint_about_unknown(const std::string& name, const section_list* within) const;
 
   const CLI::App& app_;
   std::map<std::string, std::string*> diverted_;
-  std::vector<written_account>* accounts_ = nullptr;
+  std::vector<section_list> sections_;
 };
 
 } // namespace sluice::node

@@ -27,6 +27,14 @@ std::string provider_value(const std::string& payment_provider) {
                                                     : ascii_lower_case(address->at.text());
 }
 
+std::string logins_value(const std::vector<login::provider_settings>& logins) {
+  std::vector<std::string> all;
+  all.reserve(logins.size());
+  for (const auto& l : logins)
+    all.push_back(l.name + " " + l.issuer + " " + l.client_id + " " + l.user_claim);
+  return sorted_hosts(all);
+}
+
 void add_account_settings(const payments::account_settings& a, std::map<std::string, std::string>& to) {
   to[account_setting(a.name)] =
       std::string{payments::provider_word(a.provider)} + " " + a.url + " " + std::string{domain::word_of(a.mode)};
@@ -52,6 +60,9 @@ std::map<std::string, std::string> shared_settings(const config& settings) {
   };
   for (const auto& account : settings.payment.named_accounts)
     add_account_settings(account.settings, all);
+  // One node begins a sign-in, and another may finish it.
+  if (!settings.logins.empty())
+    all["login"] = logins_value(settings.logins);
   if (!settings.bridge) { // only leaders use these
     all["webhook-allow"] = sorted_hosts(settings.webhook_hosts);
     all["payment-list-lag"] = std::to_string(settings.payment.default_account.settings.list_lag.count()) + "ms";

@@ -42,6 +42,10 @@ void admin_session::renew(wall_time now) {
   expires = std::min<wall_time>(now + cookie_life, began + life_max);
 }
 
+login_ref admin_session::ref() const {
+  return {login_ref::id_from(crypto::sha256_hex(csrf_token).substr(48)), began + life_max};
+}
+
 std::string session_cookie_name(std::string_view csrf_token) {
   return "sluice_session_" + crypto::sha256_hex(csrf_token).substr(0, 8);
 }
@@ -63,10 +67,11 @@ std::optional<admin_session> session_cookie_signer::verify(std::string_view cook
   auto rest = cookie;
   auto name = take_cookie_part(rest);
   auto key = std::ranges::find_if(keys, [name](const auto& k) { return k.name == name; });
-  if (key == keys.end())
+  if (key == keys.end() && !name.starts_with(admin_session::login_mark))
     return std::nullopt;
   auto began = take_cookie_time(rest);
-  admin_session session{*key, std::string{csrf_token}, began, take_cookie_time(rest)};
+  admin_session session{key != keys.end() ? *key : domain::key_entry{std::string{name}, {}}, std::string{csrf_token},
+                        began, take_cookie_time(rest)};
   auto has_signed = [&](crypto::hmac_sha256& secret) {
     return crypto::equal_secrets(signed_session(secret, session), cookie);
   };

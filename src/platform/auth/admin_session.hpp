@@ -1,4 +1,4 @@
-// The console's sessions: a signed cookie that stands for an API key. No node stores anything about them.
+// The console's sessions: a signed cookie that stands for an API key or a login. No node stores them.
 #pragma once
 
 #include "base/core/time/time.hpp"
@@ -18,6 +18,9 @@ struct admin_session {
   static constexpr std::chrono::minutes cookie_life{30};
   static constexpr std::chrono::hours life_max{24}; // renewals included
 
+  /// Begins the `key.name` of a session of staff, whose sealed login follows. No key's name has it.
+  static constexpr char login_mark = '@';
+
   domain::key_entry key;
   std::string csrf_token; // the page keeps it; the cookie is valid only together with it
   wall_time began;
@@ -25,6 +28,8 @@ struct admin_session {
 
   static admin_session begin(domain::key_entry key, wall_time now);
   void renew(wall_time now);
+  /// What signing out ends.
+  login_ref ref() const;
 };
 
 /// Each session has its own cookie: browsers share cookies between the ports of a host, but not the page's storage.
@@ -39,7 +44,7 @@ public:
   /// "NAME:BEGAN:EXPIRES:MAC". The MAC also covers the CSRF token and the key's hash.
   std::string cookie_value(const admin_session& session);
 
-  /// Empty unless the cookie was made for this token and one of `keys`, and has not expired.
+  /// Empty unless the cookie was made for this token and a login or one of `keys`, and has not expired.
   std::optional<admin_session> verify(std::string_view cookie, std::string_view csrf_token,
                                       std::span<const domain::key_entry> keys, wall_time now);
 

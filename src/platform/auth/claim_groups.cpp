@@ -38,12 +38,16 @@ bool is_among(const json::document& value, const std::vector<std::string>& value
 
 } // namespace
 
+bool has_claim_value(const json::document& claims, std::string_view claim, const std::vector<std::string>& values) {
+  const auto* value = claim.empty() ? nullptr : claim_at(claims, claim);
+  return value != nullptr && is_among(*value, values);
+}
+
 std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups) {
   std::vector<std::string> ids;
   for (const auto& group : groups)
-    if (const auto* value = group.claim.empty() ? nullptr : claim_at(claims, group.claim);
-        value != nullptr && is_among(*value, group.values))
+    if (has_claim_value(claims, group.claim, group.values))
       ids.push_back(group.id);
   return ids;
 }

@@ -10,8 +10,11 @@
 
 namespace sluice::auth {
 
-/// The ids of the groups whose claim has one of their values, or is a list that has one. A claim name with dots, such as
-/// "realm_access.roles", is a path into objects unless the token has a claim of exactly that name.
+/// Whether the claim has one of the values, or is a list that has one. A claim name with dots, such as "realm_access.roles", is
+/// a path into objects unless the token has a claim of exactly that name.
+bool has_claim_value(const json::document& claims, std::string_view claim, const std::vector<std::string>& values);
+
+/// The ids of the groups whose claim has one of their values.
 std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups);
 

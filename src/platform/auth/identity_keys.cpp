@@ -24,21 +24,25 @@ identity_keys::key_set& identity_keys::set_at(const std::string& url) {
 }
 
 identity_keys::found identity_keys::keys_of(const domain::event_definition& event) {
-  found all;
-  std::unique_lock lock{lock_};
+  auto all = keys_at(event.provider.jwks_url);
+  std::lock_guard lock{lock_};
   if (!event.identity_key.empty())
     add_key(event.identity_key, all.keys);
   for (const auto& pem : event.provider.keys)
     add_key(pem, all.keys);
-  const auto& url = event.provider.jwks_url;
+  return all;
+}
+
+identity_keys::found identity_keys::keys_at(const std::string& url) {
+  found all;
   if (url.empty() || !ports_.download)
     return all;
-
+  std::unique_lock lock{lock_};
   auto now = ports_.now();
   auto& set = set_at(url);
   bool is_due = set.schedule.begin(now, false);
   if (set.schedule.has_keys(now))
-    all.keys.insert(all.keys.end(), set.keys.begin(), set.keys.end());
+    all.keys = set.keys;
   if (set.schedule.has_failed())
     all.failure = set.failure;
   else if (!set.schedule.has_keys(now))

@@ -41,6 +41,8 @@ public:
 
   /// The keys that are known now. Starts a download in the background if one is due.
   found keys_of(const domain::event_definition& event);
+  /// The same for one key set.
+  found keys_at(const std::string& url);
 
   /// For a token that none of those keys verifies: calls `done` when a download has ended, on any thread. False, and
   /// never calls it, if the last download was too recent, or too many requests wait.

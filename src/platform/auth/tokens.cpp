@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 namespace sluice::auth {
 
@@ -34,6 +35,8 @@ struct written_claims {
   claims who;
   std::string issuer;
   std::string id;
+  std::string login;
+  std::optional<std::uint64_t> login_expires;
   std::optional<std::uint64_t> epoch;
   std::optional<std::uint64_t> issued;
   std::optional<std::uint64_t> not_before = 0;
@@ -55,6 +58,10 @@ bool take_claim(const claim_reader& r, written_claims& to) {
     return r.read(to.id);
   if (name == "int")
     return r.read(to.who.intent);
+  if (name == "adr")
+    return r.read(to.who.address);
+  if (name == "sid")
+    return r.read(to.login);
   if (name == "tkt")
     to.who.ticket.value = static_cast<std::uint32_t>(r.number(number_max).value_or(0));
   else if (name == "evn")
@@ -69,6 +76,8 @@ bool take_claim(const claim_reader& r, written_claims& to) {
     to.not_before = r.number(seconds_max);
   else if (name == "exp")
     to.expires = r.number(seconds_max);
+  else if (name == "sxp")
+    to.login_expires = r.number(seconds_max);
   return true;
 }
 
@@ -234,12 +243,23 @@ void verified_tokens::add(std::string_view token) {
 
 // ---- tokens ----------------------------------------------------------------------------------------------------------
 
+std::string login_ref::text() const {
+  std::array<char, 16> digits{};
+  return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), id, 16).ptr};
+}
+
+std::uint64_t login_ref::id_from(std::string_view text) {
+  std::uint64_t id = 0;
+  return std::from_chars(text.data(), text.data() + text.size(), id, 16).ptr == text.data() + text.size() ? id : 0;
+}
+
 token_office::token_office(std::shared_ptr<const key_ring> keys, std::string issuer, std::uint32_t epoch,
                            std::shared_ptr<verified_tokens> verified)
     : keys_{std::move(keys)}, issuer_{std::move(issuer)}, epoch_{epoch}, verified_{std::move(verified)} {
   for (const auto& key : keys_->queue()) {
     macs_.emplace_back(key.secret);
     queue_headers_.push_back(header_of("HS256", "queue+jwt", key.id));
+    buyer_headers_.push_back(header_of("HS256", "buyer+jwt", key.id));
     internal_headers_.push_back(header_of("HS256", "admission+jwt", key.id));
   }
   for (const auto& key : keys_->admission())
@@ -248,7 +268,7 @@ token_office::token_office(std::shared_ptr<const key_ring> keys, std::string iss
 
 std::string token_office::sign(const claims& c) {
   auto token = signing_input(c);
-  if (c.is == claims::kind::queue || c.is_internal) {
+  if (c.is != claims::kind::admission || c.is_internal) {
     auto tag = macs_.front().sign(token);
     token += '.';
     crypto::append_base64url(token, {tag.data(), tag.size()});
@@ -272,12 +292,17 @@ std::string token_office::signing_input(const claims& c) const {
     w.field("int", c.intent);
   if (c.proven)
     w.field("prv", *c.proven ? 1 : 0);
+  if (c.login)
+    w.field("sid", c.login.text()).field("sxp", seconds(c.login.expires));
+  if (!c.address.empty())
+    w.field("adr", c.address);
   w.field("evn", c.event.value).field("epoch", epoch_).field("iat", seconds(c.issued));
   if (c.is == claims::kind::admission)
     w.field("nbf", seconds(c.issued));
   w.field("exp", seconds(c.expires)).end_object();
   const auto& of_admission = c.is_internal ? internal_headers_ : admission_headers_;
-  const auto& header = (c.is == claims::kind::queue ? queue_headers_ : of_admission).front();
+  const auto& of_others = c.is == claims::kind::queue ? queue_headers_ : buyer_headers_;
+  const auto& header = (c.is == claims::kind::admission ? of_admission : of_others).front();
   std::string input;
   input.reserve(header.size() + json.size() * 4 / 3 + 100);
   input += header;
@@ -301,13 +326,14 @@ result<claims> token_office::verify(std::string_view token) {
     return invalid_token();
   // Accept only headers that equal one of our own byte for byte, so that a sender cannot choose algorithm, key or type.
   for (std::size_t i = 0; i < queue_headers_.size(); ++i) {
-    bool is_queue = header == queue_headers_[i];
-    if (!is_queue && header != internal_headers_[i])
+    using enum claims::kind;
+    auto kind = header == queue_headers_[i] ? queue : header == buyer_headers_[i] ? buyer : admission;
+    if (kind == admission && header != internal_headers_[i])
       continue;
     auto tag = macs_[i].sign(signed_part);
     if (!crypto::equal_secrets({tag.data(), tag.size()}, *signature))
       return invalid_token();
-    return read(payload, is_queue ? claims::kind::queue : claims::kind::admission);
+    return read(payload, kind);
   }
   for (std::size_t i = 0; i < admission_headers_.size(); ++i) {
     if (header != admission_headers_[i])
@@ -332,8 +358,8 @@ result<claims> token_office::read(std::string_view payload, claims::kind kind) c
     if (!take_claim(reader, found))
       return invalid_token();
   auto& c = found.who;
-  if (!reader.is_complete() || found.issuer != issuer_ || found.epoch != epoch_ || !c.ticket || !c.event ||
-      !found.issued || !found.not_before || !found.expires)
+  if (!reader.is_complete() || found.issuer != issuer_ || found.epoch != epoch_ ||
+      (!c.ticket && kind != claims::kind::buyer) || !c.event || !found.issued || !found.not_before || !found.expires)
     return invalid_token();
   if (kind == claims::kind::admission) {
     auto admission = admission_id_from(found.id);
@@ -341,6 +367,8 @@ result<claims> token_office::read(std::string_view payload, claims::kind kind) c
       return invalid_token();
     c.id = *admission;
   }
+  if (!found.login.empty())
+    c.login = {login_ref::id_from(found.login), at_second(found.login_expires.value_or(0))};
   c.is = kind;
   c.epoch = epoch_;
   c.issued = at_second(std::max(*found.issued, *found.not_before));

@@ -65,9 +65,22 @@ private:
   std::string order_secret_;
 };
 
+/// The login that a token or cookie was derived from, and with which it ends.
+struct login_ref {
+  std::uint64_t id = 0; // 0: none
+  wall_time expires{};
+
+  explicit operator bool() const { return id != 0; }
+
+  std::string text() const;
+  /// 0 unless `text` is that of an id.
+  static std::uint64_t id_from(std::string_view text);
+};
+
 /// The contents of a token. Trust them only if they come from `verify`.
 struct claims {
-  enum class kind : std::uint8_t { queue, admission };
+  /// A buyer token has no queue entry: it reaches only the user's bookings, offers and saved selection.
+  enum class kind : std::uint8_t { queue, admission, buyer };
 
   claims::kind is = kind::queue;
   std::string audience; // the event's slug
@@ -81,6 +94,8 @@ struct claims {
   wall_time expires{};
   std::optional<bool> proven{}; // whether the event required proof of the user id; empty: a token of version 0.2
   bool is_internal = false;     // for `sign`: an admission token that only nodes can verify
+  login_ref login = {};
+  std::string address = {}; // buyer tokens only: if set, the token reaches only what has this e-mail address now
 };
 
 /// Remembers admission tokens that this node signed or verified, so that the slow Ed25519 check runs once per token.
@@ -122,6 +137,7 @@ private:
   std::shared_ptr<verified_tokens> verified_;
   std::vector<crypto::hmac_sha256> macs_;  // one per queue key
   std::vector<std::string> queue_headers_; // one per key, encoded; a token's header must equal one
+  std::vector<std::string> buyer_headers_; // likewise
   std::vector<std::string> admission_headers_;
   std::vector<std::string> internal_headers_; // of internal admission tokens, one per queue key
 };

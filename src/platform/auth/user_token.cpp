@@ -69,27 +69,24 @@ bool has_unverified_email(const json::document& claims) {
   return flag != nullptr && !flag->boolean && flag->text != "true";
 }
 
-user_claim refused(const std::string& why, bool is_key_unknown = false) {
-  return {{}, "X-User-Token " + why, is_key_unknown};
+checked_jwt refused(const std::string& why, bool is_key_unknown = false) {
+  return {{}, why, is_key_unknown};
 }
 
-user_claim user_in(const json::document& claims, const domain::identity_provider& provider) {
-  auto name = provider.claim_of_user();
-  if (name == "email" && has_unverified_email(claims))
-    return refused("has an e-mail address that the identity provider has not verified");
-  if (name == "email") // some providers repeat the address as the user typed it
-    return {ascii_lower_case(claims.text_of(name))};
-  const auto* user = claims.find(name);
-  if (user != nullptr && user->is == json_kind::integer)
-    return {std::to_string(user->integer)};
-  return {std::string{claims.text_of(name)}};
+std::string complaint_about_claims(const json::document& claims, const domain::identity_provider& provider,
+                                   std::string_view event) {
+  if (!provider.issuer.empty() && claims.text_of("iss") != provider.issuer)
+    return "has another iss than identityProvider.issuer; they must be equal to the letter";
+  if (auto why = complaint_about_audience(claims, provider, event); !why.empty())
+    return why;
+  if (provider.claim_of_user() == "email" && has_unverified_email(claims))
+    return "has an e-mail address that the identity provider has not verified";
+  return {};
 }
 
 } // namespace
 
-user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
-                           const domain::identity_provider& provider, std::string_view event, wall_time now,
-                           std::span<const domain::buyer_group_definition> groups) {
+checked_jwt check_jwt(std::string_view token, std::span<const verification_key> keys, wall_time now) {
   auto second = token.find('.');
   auto third = token.find('.', second + 1);
   if (second == std::string_view::npos || third == std::string_view::npos)
@@ -121,13 +118,30 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
 
   if (auto why = complaint_about_times(*claims, now); !why.empty())
     return refused(why);
-  if (!provider.issuer.empty() && claims->text_of("iss") != provider.issuer)
-    return refused("has another iss than identityProvider.issuer; they must be equal to the letter");
-  if (auto why = complaint_about_audience(*claims, provider, event); !why.empty())
-    return refused(why);
-  auto claim = user_in(*claims, provider);
-  claim.groups = groups_by_claims(*claims, groups);
-  return claim;
+  return {std::move(*claims)};
+}
+
+/// Some providers repeat the address as the user typed it.
+std::string verified_email_in(const json::document& claims) {
+  return has_unverified_email(claims) ? std::string{} : ascii_lower_case(claims.text_of("email"));
+}
+
+std::string user_id_in(const json::document& claims, std::string_view claim) {
+  if (claim == "email")
+    return verified_email_in(claims);
+  const auto* user = claims.find(claim);
+  return user != nullptr && user->is == json_kind::integer ? std::to_string(user->integer)
+                                                           : std::string{claims.text_of(claim)};
+}
+
+user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
+                           const domain::identity_provider& provider, std::string_view event, wall_time now,
+                           std::span<const domain::buyer_group_definition> groups) {
+  auto jwt = check_jwt(token, keys, now);
+  auto why = jwt.wrong.empty() ? complaint_about_claims(jwt.claims, provider, event) : jwt.wrong;
+  if (!why.empty())
+    return {{}, "X-User-Token " + why, jwt.is_key_unknown};
+  return {.user = user_id_in(jwt.claims, provider.claim_of_user()), .groups = groups_by_claims(jwt.claims, groups)};
 }
 
 } // namespace sluice::auth

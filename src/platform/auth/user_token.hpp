@@ -2,8 +2,10 @@
 #pragma once
 
 #include "base/core/time/time.hpp"
+#include "base/json/document.hpp"
 #include "domain/definition/identity_provider.hpp"
 #include "domain/definition/sale_settings.hpp"
+#include "platform/auth/tokens.hpp"
 #include "platform/auth/verification_key.hpp"
 
 #include <span>
@@ -18,10 +20,25 @@ struct user_claim {
   std::string wrong = {};               // set: the token is not accepted, and why
   bool is_key_unknown = false;          // a newer key set might verify it
   std::vector<std::string> groups = {}; // ids of buyer groups
+  login_ref login = {};                 // if the user has signed in at Sluice
 };
 
-/// Verifies the signature with one of `keys`, and then the claims against `provider`. A key verifies only the algorithms of its
-/// type, and a key with an id only tokens that have no other `kid`.
+struct checked_jwt {
+  json::document claims = {};
+  std::string wrong = {};      // set: why it is not accepted, to follow the token's name
+  bool is_key_unknown = false; // a newer key set might verify it
+};
+
+/// Verifies the signature with one of `keys`, and the times. A key verifies only the algorithms of its type, and a key with an
+/// id only tokens that have no other `kid`.
+checked_jwt check_jwt(std::string_view token, std::span<const verification_key> keys, wall_time now);
+
+/// The address in lower case. Empty if there is none, or the provider says that it has not verified it.
+std::string verified_email_in(const json::document& claims);
+/// The user id in this claim; empty if there is none.
+std::string user_id_in(const json::document& claims, std::string_view claim);
+
+/// Checks the token, and then its claims against `provider`.
 user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,
                            const domain::identity_provider& provider, std::string_view event, wall_time now,
                            std::span<const domain::buyer_group_definition> groups = {});

@@ -55,7 +55,16 @@ void follower::stop() {
 }
 
 void follower::schedule_pass(milliseconds delay) {
-  queue_->run_after(delay, [this] { schedule_pass(pass() ? milliseconds{0} : pass_interval); });
+  queue_->run_after(delay, [this] {
+    bool is_behind = pass();
+    if (!is_behind)
+      caught_up_at_ = std::chrono::steady_clock::now();
+    schedule_pass(is_behind ? milliseconds{0} : pass_interval);
+  });
+}
+
+bool follower::is_current() const {
+  return std::chrono::steady_clock::now() - caught_up_at_.load() < 10 * pass_interval;
 }
 
 bool follower::pass() {

@@ -42,6 +42,9 @@ public:
   /// Indexes what the partition's feed has, for about `budget` at most. False: there is more, as during a rebuild.
   bool catch_up(partition_id partition, milliseconds budget = milliseconds{100});
 
+  /// Whether the projections have reached the end of all feeds within the last seconds. Never blocks.
+  bool is_current() const;
+
   /// For reading.
   section section_of(const projection& p, partition_id partition) const;
 
@@ -85,6 +88,7 @@ private:
   std::mutex turn_;
   std::atomic<bool> stopping_{false};
   std::atomic<bool> has_backlog_{false}; // of a partition whose last applied entry may not change
+  std::atomic<std::chrono::steady_clock::time_point> caught_up_at_{};
   // On `queue_` only: `applied` when each partition's feed was last read to its end.
   std::vector<std::optional<log_index>> indexed_;
   std::optional<actors::task_queue> queue_;

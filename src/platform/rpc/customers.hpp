@@ -4,6 +4,8 @@
 #include "base/core/ids.hpp"
 #include "platform/rpc/on_text.hpp"
 
+#include <optional>
+#include <set>
 #include <string>
 
 namespace sluice::rpc {
@@ -13,6 +15,8 @@ struct customer_request {
   event_number event = {};  // 0: all
   bool is_thorough = false; // read all records, which also finds people who only queued
   bool is_partial = false;  // a search also finds parts of names and addresses
+  /// If set, matches and histories of other events are left out.
+  std::optional<std::set<event_number>> only = std::nullopt;
 };
 
 /// Thread-safe. The results are JSON.

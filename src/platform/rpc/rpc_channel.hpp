@@ -46,6 +46,8 @@ public:
   /// The event's partition, as far as this node knows.
   partition_id partition_of(event_number event) const;
   std::uint32_t partitions() const;
+  /// The partition's leader. If none is known, this node, provided that it has a replica.
+  std::optional<node_id> destination_for(partition_id partition) const;
 
   // ---- calling ----
 
@@ -147,8 +149,6 @@ private:
       return call.body.record.hops;
   }
 
-  /// The partition's leader. If none is known, this node, provided that it has a replica.
-  std::optional<node_id> destination_for(partition_id partition) const;
   bool is_led_elsewhere(partition_id partition) const;
   void set_handler(std::string_view name, encoded_handler handler);
   void send(node_id to, const std::string& name, const std::string& text,

@@ -20,6 +20,11 @@ bool is_of_an_event(const feed::found_fact& f) {
   return f.event && f.event != consumers_group;
 }
 
+bool is_internal(const domain::fact& f) {
+  return std::holds_alternative<domain::contact_noted>(f) || std::holds_alternative<domain::users_erased>(f) ||
+         std::holds_alternative<domain::selection_saved>(f);
+}
+
 /// Sets the fields by which a webhook orders records and drops outdated notices.
 void describe_recipient(feed_line& line, event_number event, const domain::fact& what) {
   std::visit(
@@ -47,8 +52,8 @@ feed_lines::feed_lines(const views::read_models& models, const feed_request& req
     : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {
   if (catalogue_->ticket_secret.empty()) // its leader runs an older version
     return;
-  links_ = {public_url, [public_url, catalogue = catalogue_](const reservation_id& id) {
-              auto key = tickets::ticket_signer{catalogue->ticket_secret}.booking_key_of(id);
+  links_ = {public_url, [public_url, catalogue = catalogue_](const reservation_id& id, std::uint32_t generation) {
+              auto key = tickets::ticket_signer{catalogue->newest_ticket_secret()}.booking_key_of(id, generation);
               return tickets::booking_link(public_url, id, key);
             }};
 }
@@ -95,8 +100,7 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   if (is_rehearsal(f.event) || (is_another && !names.id.empty()))
     return feed::verdict::go_on;
   auto what = codec::decode_fact(f.bytes);
-  if (what &&
-      (std::holds_alternative<domain::contact_noted>(*what) || std::holds_alternative<domain::users_erased>(*what)))
+  if (what && is_internal(*what))
     return feed::verdict::go_on;
   if (is_early(f, names, what)) {
     awaits_names_ = true;

@@ -27,7 +27,7 @@ struct notice_wording {
   notice_phrase event_cancelled, event_refunded, event_unbooked;
   notice_phrase postponed, brought_forward, rescheduled, relocated, sale_postponed, sale_rescheduled;
   notice_phrase resent, exchanged, rebooked, offered, area_cancelled, area_refunded, message;
-  std::string_view booking_link, tickets_link, offer_link, accept_before;
+  std::string_view reissued, booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
       sale_opens;
   std::string_view event, begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking;
@@ -97,6 +97,7 @@ constexpr notice_wording in_english{
         {"Part of the event is cancelled",
          "We are sorry: the part of the event below is cancelled, and your tickets for it are no longer valid. The amount below is being refunded. Your bank may take a few days to show the money."},
     .message = {},
+    .reissued = "Earlier links and tickets of this booking are no longer valid.",
     .booking_link = "Your booking",
     .tickets_link = "Booking and tickets",
     .offer_link = "Your offer",
@@ -175,6 +176,7 @@ constexpr notice_wording in_korean{
         {"행사 일부가 취소되었습니다",
          "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다. 아래 금액이 환불되며, 카드사에 따라 반영까지 며칠 걸릴 수 있습니다."},
     .message = {},
+    .reissued = "이 예매의 이전 링크와 티켓은 더 이상 사용할 수 없습니다.",
     .booking_link = "예매 내역",
     .tickets_link = "예매 내역 및 티켓",
     .offer_link = "배정 내역",
@@ -217,6 +219,8 @@ struct notice_content {
   const domain::holder_messaged* message = nullptr;
   bool has_tickets = false;
   std::optional<std::uint32_t> receipt = std::nullopt;
+  std::uint32_t link_generation = 0;
+  bool is_reissue = false;
 };
 
 notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
@@ -306,6 +310,7 @@ notice_content content_of(const domain::tickets_requested& f) {
   told.cause = f.by.empty() ? notice_cause::buyer : notice_cause::organiser;
   told.has_tickets = true;
   told.receipt = 0;
+  told.is_reissue = f.is_reissue;
   return told;
 }
 
@@ -373,7 +378,9 @@ std::string link_of(const notice_content& told, const domain::event_definition& 
   if (told.phrase == &notice_wording::offered)
     return links.public_url + "/#/waiting/" + d.id;
   bool has_links = d.tickets || d.contact != domain::contact_policy::off || told.is_from_box_office;
-  return has_links && told.reservation != nullptr && told.is_booked ? links.booking(*told.reservation) : std::string{};
+  return has_links && told.reservation != nullptr && told.is_booked
+             ? links.booking(*told.reservation, told.link_generation)
+             : std::string{};
 }
 
 /// The fee and the taxes in a payment, each with its label.
@@ -410,6 +417,8 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     if (moved->is_readmitted || moved->is_checked_in)
       to.text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
   }
+  if (told.is_reissue)
+    to.text.append(" ").append(words.reissued);
   if (told.is_refunded_by_hand)
     to.text.append(" ").append(words.refunded_by_hand.text);
   to.text.append("\n\n");
@@ -468,7 +477,14 @@ void word_refund_by_hand(notice_content& told) {
 }
 
 notice_content addressed_content_of(const domain::fact& f) {
-  auto told = std::visit([](const auto& m) { return content_of(m); }, f);
+  auto told = std::visit(
+      [](const auto& m) {
+        auto content = content_of(m);
+        if constexpr (requires { m.link_generation; })
+          content.link_generation = m.link_generation;
+        return content;
+      },
+      f);
   // An operator can send a restored booking to an address without assigning it.
   bool has_no_buyer = domain::is_restored_owner(told.user) && told.phrase != &notice_wording::resent;
   return told.user.empty() || has_no_buyer ? notice_content{} : told;
@@ -523,7 +539,7 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   if (told.amount > 0 || told.phrase == &notice_wording::resent)
     made.receipt = domain::has_billing_settings(d) ? told.receipt : std::nullopt;
   made.user = told.user;
-  made.is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
+  made.is_vouched = d.has_verified_users();
   if (d.notices != domain::notice_languages::english)
     add_language(made, told, event, link, in_korean);
   if (d.notices != domain::notice_languages::korean)

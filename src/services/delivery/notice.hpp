@@ -31,8 +31,8 @@ struct notice {
 };
 
 struct notice_links {
-  std::string public_url = {};                                    // empty: notices have no links
-  std::function<std::string(const reservation_id&)> booking = {}; // set with it
+  std::string public_url = {}; // empty: notices have no links
+  std::function<std::string(const reservation_id&, std::uint32_t generation)> booking = {}; // set with it
 };
 
 /// Empty: the event sends no notices, or this fact is nothing to tell a customer.

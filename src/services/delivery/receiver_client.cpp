@@ -52,19 +52,21 @@ net::http_request signed_request(const domain::consumer_terms& terms, const rece
   return r;
 }
 
-net::mail_request mail_request_for(const domain::consumer_terms& terms, const receiver_secrets& secrets,
-                                   const feed_line& line, const mail_message* mail, bool is_allowed_host) {
-  net::mail_request m;
-  m.login = secrets.current;
-  m.needs_tls = !m.login.empty() || !is_allowed_host;
-  m.from = terms.sender;
-  m.to = line.for_customer->user;
-  const auto& notice = *line.for_customer;
-  auto content = mail != nullptr ? *mail
-                 : line.placed   ? mail_of(notice, *line.placed)
-                                 : mail_message{notice.user, notice.subject, notice.text};
-  m.text = mail_text(content, terms.sender, terms.sender_name, fact_text(line.id), net::http_date());
-  return m;
+template <class Request>
+Request routed(Request request, const std::string& url, const receiver_route& route, const outbound_settings& settings,
+               std::uint64_t group) {
+  request.url = url;
+  request.may_connect = route.may_connect;
+  request.group = group;
+  if (route.uses_proxy) {
+    request.proxy = settings.proxy;
+    request.proxy_login = settings.proxy_login;
+  }
+  return request;
+}
+
+attempt overloaded_attempt() {
+  return {attempt_status::failed, "this node has too many deliveries in progress"};
 }
 
 } // namespace
@@ -119,24 +121,31 @@ receiver_client::receiver_client(outbound_settings settings)
 
 void receiver_client::send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
                            std::uint64_t group, const callback& done, const mail_message* mail) {
+  if (terms.is_mail()) {
+    const auto& notice = *line.for_customer;
+    auto content = mail != nullptr ? *mail
+                   : line.placed   ? mail_of(notice, *line.placed)
+                                   : mail_message{notice.user, notice.subject, notice.text};
+    return send_mail(terms, secrets.current, content, fact_text(line.id), group, done);
+  }
   auto route = route_to(terms.url, settings_);
-  auto routed = [&](auto request) {
-    request.url = terms.url;
-    request.may_connect = route.may_connect;
-    request.group = group;
-    if (route.uses_proxy) {
-      request.proxy = settings_.proxy;
-      request.proxy_login = settings_.proxy_login;
-    }
-    return request;
-  };
-  auto finish = [done, host = route.host](const auto& response) { done(attempt_of(response, host)); };
-  bool has_begun =
-      terms.is_mail()
-          ? client_.send_mail(routed(mail_request_for(terms, secrets, line, mail, !route.may_connect)), finish)
-          : client_.send(routed(signed_request(terms, secrets, line)), finish);
-  if (!has_begun)
-    done({attempt_status::failed, "this node has too many deliveries in progress"});
+  auto finish = [done, host = route.host](const net::http_response& response) { done(attempt_of(response, host)); };
+  if (!client_.send(routed(signed_request(terms, secrets, line), terms.url, route, settings_, group), finish))
+    done(overloaded_attempt());
+}
+
+void receiver_client::send_mail(const domain::consumer_terms& terms, const std::string& login, const mail_message& mail,
+                                const std::string& id, std::uint64_t group, const callback& done) {
+  auto route = route_to(terms.url, settings_);
+  net::mail_request request;
+  request.login = login;
+  request.needs_tls = !login.empty() || route.may_connect;
+  request.from = terms.sender;
+  request.to = mail.to;
+  request.text = mail_text(mail, terms.sender, terms.sender_name, id, net::http_date());
+  auto finish = [done, host = route.host](const net::mail_response& response) { done(attempt_of(response, host)); };
+  if (!client_.send_mail(routed(std::move(request), terms.url, route, settings_, group), finish))
+    done(overloaded_attempt());
 }
 
 } // namespace sluice::delivery

@@ -34,6 +34,10 @@ public:
   void send(const domain::consumer_terms& terms, const receiver_secrets& secrets, const feed_line& line,
             std::uint64_t group, const callback& done, const mail_message* mail = nullptr);
 
+  /// The same for any mail. `id` makes its Message-ID.
+  void send_mail(const domain::consumer_terms& terms, const std::string& login, const mail_message& mail,
+                 const std::string& id, std::uint64_t group, const callback& done);
+
   void cancel(std::uint64_t group) { client_.cancel(group); }
 
   void stop() { client_.stop(); }

@@ -248,7 +248,7 @@ private:
       if (s.cancellations == cancellations)
         send_line(sender, s, number, *line, &mail);
     });
-    mail_enclosures enclosed{std::move(booked), catalogue_->ticket_secret, parts_.public_url};
+    mail_enclosures enclosed{std::move(booked), catalogue_->newest_ticket_secret(), parts_.public_url};
     if (!parts_.mail_writer->run([line, send, enclosed = std::move(enclosed)] {
           send(mail_of(*line->for_customer, *line->placed, enclosed));
         }))

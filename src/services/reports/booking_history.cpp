@@ -73,6 +73,7 @@ const reservation_id* history_of(const domain::fact& f) {
           },
           [](const domain::refund_moved& m) { return &m.reservation; },
           [](const domain::ticket_scanned& m) { return &m.reservation; },
+          [](const domain::tickets_requested& m) { return m.is_reissue ? &m.reservation : nullptr; },
           [](const domain::payment_noted& m) {
             return m.what == "assigned" || m.what.starts_with("dispute") ? &m.reservation : nullptr;
           },
@@ -181,6 +182,11 @@ void booking_history::on(wall_time at, const domain::items_exchanged& m) {
 void booking_history::on(wall_time at, const domain::ticket_scanned& m) {
   if (auto* ticket = tickets_.find(domain::parts_of(items_), m.ticket))
     ticket->used = m.undone ? std::nullopt : std::optional{domain::check_in{m.scan_id, m.by, at}};
+}
+
+void booking_history::on(wall_time, const domain::tickets_requested& m) {
+  if (m.is_reissue)
+    tickets_.reissue(domain::parts_of(items_));
 }
 
 void booking_history::on(wall_time at, const domain::payment_noted& m) {

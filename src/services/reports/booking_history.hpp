@@ -84,6 +84,7 @@ private:
   void on(wall_time at, const domain::refund_moved& m);
   void on(wall_time at, const domain::items_exchanged& m);
   void on(wall_time at, const domain::ticket_scanned& m);
+  void on(wall_time at, const domain::tickets_requested& m);
   void on(wall_time at, const domain::payment_noted& m);
   void on(wall_time at, const domain::contact_noted& m);
 

@@ -17,7 +17,7 @@ namespace {
 //   "P" event (4) block (4) seat (4) subject (4)    → pointer
 //   "R" queue entry (4) rest of the id (16) change  → pointer, then block (4) seat (4) count (4) of each new ticket
 // `subject` tells apart the people or reservations that share a term. `change` is empty for the booking itself, and the
-// log index for an exchange, a new owner or a failure.
+// log index for an exchange, a reissue, a new owner or a failure.
 
 using index_entries = std::map<std::string, std::string>;
 using storage::append_be;
@@ -109,8 +109,9 @@ std::string key_for_change(const indexing::feed_item& item, const reservation_id
   const auto* noted = std::get_if<domain::payment_noted>(&item.what);
   if (moved != nullptr && (moved->state == state::paying || moved->state == state::confirmed))
     return reservation_key(id);
+  const auto* resent = std::get_if<domain::tickets_requested>(&item.what);
   bool has_failed = moved != nullptr && moved->state == state::failed; // the first state of some restored payments
-  if (has_failed || (noted != nullptr && noted->what == "assigned") ||
+  if (has_failed || (resent != nullptr && resent->is_reissue) || (noted != nullptr && noted->what == "assigned") ||
       std::holds_alternative<domain::items_exchanged>(item.what))
     return storage::with_number(reservation_key(id), item.index);
   return {};
@@ -164,6 +165,7 @@ bool customer_index::wants(std::uint32_t wire_number) const {
   case domain::items_exchanged::wire_number:
   case domain::waiting_entry_moved::wire_number:
   case domain::contact_noted::wire_number:
+  case domain::tickets_requested::wire_number:
     return true;
   default:
     return false;
@@ -191,6 +193,8 @@ std::vector<domain::priced_part> parts_given(std::span<const indexing::feed_item
   if (const auto* exchanged = std::get_if<domain::items_exchanged>(&fact);
       exchanged != nullptr && exchanged->reservation)
     return exchanged->took;
+  if (const auto* resent = std::get_if<domain::tickets_requested>(&fact); resent != nullptr && resent->is_reissue)
+    return resent->parts;
   const auto* moved = std::get_if<domain::reservation_moved>(&fact);
   if (moved == nullptr)
     return {};

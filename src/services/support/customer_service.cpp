@@ -31,6 +31,12 @@ std::vector<rpc::seat_ref> seats_called(const views::plan_view& plan, const std:
   return found;
 }
 
+search_result within(const std::optional<std::set<event_number>>& events, search_result found) {
+  if (events)
+    std::erase_if(found.matches, [&](const auto& match) { return !events->contains(match.event); });
+  return found;
+}
+
 void write_ban(json::json_writer& w, const domain::catalogue_update& catalogue, const std::string& user) {
   auto ban = std::ranges::find(catalogue.bans, "user:" + user, &domain::ban::client);
   if (ban == catalogue.bans.end())
@@ -54,7 +60,7 @@ struct customer_service::history_round {
 
 customer_service::customer_service(const parts& p) : parts_{p}, local_{p.store, p.indexes} {
   serve<rpc::calls::find_customers>(
-      lookups_, [this](const auto& query) { return local_.find(query, parts_.models.catalogue()->ticket_secret); });
+      lookups_, [this](const auto& query) { return local_.find(query, *parts_.models.catalogue()); });
   serve<rpc::calls::scan_customers>(scans_, [this](const auto& query) { return local_.scan(query, stopping_); });
   p.calls.answer_with<rpc::calls::customer_history>(
       [this](const rpc::calls::customer_history& q, const on_document& done) { serve_history(q.body.record, done); });
@@ -97,8 +103,8 @@ void customer_service::search(const rpc::customer_request& request, rpc::on_text
   if (auto view = request.event ? parts_.models.find(request.event) : nullptr)
     if (auto plan = view->plan())
       query.seats = seats_called(*plan, request.text);
-  on_found answer = [this, done = std::move(done)](search_result found) {
-    done(search_json(std::move(found), *parts_.models.catalogue()));
+  on_found answer = [this, only = request.only, done = std::move(done)](search_result found) {
+    done(search_json(within(only, std::move(found)), *parts_.models.catalogue()));
   };
   auto scan_if_needed = [this, query, is_thorough = request.is_thorough, answer](search_result found) {
     bool may_have_only_queued = query.event && query.seats.empty() && found.matches.empty();
@@ -111,7 +117,9 @@ void customer_service::search(const rpc::customer_request& request, rpc::on_text
 
 void customer_service::history(const rpc::customer_request& request, rpc::on_text done) {
   auto round = std::make_shared<history_round>(history_round{request.text, false, std::move(done)});
-  auto collect = [this, round](search_result found) { collect_histories(round, std::move(found)); };
+  auto collect = [this, round, only = request.only](search_result found) {
+    collect_histories(round, within(only, std::move(found)));
+  };
   rpc::partition_query query{{}, request.text, {}, {}, true};
   if (request.event) {
     round->unasked = {request.event};

@@ -315,7 +315,7 @@ void customer_history::tell(const domain::ticket_scanned& m) {
 }
 
 void customer_history::tell(const domain::tickets_requested& m) {
-  auto& added = add("reservation.resent");
+  auto& added = add(m.is_reissue ? "reservation.reissued" : "reservation.resent");
   added.reservation = m.reservation;
   added.by = m.by;
 }

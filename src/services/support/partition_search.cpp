@@ -26,7 +26,7 @@ bool has_seat(const std::vector<domain::priced_part>& parts, rpc::seat_ref seat)
 bool has_short_code(const indexed_reservation& r, const std::string& code, tickets::ticket_signer& signer) {
   for (const auto& [seat, count] : r.tickets)
     for (std::uint32_t serial = 0; serial < count; ++serial)
-      if (signer.short_code_of({r.id, {seat.block, seat.seat, serial}}) == code)
+      if (signer.has_short_code({r.id, {seat.block, seat.seat, serial}}, code))
         return true;
   return false;
 }
@@ -136,7 +136,8 @@ private:
 
 } // namespace
 
-rpc::partition_matches partition_search::find(const rpc::partition_query& query, std::string_view ticket_secret) {
+rpc::partition_matches partition_search::find(const rpc::partition_query& query,
+                                              const domain::catalogue_update& catalogue) {
   bool is_indexed = indexes_.catch_up(query.partition);
   auto keys = indexes_.section_of(index_, query.partition);
   index_lookup lookup{feeds_, index_, keys, query};
@@ -153,8 +154,8 @@ rpc::partition_matches partition_search::find(const rpc::partition_query& query,
     for (const auto& indexed : find_by_queue_entry(keys, number->entry))
       if (domain::booking_number_of(indexed.id) == number->text)
         lookup.by_reservation(indexed, "bookingNumber");
-  if (auto code = tickets::read_short_code(query.text); code && !ticket_secret.empty()) {
-    tickets::ticket_signer signer{ticket_secret};
+  if (auto code = tickets::read_short_code(query.text); code && !catalogue.ticket_secret.empty()) {
+    tickets::ticket_signer signer{catalogue};
     for (const auto& indexed : find_by_queue_entry(keys, code->entry))
       if (has_short_code(indexed, code->text, signer))
         lookup.by_reservation(indexed, "shortCode");

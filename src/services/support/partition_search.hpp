@@ -1,6 +1,7 @@
 // Finds customers in one partition of this node.
 #pragma once
 
+#include "domain/publications.hpp"
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/customers_calls.hpp"
 #include "services/support/contact_index.hpp"
@@ -21,8 +22,8 @@ public:
   }
 
   /// Uses the index, which has everybody who began a payment, booked, left an address or joined a waiting list. Short codes
-  /// need the cluster's `ticket_secret`.
-  rpc::partition_matches find(const rpc::partition_query& query, std::string_view ticket_secret);
+  /// need the catalogue's ticket secrets.
+  rpc::partition_matches find(const rpc::partition_query& query, const domain::catalogue_update& catalogue);
 
   /// Reads the whole feed, or the records of `query.event`, and takes the text as a user id. Also finds people who only
   /// queued. The result is truncated if `stopping` is set.

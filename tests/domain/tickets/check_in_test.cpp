@@ -53,6 +53,32 @@ TEST_CASE_METHOD(door, "check-in: a ticket that the booking never had, or a bad 
   CHECK(refused(alice, check_in_ticket{reservation_named(9), {{1}, 0, 0}, "a", "north"}) == errc::reservation_unknown);
 }
 
+TEST_CASE_METHOD(door, "reissue: old tickets admit nobody, and a check-in passes to the new one", "[tickets]") {
+  auto scan_new = [&](seat_index seat) {
+    return get<scan_reply>(alice, check_in_ticket{first, {{1}, seat, 1}, "later", "north"}).why;
+  };
+  REQUIRE(scan(0, "a") == errc::ok);
+  for (int repeat = 0; repeat < 2; ++repeat)
+    get<done>(alice, send_tickets{first, {}, "r", "clerk", reissue_rule::always});
+  REQUIRE(all<tickets_requested>().size() == 1);
+  CHECK(all<tickets_requested>().back().link_generation == 1);
+  CHECK(scan(1, "b") == errc::ticket_reissued);
+  CHECK(scan_new(0) == errc::already_checked_in);
+  CHECK(scan_new(1) == errc::ok);
+  CHECK(head().sales.checked_in == 2);
+}
+
+TEST_CASE_METHOD(door, "reissue: it follows from a changed address, not from a first or the same one", "[tickets]") {
+  auto is_reissued = [&](const std::string& email, reissue_rule rule = reissue_rule::if_address_changes) {
+    get<done>(alice, send_tickets{first, buyer_contact{email}, email, "clerk", rule});
+    return all<tickets_requested>().back().is_reissue;
+  };
+  CHECK_FALSE(is_reissued("alise@example.org"));
+  CHECK_FALSE(is_reissued("Alise@Example.org"));
+  CHECK(is_reissued("alice@example.org"));
+  CHECK_FALSE(is_reissued("alice@work.example", reissue_rule::never));
+}
+
 TEST_CASE("check-in: a payment in progress has no tickets and gets no mail", "[tickets]") {
   test::paid_sale g;
   auto payment = g.by_redirect(1);

@@ -235,6 +235,9 @@ void checkers::publish(const domain::publication& p) {
     ranking_ = *ranking;
   else if (const auto* catalogue = std::get_if<domain::catalogue_update>(&p))
     catalogue_ = *catalogue;
+  else if (const auto* ended = std::get_if<domain::sign_outs_update>(&p))
+    for (const auto& login : ended->logins)
+      signed_out.insert(login.id);
 }
 
 const domain::placed_event* checkers::placed(event_number event) const {

@@ -23,6 +23,11 @@ void ticket_checker::fail(const entry_stamp& at, const reservation_id& id, const
   fail_at(run_, "tickets", at, id.event(), "reservation " + to_text(id) + ": " + what);
 }
 
+void ticket_checker::check_link(const entry_stamp& at, const reservation_id& id, std::uint32_t generation) {
+  if (auto known = reissues_.find(id); generation != (known == reissues_.end() ? 0 : known->second))
+    fail(at, id, "a record of it has a link that does not open it");
+}
+
 ticket_checker::ticket* ticket_checker::find(const reservation_id& id, const domain::ticket_key& key) {
   auto& all = bookings_.at(id);
   auto found = std::ranges::find(all, key, &ticket::key);
@@ -55,6 +60,7 @@ void ticket_checker::withdraw(const entry_stamp& at, const reservation_id& id, c
 }
 
 void ticket_checker::on(const entry_stamp& at, event_number, const domain::reservation_moved& f) {
+  check_link(at, f.reservation, f.link_generation);
   if (f.state == domain::reservation_state::confirmed && !f.parts.empty()) {
     issue(bookings_[f.reservation], items_in(f.parts));
   } else if (auto known = bookings_.find(f.reservation); known != bookings_.end()) {
@@ -66,6 +72,7 @@ void ticket_checker::on(const entry_stamp& at, event_number, const domain::reser
 }
 
 void ticket_checker::on(const entry_stamp& at, event_number, const domain::refund_moved& f) {
+  check_link(at, f.reservation, f.link_generation);
   auto known = bookings_.find(f.reservation);
   if (f.is_new && known != bookings_.end())
     withdraw(at, f.reservation, items_in(f.refund.parts), f.refund.source);
@@ -74,6 +81,7 @@ void ticket_checker::on(const entry_stamp& at, event_number, const domain::refun
 void ticket_checker::on(const entry_stamp& at, event_number, const domain::items_exchanged& f) {
   if (!f.reservation || !bookings_.contains(*f.reservation))
     return;
+  check_link(at, *f.reservation, f.link_generation);
   auto& all = bookings_.at(*f.reservation);
   const auto before = all;
   withdraw(at, *f.reservation, with_other_tickets(items_in(f.gave), items_in(f.took)), f.source);
@@ -112,10 +120,34 @@ void ticket_checker::on(const entry_stamp& at, event_number event, const domain:
   t->used_by = f.scan_id;
 }
 
+void ticket_checker::on(const entry_stamp& at, event_number, const domain::tickets_requested& f) {
+  if (f.is_reissue)
+    ++reissues_[f.reservation];
+  check_link(at, f.reservation, f.link_generation);
+  auto known = bookings_.find(f.reservation);
+  if (!f.is_reissue || known == bookings_.end())
+    return;
+  ++run_.counts[deed::reissued];
+  auto& all = known->second;
+  for (std::size_t old = 0, count = all.size(); old < count; ++old) {
+    if (!std::exchange(all[old].is_valid, false))
+      continue;
+    item same;
+    same.block = all[old].key.block;
+    same.seat = all[old].key.seat;
+    same.type = all[old].type;
+    issue(all, {same});
+    all.back().used_by = std::exchange(all[old].used_by, {});
+    all.back().scans.insert(all.back().used_by);
+    all.back().changed_at = all[old].changed_at = at.index;
+  }
+}
+
 void ticket_checker::on(const entry_stamp& at, event_number, const domain::user_rescheduled& f) {
   auto known = f.reservation ? bookings_.find(*f.reservation) : bookings_.end();
   if (known == bookings_.end() || at.level < domain::announcements_level)
     return;
+  check_link(at, known->first, f.link_generation);
   run_.counts[deed::check_in_reset] += f.is_readmitted ? 1 : 0;
   if (!f.is_checked_in &&
       std::ranges::any_of(known->second, [](const ticket& t) { return t.is_valid && !t.used_by.empty(); }))

@@ -1,4 +1,4 @@
-// A ticket admits one person once, and nobody after its seat was refunded or exchanged.
+// A ticket admits one person once, and nobody after its seat was refunded or exchanged, or it was reissued. Mail has the booking's current link.
 #pragma once
 
 #include "sim/sales/sale_model.hpp"
@@ -13,6 +13,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void on(const entry_stamp& at, event_number event, const domain::ticket_scanned& f);
+  void on(const entry_stamp& at, event_number event, const domain::tickets_requested& f);
   /// What the notice says about the door must be true.
   void on(const entry_stamp& at, event_number event, const domain::user_rescheduled& f);
   void compare(const entry_stamp& at, const domain::board_update& board);
@@ -39,10 +40,12 @@ private:
   static void issue(booking_tickets& all, const items& added);
   /// Of equal places, the newest that is not checked in goes first.
   void withdraw(const entry_stamp& at, const reservation_id& id, const items& gone, domain::refund_source source);
+  void check_link(const entry_stamp& at, const reservation_id& id, std::uint32_t generation);
   void fail(const entry_stamp& at, const reservation_id& id, const std::string& what);
 
   scene& run_;
   std::map<reservation_id, booking_tickets> bookings_; // that were confirmed at feature level 4 or later
+  std::map<reservation_id, std::uint32_t> reissues_;
   std::map<event_number, std::uint64_t> checked_in_;
 };
 

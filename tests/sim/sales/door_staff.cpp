@@ -26,11 +26,18 @@ void door_staff::act() {
   const auto& earlier = dice_.one_of(scans_);
   if (choice < 80)
     send(earlier.reservation, earlier);
-  else if (choice < 97)
+  else if (choice < 92)
     send(earlier.reservation, domain::undo_check_in{earlier.reservation, earlier.ticket, earlier.scan_id, "door"});
   else
-    send(earlier.reservation, domain::send_tickets{earlier.reservation, domain::buyer_contact{"lost@example.org"},
-                                                   "mail-" + std::to_string(++mails_), "operator"});
+    resend(earlier.reservation);
+}
+
+void door_staff::resend(const reservation_id& id) {
+  domain::send_tickets command{id, domain::buyer_contact{"lost" + std::to_string(dice_.below(2)) + "@example.org"},
+                               "mail-" + std::to_string(++mails_), "operator"};
+  if (run_.level() >= domain::reissue_level)
+    command.reissue = static_cast<domain::reissue_rule>(dice_.below(3));
+  send(id, command);
 }
 
 void door_staff::print_tickets() {
@@ -41,6 +48,10 @@ void door_staff::print_tickets() {
   if (confirmed.empty())
     return;
   const auto& b = *dice_.one_of(confirmed);
+  if (run_.level() >= domain::login_level && dice_.below(4) == 0) // from another device
+    net_.call(
+        entity_ref::of_session(b.event, b.user), [] { return domain::save_selection{R"({"best":{"quantity":2}})"}; },
+        [this](const outcome& o) { run_.counts[deed::selection_saved] += o.as<domain::done>() != nullptr ? 1 : 0; });
   net_.ask(entity_ref::of_session(b.event, b.user), domain::ask_tickets{}, [this](const outcome& o) {
     if (const auto* shown = o.as<domain::tickets_reply>())
       for (const auto& of : shown->bookings)

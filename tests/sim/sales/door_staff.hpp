@@ -1,5 +1,5 @@
 // The door in the scenario `sales`. People show any ticket that they have ever had; staff scan twice, undo scans, and repeat old
-// ones. The door is open during the sale, so that scans meet refunds and exchanges.
+// ones. The door is open during the sale, so that scans meet refunds, exchanges and reissues.
 #pragma once
 
 #include "sim/clients/client.hpp"
@@ -19,6 +19,7 @@ public:
 private:
   void act();
   void print_tickets();
+  void resend(const reservation_id& id);
   void send(const reservation_id& id, const test::any_message& m);
 
   scene& run_;

@@ -45,6 +45,7 @@ constexpr code_words history_sentences[] = {
     {"reservation.returned", "returned {items}"},
     {"reservation.cancelled", "the booking was cancelled"},
     {"reservation.assigned", "a restored booking was assigned to them"},
+    {"reservation.reissued", "the booking's link and tickets were replaced"},
     {"reservation.resent", "the booking's mail was requested again"},
     {"reservation.rebooked", "the new booking has replaced their earlier tickets"},
     {"reservation.rebooking_failed", "their earlier tickets could not be returned, so both bookings stand"},

@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
 
@@ -19,6 +20,8 @@ struct ticket_arguments {
   std::string output;
   std::string language;
   std::uint32_t refund = 0;
+  bool keeps_tickets = false;
+  bool yes = false;
 };
 
 /// "Stalls, row A, seat 1 (Child)"
@@ -60,13 +63,40 @@ void list_tickets(const settings& s, const ticket_arguments& a) {
       put_line(std::string{name} + ": " + printable(value));
 }
 
-void resend_tickets(const settings& s, const ticket_arguments& a) {
+/// `action` is "mail" or "reissue".
+void send_tickets(const settings& s, const ticket_arguments& a, const std::string& action) {
+  admin_api api{s};
+  auto path = "/admin/v1/reservations/" + a.subject;
+  auto link_key = [&] { return s.json ? "" : text_in(api.get(path + "/tickets").body, "bookingKey"); };
+  auto before = link_key();
   std::string body;
-  json::json_writer{body}.begin_object().field("email", a.email).end_object();
-  admin_api{s}.send(verb::post, "/admin/v1/reservations/" + a.subject + "/mail", body);
+  json::json_writer w{body};
+  w.begin_object().field("email", a.email);
+  if (a.keeps_tickets)
+    w.field("keepTickets", true);
+  w.end_object();
+  api.send(verb::post, path + "/" + action, body);
   std::string result;
-  json::json_writer{result}.begin_object().field("reservationId", a.subject).field("result", "queued").end_object();
-  put_line(s.json ? result : "reservation " + a.subject + ": its mail is queued; see: sluicectl webhook list");
+  json::json_writer{result}
+      .begin_object()
+      .field("reservationId", a.subject)
+      .field("result", action == "mail" ? "queued" : "reissued")
+      .end_object();
+  if (s.json)
+    return put_line(result);
+  if (action == "mail")
+    put_line("reservation " + a.subject + ": its mail is queued; see: sluicectl webhook list");
+  if (link_key() != before)
+    put_line("reservation " + a.subject +
+             ": its old link and tickets no longer work; for the new ones, see: sluicectl tickets list " + a.subject);
+}
+
+void reissue_tickets(const settings& s, const ticket_arguments& a) {
+  confirm_on_terminal(
+      a.yes,
+      "The booking's link and all its tickets, also printed ones, stop working. It keeps its seats, and gets "
+      "new tickets.\nThey are mailed if the event sends mail and the booking has an address. It cannot be undone.");
+  send_tickets(s, a, "reissue");
 }
 
 void save_document(const settings& s, const ticket_arguments& a, const std::string& path) {
@@ -104,9 +134,16 @@ void add_ticket_commands(CLI::App& app, const settings& common, std::function<vo
   booking.require_subcommand(1);
   command(booking, "list", "List a reservation's tickets and check-ins, with its address and link", "reservation",
           list_tickets);
-  command(booking, "resend", "Send a reservation's mail again", "reservation", resend_tickets)
-      ->add_option("--email", given->email, "Send this and all later mail to this address")
-      ->type_name("ADDRESS");
+  auto* resend =
+      command(booking, "resend", "Send a reservation's mail again; another address also gets new tickets",
+              "reservation", [](const settings& s, const ticket_arguments& a) { send_tickets(s, a, "mail"); });
+  auto* reissue = command(booking, "reissue", "Replace a reservation's link and tickets, which ends the old ones",
+                          "reservation", reissue_tickets);
+  for (auto* one : {resend, reissue})
+    one->add_option("--email", given->email, "Send this and all later mail to this address")->type_name("ADDRESS");
+  resend->add_flag("--keep-tickets", given->keeps_tickets,
+                   "Keep the link and tickets valid although the address changes");
+  reissue->add_flag("--yes", given->yes, terminal_yes_help);
   auto* print = command(booking, "print", "Save a reservation's valid tickets as PDF", "reservation",
                         [](const settings& s, const ticket_arguments& a) { save_document(s, a, "/tickets/pdf"); });
   auto* receipt = command(booking, "receipt", "Save the receipt for a reservation's payment or refund as PDF",

@@ -14,6 +14,7 @@
 #include "sluicectl/bookings/ticket_commands.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cluster/key_commands.hpp"
 #include "sluicectl/cluster/monitoring_commands.hpp"
 #include "sluicectl/events/event_export.hpp"
 #include "sluicectl/events/event_series.hpp"
@@ -108,7 +109,6 @@ struct arguments {
   std::vector<std::string> events;
   std::string text;
   std::string name;
-  std::string role;
   std::string output;
   std::vector<std::pair<std::string, std::optional<std::string>>> admission;
   event_list_options listing;
@@ -372,33 +372,7 @@ void add_node_commands(CLI::App& app, arguments& a) {
   auto* audit = add(app, a, "audit", "Show an event's audit log", [&a] { show_audit(a.common, a.event, a.seal); });
   add_event(audit, a);
   add_seal(audit, a);
-
-  auto& key = *app.add_subcommand("key", "Manage admin API keys");
-  key.require_subcommand(1);
-  add(key, a, "list", "List the names and roles of all keys", [&a] { list_keys(a.common); });
-  auto* create = add(key, a, "create", "Create a key; it is shown only once",
-                     [&a] { create_key(a.common, a.name, a.role, a.output); });
-  create->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
-  create
-      ->add_option(
-          "--role", a.role,
-          "Role: caller (can only join queues on behalf of buyers), door (can only check tickets in), viewer, operator or admin")
-      ->required()
-      ->check(CLI::IsMember({"caller", "door", "viewer", "operator", "admin"}))
-      ->type_name("ROLE");
-  create->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
-      ->type_name("FILE");
-  auto* remove = add(key, a, "delete", "Delete a key", [&a] { delete_key(a.common, a.name, a.yes); });
-  remove->add_flag("--yes", a.yes, terminal_yes_help);
-  remove->add_option("name", a.name, "Key name")->required()->check(is_id)->type_name("");
-  auto* recover =
-      add(key, a, "recover",
-          "Create a new admin key when all are lost; run it on a node's machine, as root or as the owner of "
-          "its data directory",
-          [&a] { recover_key(a.common, a.text, a.output); });
-  recover->add_option("--data", a.text, "Data directory of any node, running or stopped")->required()->type_name("DIR");
-  recover->add_option("-o,--output", a.output, "Write the key to this new file, readable only by its owner")
-      ->type_name("FILE");
+  add_key_commands(app, a.common, a.run, is_id);
 }
 
 void add_node(CLI::App* command, arguments& a) {
@@ -511,6 +485,12 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
       "Rotate the token signing keys; tokens signed with the previous keys stay valid until the next rotation",
       [&a] { renew_keys(a.common, a.yes); })
       ->add_flag("--yes", a.yes, terminal_yes_help);
+  add(cluster, a, "rotate-ticket-secret",
+      "Sign tickets and links to bookings with a new secret; those that were issued stay valid",
+      [&a] { rotate_ticket_secret(a.common); });
+  add(cluster, a, "retire-ticket-secrets", "Invalidate all tickets and links that the newest secret has not signed",
+      [&a] { retire_ticket_secrets(a.common, a.yes); })
+      ->add_flag("--yes", a.yes, "Do not ask for confirmation");
   add(cluster, a, "rebalance", "Distribute partition leaders evenly across nodes",
       [&a] { rebalance_cluster(a.common); });
   auto* feature = add(

@@ -87,12 +87,6 @@ void verify_events(const settings& s, std::vector<std::string> events, const std
 void verify_order(const settings& s, const std::string& event, const std::string& receipt);
 void show_fairness(const settings& s, const std::string& event);
 void show_audit(const settings& s, const std::string& event, const std::string& seal);
-void list_keys(const settings& s);
-void create_key(const settings& s, const std::string& name, const std::string& role,
-                const std::filesystem::path& output);
-void delete_key(const settings& s, const std::string& name, bool yes);
-/// Needs no key, but write access to a node's data folder. `output` empty: prints the key.
-void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output);
 
 // the cluster (cluster_commands.cpp, cluster_status.cpp)
 struct cluster_watch {
@@ -115,6 +109,8 @@ void show_cluster_audit(const settings& s, const std::string& seal);
 void transfer_partition(const settings& s, std::uint32_t partition, const std::string& to);
 void rebalance_cluster(const settings& s);
 void renew_keys(const settings& s, bool yes);
+void rotate_ticket_secret(const settings& s);
+void retire_ticket_secrets(const settings& s, bool yes);
 /// No events: all of them.
 void show_places(const settings& s, std::vector<std::string> events);
 void release_event(const settings& s, const std::string& event);

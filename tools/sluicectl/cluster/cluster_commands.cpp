@@ -202,6 +202,21 @@ void renew_keys(const settings& s, bool yes) {
        "tokens are signed with new keys from now on; those of the previous keys stay good until the next renewal");
 }
 
+void rotate_ticket_secret(const settings& s) {
+  admin_api{s}.send(verb::post, std::string{actions} + "rotate-ticket-secret", "{}");
+  tell(s, "cluster", {}, "tickets are signed with a new secret; older ones stay valid until retire-ticket-secrets");
+}
+
+void retire_ticket_secrets(const settings& s, bool yes) {
+  if (!yes)
+    confirm("cluster retire-ticket-secrets",
+            "Every ticket and link that was mailed or printed before the last rotation stops working, in all events.\n"
+            "Nobody is told. It cannot be undone.",
+            "yes");
+  admin_api{s}.send(verb::post, std::string{actions} + "retire-ticket-secrets", "{}");
+  tell(s, "cluster", {}, "only the newest ticket secret is valid");
+}
+
 void rebalance_cluster(const settings& s) {
   admin_api{s}.send(verb::post, std::string{actions} + "rebalance", "{}", "rebalancing leaders");
   tell(s, "cluster", {}, "leaders are being spread evenly");

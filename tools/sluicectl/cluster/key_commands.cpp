@@ -1,143 +1,252 @@
-// key: lists, creates and deletes API keys, and replaces a lost admin key.
+#include "sluicectl/cluster/key_commands.hpp"
+
 #include "base/core/text/percent_encoding.hpp"
-#include "base/core/text/text_id.hpp"
-#include "base/crypto/crypto.hpp"
-#include "services/control/key_request.hpp"
-#include "sluicectl/cli/commands.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
 
-#include <cerrno>
-#include <cstring>
+#include <charconv>
+#include <memory>
 #include <optional>
-#include <thread>
-
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace sluice::ctl {
 
 namespace {
 
-/// The user that the folder's node runs as. Every node has a cluster.key, which only that user may read.
-uid_t user_of_node(const std::filesystem::path& data) {
-  struct stat info {};
+struct key_arguments {
+  std::string name;
+  std::string role;
+  std::vector<std::string> events;
+  std::vector<std::string> series;
+  std::string expires;
+  std::string login; // these three of staff
+  std::string email;
+  std::string claim;
+  std::filesystem::path output;
+  std::filesystem::path data;
+  bool yes = false;
+};
 
-  if (::stat((data / "cluster.key").c_str(), &info) == 0)
-    return info.st_uid;
-  throw failure{exit_code::refused,
-                errno == EACCES
-                    ? "cannot open " + data.string() + "; run this command as root, or as the folder's owner"
-                    : data.string() + " is not the data folder of a node: it has no cluster.key"};
+/// "90d", "12h", or a date or time in UTC.
+std::optional<wall_time> expiry_from(const std::string& text) {
+  constexpr std::size_t date_size = 10;
+  std::uint16_t count = 0;
+  std::string_view unit = std::from_chars(text.data(), text.data() + text.size(), count).ptr;
+  if (count > 0 && (unit == "d" || unit == "h"))
+    return wall_now() + std::chrono::hours{unit == "d" ? 24 * count : count};
+  return json::time_from(text.size() == date_size ? text + "T00:00" : text, "UTC");
 }
 
-/// Replaces an earlier request that the node has not read yet.
-void write_key_request(const std::filesystem::path& request, uid_t user, const std::string& hash) {
-  auto temporary = request.string() + '.' + hash.substr(0, 8);
-  new_private_file file{temporary};
-  if (!file.give_to(user) || !file.write_line(hash) || ::rename(temporary.c_str(), request.c_str()) != 0)
-    throw failure{exit_code::refused, "cannot write " + request.string() + ": " + std::strerror(errno)};
-  file.keep();
+std::string scope_text(const json::document& key) {
+  auto events = texts_in(key, "events");
+  auto series = texts_in(key, "series");
+  if (series.empty())
+    return events.empty() ? "all" : events;
+  return events + (events.empty() ? "" : " ") + "series:" + series;
 }
 
-/// Whether a running node consumes the request within a few seconds.
-bool await_key_request(const std::filesystem::path& request) {
-  auto until = std::chrono::steady_clock::now() + std::chrono::seconds{3};
-  for (std::error_code failed; std::filesystem::exists(request, failed) || failed;) {
-    if (std::chrono::steady_clock::now() >= until)
-      return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds{50});
-  }
-  return true;
-}
-
-} // namespace
-
-void list_keys(const settings& s) {
-  admin_api api{s};
-  auto keys = api.get("/admin/v1/keys");
+void list_entries(const settings& s, const std::string& kind) {
+  auto listed = admin_api{s}.get("/admin/v1/" + kind);
   if (s.json)
-    return put_line(keys.text);
-  table t{{"NAME", "ROLE"}};
-  for (const auto& key : list_in(keys.body, "keys"))
-    t.add({text_in(key, "name"), text_in(key, "role")});
+    return put_line(listed.text);
+  std::vector<std::string> heads{"NAME", "ROLE", "EVENTS", "EXPIRES (UTC)", "LAST USED (UTC)", "CREATED BY"};
+  if (kind == "staff")
+    heads.insert(heads.begin() + 2, "WHO");
+  table t{heads};
+  for (const auto& key : list_in(listed.body, kind)) {
+    auto time = [&key](const char* name) { return local_time_in(key, name, "UTC").substr(0, 16); };
+    std::vector cells{text_in(key, "name"), text_in(key, "role"), scope_text(key),
+                      time("expiresAt"),    time("lastUsedAt"),   printable(text_in(key, "createdBy"))};
+    if (kind == "staff")
+      cells.insert(cells.begin() + 2,
+                   printable(text_in(key, "login") + ": " + text_in(key, "claim") + "=" + text_in(key, "value")));
+    t.add(std::move(cells));
+  }
   t.print();
 }
 
-void create_key(const settings& s, const std::string& name, const std::string& role,
-                const std::filesystem::path& output) {
+admin_api::answer create_entry(admin_api& api, const std::string& kind, const key_arguments& a) {
+  std::string body;
+  json::json_writer w{body};
+  w.begin_object().field("name", a.name).field("role", a.role);
+  for (auto [name, ids] : {std::pair{"events", &a.events}, {"series", &a.series}}) {
+    if (ids->empty())
+      continue;
+    w.key(name).begin_array();
+    for (const auto& id : *ids)
+      w.string(id);
+    w.end_array();
+  }
+  if (auto expiry = expiry_from(a.expires))
+    w.field("expiresAt", json::to_text(*expiry));
+  if (auto equals = a.claim.find('='); equals != std::string::npos)
+    w.field("login", a.login).field("claim", a.claim.substr(0, equals)).field("value", a.claim.substr(equals + 1));
+  else if (!a.email.empty())
+    w.field("login", a.login).field("claim", "email").field("value", a.email);
+  w.end_object();
+  auto made = api.send(verb::post, "/admin/v1/" + kind, body);
+  for (const auto& warning : list_in(made.body, "warnings"))
+    say("sluicectl: warning: " + printable(warning.text));
+  return made;
+}
+
+void create_key(const settings& s, const key_arguments& a) {
   admin_api api{s};
   // Create the file first, so that no key is made that cannot be saved.
   std::optional<new_private_file> file;
-  if (!output.empty())
-    file.emplace(output);
-  std::string body;
-  json::json_writer{body}.begin_object().field("name", name).field("role", role).end_object();
-  auto made = api.send(verb::post, "/admin/v1/keys", body);
+  if (!a.output.empty())
+    file.emplace(a.output);
+  auto made = create_entry(api, "keys", a);
   auto key = text_in(made.body, "key");
   if (!file) {
     put_line(s.json ? made.text : key);
     if (!s.json)
-      say("sluicectl: store the key of '" + name + "' (" + role + ") now: it is not shown again");
+      say("sluicectl: store the key of '" + a.name + "' (" + a.role + ") now: it is not shown again");
     return;
   }
   if (!file->write_line(key))
     throw failure{exit_code::refused,
-                  "cannot write " + output.string() + "; delete the key '" + name + "' and try again"};
+                  "cannot write " + a.output.string() + "; delete the key '" + a.name + "' and try again"};
   file->keep();
   if (!s.json)
-    return put_line(name + ": created, " + role + ", saved in " + output.string());
-  std::string text;
-  json::json_writer{text}
-      .begin_object()
-      .field("name", name)
-      .field("role", role)
-      .field("file", output.string())
-      .end_object();
-  put_line(text);
-}
-
-void recover_key(const settings& s, const std::filesystem::path& data, const std::filesystem::path& output) {
-  auto user = user_of_node(data);
-  auto key = "slk_" + base32(crypto::random_bytes<25>());
-  auto hash = crypto::sha256_hex(key);
-  auto name = control::recovered_key_name(hash);
-  std::optional<new_private_file> file;
-  if (!output.empty() && !file.emplace(output).write_line(key))
-    throw failure{exit_code::refused, "cannot write " + output.string() + ": " + std::strerror(errno)};
-  auto request = data / control::key_request_file;
-  write_key_request(request, user, hash);
-  if (file)
-    file->keep();
-  if (!s.json) // before the wait, which the operator may interrupt
-    put_line(file ? name + ": saved in " + output.string() : key);
-  bool is_active = await_key_request(request);
-  if (!s.json) {
-    say("sluicectl: the admin key '" + name + "' " +
-        (is_active ? "is valid" : "becomes valid once this node runs and its cluster has a majority") +
-        ". The lost key stays valid until you delete it: sluicectl key list, then sluicectl key delete NAME");
-    return;
-  }
+    return put_line(a.name + ": created, " + a.role + ", saved in " + a.output.string());
   std::string text;
   json::json_writer w{text};
-  w.begin_object().field("name", name).field("role", "admin").field("active", is_active);
-  w.field(file ? "file" : "key", file ? output.string() : key).end_object();
+  w.begin_object().field("name", a.name).field("role", a.role).field("file", a.output.string()).end_object();
   put_line(text);
 }
 
-void delete_key(const settings& s, const std::string& name, bool yes) {
+void add_staff(const settings& s, const key_arguments& a) {
+  if (a.email.empty() == (a.claim.find('=') == std::string::npos))
+    throw failure{exit_code::usage, "say who it is, with either --email ADDRESS or --claim NAME=VALUE"};
   admin_api api{s};
-  confirm_on_terminal(yes,
-                      "This deletes the key '" + name +
-                          "'. Every person and program that uses it is refused from then on. It cannot be undone.");
-  api.send(verb::delete_, "/admin/v1/keys/" + percent_encoded(name));
+  auto made = create_entry(api, "staff", a);
+  put_line(s.json ? made.text : a.name + ": added, " + a.role + ", events: " + scope_text(made.body));
+}
+
+/// The keys, staff and webhooks that this entry created, as "key shop". Staff act under their own names, so for an entry that
+/// is not one address, these are all that people of its login created.
+std::vector<std::string> created_with(admin_api& api, const std::string& kind, const std::string& name) {
+  auto creator = name;
+  auto own = api.get("/admin/v1/" + kind);
+  for (const auto& entry : list_in(own.body, kind))
+    if (kind == "staff" && text_in(entry, "name") == name)
+      creator = text_in(entry, "login") + ':' + (text_in(entry, "claim") == "email" ? text_in(entry, "value") : "");
+  std::vector<std::string> created;
+  for (auto [list, noun] :
+       {std::pair<std::string, std::string>{"keys", "key"}, {"staff", "staff"}, {"webhooks", "webhook"}}) {
+    auto all = api.try_get("/admin/v1/" + list); // an older node lacks some
+    for (const auto& one : list_in(all.body, list))
+      if (auto by = text_in(one, "createdBy"); by == creator || (creator.ends_with(':') && by.starts_with(creator)))
+        created.push_back(printable(noun + " " + text_in(one, "name") + (by == name ? "" : " (" + by + ")")));
+  }
+  return created;
+}
+
+void delete_entry(const settings& s, const std::string& kind, const key_arguments& a) {
+  admin_api api{s};
+  auto created = created_with(api, kind, a.name);
+  std::string remaining;
+  for (const auto& one : created)
+    remaining += (remaining.empty() ? "\nThese were created with it, and keep working: " : ", ") + one;
+  confirm_on_terminal(
+      a.yes,
+      (kind == "staff" ? "This removes the staff entry '" + a.name + "'. Its people lose its role at once."
+                       : "This deletes the key '" + a.name +
+                             "'. Every person and program that uses it is refused from then on. It cannot be undone.") +
+          remaining);
+  api.send(verb::delete_, "/admin/v1/" + kind + "/" + percent_encoded(a.name));
   if (!s.json)
-    return put_line(name + ": deleted");
+    return put_line(a.name + ": deleted" + remaining);
   std::string text;
-  json::json_writer{text}.begin_object().field("name", name).field("result", "deleted").end_object();
+  json::json_writer w{text};
+  w.begin_object().field("name", a.name).field("result", "deleted");
+  if (!created.empty()) {
+    w.key("created").begin_array();
+    for (const auto& one : created)
+      w.string(one);
+    w.end_array();
+  }
+  w.end_object();
   put_line(text);
+}
+
+void add_limit_options(CLI::App& command, key_arguments& to, const CLI::Validator& is_id) {
+  command.add_option("--event", to.events, "Limit it to these events (comma-separated; default: the whole cluster)")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(is_id)
+      ->type_name("IDS");
+  command.add_option("--series", to.series, "Limit it to all dates of these series (comma-separated)")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(is_id)
+      ->type_name("IDS");
+  command
+      .add_option("--expires", to.expires, "When it stops working: 90d, 12h, or a date or time in UTC (default: never)")
+      ->check([](const std::string& text) {
+        return expiry_from(text) ? "" : "must be like 90d, 12h, 2030-06-30 or 2030-06-30T18:00";
+      })
+      ->type_name("WHEN");
+}
+
+} // namespace
+
+void add_key_commands(CLI::App& app, const settings& common, std::function<void()>& run, const CLI::Validator& is_id) {
+  using action = void (*)(const settings&, const key_arguments&);
+  auto given = std::make_shared<key_arguments>();
+  auto command = [&](CLI::App& parent, const char* word, const char* what, const char* name, action act) {
+    auto* made = parent.add_subcommand(word, what);
+    made->callback([&run, &common, given, act] { run = [&common, given, act] { act(common, *given); }; });
+    if (name != nullptr)
+      made->add_option("name", given->name, name)->required()->check(is_id)->type_name("");
+    return made;
+  };
+  auto add_role = [&](CLI::App& to, const char* help, const std::vector<std::string>& roles) {
+    to.add_option("--role", given->role, help)->required()->check(CLI::IsMember(roles))->type_name("ROLE");
+    add_limit_options(to, *given, is_id);
+  };
+
+  auto& key = *app.add_subcommand("key", "Manage admin API keys");
+  key.require_subcommand(1);
+  command(key, "list", "List all keys with their roles, limits and last use", nullptr,
+          [](const settings& s, const key_arguments&) { list_entries(s, "keys"); });
+  auto* create = command(key, "create", "Create a key; it is shown only once", "Key name", create_key);
+  add_role(*create,
+           "Role: caller (can only join queues on behalf of buyers), door (can only check tickets in), viewer, "
+           "clerk, operator or admin",
+           {"caller", "door", "viewer", "clerk", "operator", "admin"});
+  auto* remove = command(key, "delete", "Delete a key, and list the keys and webhooks that it created", "Key name",
+                         [](const settings& s, const key_arguments& a) { delete_entry(s, "keys", a); });
+  auto* recover =
+      command(key, "recover",
+              "Create a new admin key when all are lost; run it on a node's machine, as root or as the owner of "
+              "its data directory",
+              nullptr, [](const settings& s, const key_arguments& a) { recover_key(s, a.data, a.output); });
+  recover->add_option("--data", given->data, "Data directory of any node, running or stopped")
+      ->required()
+      ->type_name("DIR");
+  for (auto* one : {create, recover})
+    one->add_option("-o,--output", given->output, "Write the key to this new file, readable only by its owner")
+        ->type_name("FILE");
+
+  auto& staff = *app.add_subcommand("staff", "Give roles to people who sign in to the console");
+  staff.require_subcommand(1);
+  command(staff, "list", "List the staff entries with their roles, limits and last use", nullptr,
+          [](const settings& s, const key_arguments&) { list_entries(s, "staff"); });
+  auto* add =
+      command(staff, "add", "Give a role to a person, or to everybody with a claim", "Name of the entry", add_staff);
+  add->add_option("--login", given->login, "NAME of the node's section [login.NAME]")->required()->type_name("NAME");
+  add->add_option("--email", given->email, "The person's address at the provider")->type_name("ADDRESS");
+  add->add_option("--claim", given->claim, "A claim and its value instead, such as groups=box-office or sub=1042")
+      ->type_name("NAME=VALUE");
+  add_role(*add, "Role: viewer, clerk, operator or admin", {"viewer", "clerk", "operator", "admin"});
+  auto* dismiss =
+      command(staff, "remove", "Remove an entry, and list the keys and webhooks that its people created",
+              "Name of the entry", [](const settings& s, const key_arguments& a) { delete_entry(s, "staff", a); });
+  for (auto* one : {remove, dismiss})
+    one->add_flag("--yes", given->yes, terminal_yes_help);
 }
 
 } // namespace sluice::ctl

@@ -111,7 +111,10 @@ public:
       line(0, "identityKey: " + scalar(d_.identity_key));
     if (const auto& p = d_.provider; p.is_set()) {
       line(0, "identityProvider:");
-      for (auto [name, text] : {std::pair{"issuer", &p.issuer}, {"jwksUrl", &p.jwks_url}, {"userClaim", &p.user_claim}})
+      for (auto [name, text] : {std::pair{"login", &p.login},
+                                {"issuer", &p.issuer},
+                                {"jwksUrl", &p.jwks_url},
+                                {"userClaim", &p.user_claim}})
         if (!text->empty())
           line(1, std::string{name} + ": " + scalar(*text));
       for (auto [name, texts] : {std::pair{"audience:", &p.audiences}, {"keys:", &p.keys}}) {

@@ -16,7 +16,7 @@ constexpr auto public_files = std::to_array<std::string_view>(
 /// Each with everything below it.
 constexpr auto public_folders =
     std::to_array<std::string_view>({"/pages", "/plain", "/api/v1/events", "/api/v1/reservations", "/api/v1/payments",
-                                     "/api/v1/door", "/api/v1/concerts"});
+                                     "/api/v1/door", "/api/v1/concerts", "/api/v1/me", "/api/v1/logins"});
 
 bool is_public_path(std::string_view path) {
   auto contains_path = [path](std::string_view folder) { return is_within(folder, path); };

@@ -1,6 +1,7 @@
 #include "api/http/admin/event_declaration.hpp"
 
 #include "api/http/admin/admin_calls.hpp"
+#include "api/http/login/buyer_login.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/json/times.hpp"
 #include "domain/catalogue/catalogue.hpp"
@@ -159,6 +160,18 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
                          });
 }
 
+bool takes_user_tokens(const domain::event_definition& d) {
+  return !d.identity_key.empty() || !d.provider.keys.empty() || !d.provider.jwks_url.empty();
+}
+
+/// A series file can name any event as a date, and an event file any series.
+bool is_within_scope(bridge& b, const domain::key_scope& scope, const domain::event_definition& d) {
+  auto existing = b.services().models.entry(d.id);
+  const auto& series = existing && existing->defined ? existing->series : d.series.id;
+  bool joins_series = !d.series.id.empty() && (!existing || existing->series != d.series.id);
+  return scope.has_event(d.id, series) && (!joins_series || scope.has_series(d.series.id));
+}
+
 } // namespace
 
 bool is_forced(const call_ptr& c) {
@@ -186,10 +199,25 @@ std::vector<json::document_error> mistakes_on_node(bridge& b, const domain::even
     check_key(definition.identity_key, "/identityKey");
   for (std::size_t i = 0; i < definition.provider.keys.size(); ++i)
     check_key(definition.provider.keys[i], "/identityProvider/keys/" + std::to_string(i));
+  if (const auto& provider = definition.provider; !provider.login.empty()) {
+    const auto* client = login_client(b, provider.login);
+    if (client == nullptr)
+      fail("/identityProvider/login", "is not a login of this node; add a section [login." + provider.login +
+                                          "] to the configuration of every node, and restart them");
+    else if (const auto& claim = client->settings().user_claim;
+             claim != provider.claim_of_user() && (!provider.user_claim.empty() || takes_user_tokens(definition)))
+      fail("/identityProvider/userClaim",
+           "must be '" + claim + "', the login's user-claim, or one person would have two ids");
+  }
   return mistakes;
 }
 
 bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
+  if (!is_within_scope(b, c->scope, declared.definition)) {
+    b.fail(c, errc::forbidden,
+           "the file has the event " + declared.definition.id + ", or a series, that this key does not reach");
+    return false;
+  }
   auto level = b.services().models.catalogue()->feature_level;
   adapt_to_level(declared, level);
   domain::define_event command{std::move(declared.definition), 0, c->key_name};

@@ -1,5 +1,6 @@
 // The admin route that books for a guest or at the box office.
 #include "api/http/exchange_request.hpp"
+#include "api/http/login/buyer_login.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/ticket_access.hpp"
 #include "api/http/rebooking_request.hpp"
@@ -104,8 +105,7 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
     return;
   auto newest = c->event->plan();
   const auto& plan = newest ? *newest : *c->plan;
-  const auto* accounts = b.services().node.accounts;
-  auto public_url = accounts != nullptr ? accounts->public_url() : std::string{};
+  auto public_url = public_url_of(b);
   std::string text;
   json::json_writer w{text};
   views::write_reservation_fields(w.begin_object(), plan, booked, views::detail_level::operators);
@@ -264,10 +264,10 @@ void book_for_guest(bridge& b, const call_ptr& c) {
 
 std::vector<route> box_office_routes() {
   using enum boost::beast::http::verb;
-  constexpr auto operator_ = domain::key_role::operator_;
+  constexpr auto clerk = domain::key_role::clerk;
   return {
-      {post, "/admin/v1/events/{event}/reservations", body_kind::json, operator_, book_for_guest, an_event},
-      {post, "/admin/v1/events/{event}/reservations/preview", body_kind::json, operator_, book_for_guest, an_event},
+      {post, "/admin/v1/events/{event}/reservations", body_kind::json, clerk, book_for_guest, an_event},
+      {post, "/admin/v1/events/{event}/reservations/preview", body_kind::json, clerk, book_for_guest, an_event},
   };
 }
 

@@ -17,21 +17,6 @@ namespace {
 constexpr std::int64_t token_ttl_default = 3'600;       // seconds
 constexpr std::int64_t token_ttl_most = 7 * 24 * 3'600; // seconds
 
-/// Reads a JSON body with `fields`, and refuses unknown members. False: the call was answered.
-bool read_body(bridge& b, const call_ptr& c, bool may_be_absent,
-               const std::function<void(json::object_reader&)>& fields) {
-  auto body = may_be_absent ? optional_json_body(c->req, b.limits()) : json_body(c->req, b.limits());
-  if (!body) {
-    b.fail(c, body.why());
-    return false;
-  }
-  std::vector<json::document_error> mistakes;
-  json::object_reader r{*body, "", mistakes};
-  fields(r);
-  r.finish();
-  return b.accept(c, mistakes);
-}
-
 void read_node_name(json::object_reader& r, std::string_view field, std::string& name, bool required) {
   const auto* text = r.take(field, json::document::kind::string, required);
   if (text == nullptr)
@@ -275,6 +260,22 @@ void renew_keys(bridge& b, const call_ptr& c) {
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
+void change_ticket_secrets(bridge& b, const call_ptr& c, domain::change_ticket_secrets command) {
+  command.by = c->key_name;
+  command.request_id = rpc::new_request_id();
+  if (read_body(b, c, true, [](json::object_reader&) {}) && b.is_active(c, command.level()))
+    b.partitions().propose(entity_ref::of_catalogue(), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+void rotate_ticket_secret(bridge& b, const call_ptr& c) {
+  change_ticket_secrets(b, c, {hex(crypto::random_bytes<32>())});
+}
+
+void retire_ticket_secrets(bridge& b, const call_ptr& c) {
+  change_ticket_secrets(b, c, {{}, true});
+}
+
 void rebalance(bridge& b, const call_ptr& c) {
   if (!read_body(b, c, true, [](json::object_reader&) {}))
     return;
@@ -311,6 +312,8 @@ std::vector<route> cluster_routes() {
       {post, "/admin/v1/cluster/actions/release", kind::json, admin, release_event},
       {post, "/admin/v1/cluster/actions/rebalance", kind::optional_json, admin, rebalance},
       {post, "/admin/v1/cluster/actions/renew-keys", kind::optional_json, admin, renew_keys},
+      {post, "/admin/v1/cluster/actions/rotate-ticket-secret", kind::optional_json, admin, rotate_ticket_secret},
+      {post, "/admin/v1/cluster/actions/retire-ticket-secrets", kind::optional_json, admin, retire_ticket_secrets},
   };
 }
 

@@ -1,5 +1,7 @@
-// The console: its page, the runbook, and signing in. None of these routes writes to the replicated log.
+// The console: its page, the runbook, and its sessions. Only signing out writes to the replicated log.
 #include "api/http/content_coding.hpp"
+#include "api/http/feed_calls.hpp"
+#include "api/http/login/buyer_login.hpp"
 #include "api/http/pages.hpp"
 #include "api/http/routes.hpp"
 #include "base/json/times.hpp"
@@ -61,10 +63,18 @@ std::string session_cookie(const net::request& r, std::string_view csrf_token, c
          (is_https ? "; Secure" : "");
 }
 
+void write_principal(json::json_writer& w, const call& c) {
+  w.begin_object().field("name", c.key_name).field("role", word_of(c.role));
+  if (!c.scope.is_limited())
+    return;
+  write_texts(w, "events", c.scope.events);
+  write_texts(w, "series", c.scope.series);
+}
+
 void show_session(bridge& b, const call_ptr& c) {
   std::string text;
   json::json_writer w{text};
-  w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
+  write_principal(w, *c);
   if (auto session = b.auth().session_of(c->req))
     w.field("expiresAt", json::to_text(session->expires));
   w.end_object();
@@ -79,27 +89,39 @@ void begin_or_renew_session(bridge& b, const call_ptr& c) {
   if (session) {
     session->renew(now);
   } else {
-    auto key = b.auth().key_of(c->req, domain::key_role::viewer);
-    if (!key)
-      return b.fail(c, key.why());
-    session = auth::admin_session::begin(*key, now);
+    auto who = b.auth().principal_of(c->req, domain::key_role::viewer);
+    if (!who)
+      return b.fail(c, who.why());
+    session = auth::admin_session::begin(*who->best(), now);
   }
   net::response r;
   r.field("Set-Cookie", session_cookie(c->req, session->csrf_token, b.auth().sessions().cookie_value(*session),
                                        session->expires - now));
+  if (!c->req.cookie_named(authenticator::staff_login_cookie).empty())
+    r.field("Set-Cookie", std::string{authenticator::staff_login_cookie} + "=; Max-Age=0; Path=/admin/v1/session");
   json::json_writer w{r.body};
-  w.begin_object().field("name", c->key_name).field("role", word_of(c->role));
-  if (const auto* accounts = b.services().node.accounts; accounts != nullptr && !accounts->public_url().empty())
-    w.field("publicUrl", accounts->public_url());
+  write_principal(w, *c);
+  if (auto url = public_url_of(b); !url.empty())
+    w.field("publicUrl", url);
   w.field("expiresAt", json::to_text(session->expires)).field("csrfToken", session->csrf_token).end_object();
   b.answer(c, std::move(r));
 }
 
+/// The cookie goes even if the log cannot be reached.
 void end_session(bridge& b, const call_ptr& c) {
-  net::response r;
-  r.status = 204;
-  r.field("Set-Cookie", session_cookie(c->req, c->req.csrf_token, {}, {}));
-  b.answer(c, std::move(r));
+  c->extra_fields += "Set-Cookie: " + session_cookie(c->req, c->req.csrf_token, {}, {}) + "\r\n";
+  auto session = b.auth().session_of(c->req);
+  if (!session || b.services().models.catalogue()->feature_level < domain::login_level)
+    return answer_done(b, c, domain::done{});
+  auto login = b.auth().login_of(*session);
+  if (const auto* client = login ? login_client(b, login->provider) : nullptr)
+    c->extra_fields += "Set-Cookie: " +
+                       site_cookies{client->settings().console_url}.set(signed_out_cookie, "1", std::chrono::days{30}) +
+                       "\r\n";
+  auto ended = login ? login->ref : session->ref();
+  b.partitions().propose(entity_ref::of_catalogue(),
+                         domain::sign_out{{{ended.id, ended.expires, b.auth().logins().person_of(c->key_name)}}},
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 } // namespace
@@ -112,9 +134,9 @@ std::vector<route> console_routes() {
       {get, "/admin", kind::none, {}, console_page},
       {get, "/admin/", kind::none, {}, redirect_to_console},
       {get, "/admin/runbook", kind::none, {}, runbook_page},
-      {get, "/admin/v1/session", kind::none, viewer, show_session},
-      {post, "/admin/v1/session", kind::none, viewer, begin_or_renew_session},
-      {delete_, "/admin/v1/session", kind::none, viewer, end_session},
+      {get, "/admin/v1/session", kind::none, viewer, show_session, within_scope},
+      {post, "/admin/v1/session", kind::none, viewer, begin_or_renew_session, within_scope},
+      {delete_, "/admin/v1/session", kind::none, viewer, end_session, within_scope},
   };
 }
 

@@ -50,6 +50,8 @@ void write_webhook(json::json_writer& w, const domain::consumer& hook, bool has_
 void write_consumer(json::json_writer& w, bridge& b, const domain::consumer& one, milliseconds lag) {
   auto dead = std::count_if(one.letters.begin(), one.letters.end(), [](const auto& l) { return l.is_dead(); });
   w.begin_object().field("name", one.name);
+  if (!one.terms.created_by.empty())
+    w.field("createdBy", one.terms.created_by);
   write_texts(w, "events", one.terms.events);
   write_texts(w, "types", one.terms.types);
   w.field("offset", delivery::offset_text(one.offset, cluster_of(b))).field("lagMs", lag.count());
@@ -145,10 +147,15 @@ std::string read_terms(bridge& b, const call_ptr& c, json::object_reader& r, dom
     r.fail("events", "must be ids of events");
   if (auto wrong = views::complaint_about_types(terms.types); !wrong.empty())
     r.fail("types", wrong);
-  if (is_about_webhooks(c))
-    return read_receiver(b, r, terms);
-  r.read("leaseSeconds", terms.lease_seconds, 3, 3'600);
-  return {};
+  if (!is_about_webhooks(c)) {
+    r.read("leaseSeconds", terms.lease_seconds, 3, 3'600);
+    return {};
+  }
+  auto url = terms.url;
+  auto secret = read_receiver(b, r, terms);
+  if (terms.url != url && b.services().models.catalogue()->feature_level >= domain::login_level)
+    terms.created_by = c->key_name;
+  return secret;
 }
 
 /// The answer to new terms: the secret, this once, and what may not be meant.

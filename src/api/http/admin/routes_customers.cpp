@@ -64,6 +64,15 @@ customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(json:
   request.event = event.empty() ? event_number{} : event_ever_called(*b.services().models.catalogue(), event);
   if (!event.empty() && !request.event)
     return reject(b, c, {errc::event_unknown, "there is no such event; see `sluicectl event list`"});
+  if (!c->scope.is_limited())
+    return request;
+  request.only.emplace();
+  auto catalogue = b.services().models.catalogue();
+  for (const auto& entry : catalogue->events)
+    if (c->scope.has_event(entry.slug, entry.series))
+      request.only->insert(entry.number);
+  if (request.event && !request.only->contains(request.event))
+    return reject(b, c, {errc::forbidden, "this key is limited to other events or series"});
   return request;
 }
 
@@ -92,10 +101,11 @@ void export_customer(bridge& b, const call_ptr& c) {
 
 std::vector<route> customer_routes() {
   using enum boost::beast::http::verb;
+  constexpr auto clerk = domain::key_role::clerk;
   constexpr auto operator_ = domain::key_role::operator_;
   return {
-      {post, "/admin/v1/customers/search", body_kind::json, operator_, search_customers},
-      {post, "/admin/v1/customers/history", body_kind::json, operator_, show_customer_history},
+      {post, "/admin/v1/customers/search", body_kind::json, clerk, search_customers, within_scope},
+      {post, "/admin/v1/customers/history", body_kind::json, clerk, show_customer_history, within_scope},
       {post, "/admin/v1/customers/export", body_kind::json, operator_, export_customer},
   };
 }

@@ -280,17 +280,17 @@ void cancel_whole_event(bridge& b, const call_ptr& c) {
 std::vector<route> refund_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
+  constexpr auto clerk = domain::key_role::clerk;
   constexpr auto operator_ = domain::key_role::operator_;
   return {
-      {get, "/admin/v1/reservations/{reservation}", kind::none, operator_, show_to_operator},
-      {post, "/admin/v1/reservations/{reservation}/refunds", kind::json, operator_, refund_for_operator},
-      {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, operator_,
-       resolve_for_operator},
-      {post, "/admin/v1/reservations/{reservation}/refunds/preview", kind::json, operator_, refund_for_operator},
-      {post, "/admin/v1/reservations/{reservation}/rebooking/resolve", kind::json, operator_, resolve_failed_rebooking},
+      {get, "/admin/v1/reservations/{reservation}", kind::none, clerk, show_to_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds", kind::json, clerk, refund_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, clerk, resolve_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/refunds/preview", kind::json, clerk, refund_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/rebooking/resolve", kind::json, clerk, resolve_failed_rebooking},
       {post, "/admin/v1/reservations/{reservation}/assign", kind::json, operator_, assign_to_buyer},
-      {post, "/admin/v1/reservations/{reservation}/exchange", kind::json, operator_, exchange_for_operator},
-      {post, "/admin/v1/reservations/{reservation}/exchange/preview", kind::json, operator_, exchange_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/exchange", kind::json, clerk, exchange_for_operator},
+      {post, "/admin/v1/reservations/{reservation}/exchange/preview", kind::json, clerk, exchange_for_operator},
       {post, "/admin/v1/events/{event}/areas/{area}/cancel/preview", kind::json, operator_, cancel_one_area, an_event},
       {post, "/admin/v1/events/{event}/actions/cancel/preview", kind::json, operator_, cancel_whole_event, an_event},
       // An event file can do the same, so it needs the same role.

@@ -162,10 +162,11 @@ void check_sale(bridge& b, const call_ptr& c) {
 std::vector<route> sale_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
+  constexpr auto clerk = domain::key_role::clerk;
   constexpr auto operator_ = domain::key_role::operator_;
   return {
-      {get, "/admin/v1/events/{event}/reservations", kind::none, operator_, search_reservations},
-      {get, "/admin/v1/events/{event}/refunds", kind::none, operator_, search_refunds},
+      {get, "/admin/v1/events/{event}/reservations", kind::none, clerk, search_reservations},
+      {get, "/admin/v1/events/{event}/refunds", kind::none, clerk, search_refunds},
       {get, "/admin/v1/events/{event}/replay", kind::none, operator_, replay},
       {get, "/admin/v1/events/{event}/certificate", kind::none, domain::key_role::viewer, certificate},
       {post, "/admin/v1/events/{event}/actions/reconcile", kind::optional_json, operator_,

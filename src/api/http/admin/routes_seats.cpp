@@ -88,11 +88,11 @@ std::vector<route> seat_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr auto viewer = domain::key_role::viewer;
-  constexpr auto operator_ = domain::key_role::operator_;
+  constexpr auto clerk = domain::key_role::clerk;
   return {
       {get, "/admin/v1/events/{event}/seats/off-sale", kind::none, viewer, list_off_sale, an_event},
-      {post, "/admin/v1/events/{event}/seats/release", kind::json, operator_, change_off_sale<false>, an_event},
-      {post, "/admin/v1/events/{event}/seats/withhold", kind::json, operator_, change_off_sale<true>, an_event},
+      {post, "/admin/v1/events/{event}/seats/release", kind::json, clerk, change_off_sale<false>, an_event},
+      {post, "/admin/v1/events/{event}/seats/withhold", kind::json, clerk, change_off_sale<true>, an_event},
   };
 }
 

@@ -275,16 +275,17 @@ std::vector<route> table_routes() {
   using enum report_kind;
   constexpr auto none = body_kind::none;
   constexpr auto viewer = domain::key_role::viewer;
+  constexpr auto clerk = domain::key_role::clerk;
   constexpr auto operator_ = domain::key_role::operator_;
   return {
       {get, "/admin/v1/events/{event}/reports/sales", none, viewer, report_on_event<sales>, an_event},
       {get, "/admin/v1/events/{event}/reports/refunds", none, operator_, report_on_event<refunds>, an_event},
-      {get, "/admin/v1/events/{event}/reports/attendees", none, operator_, report_on_event<attendees>, an_event},
+      {get, "/admin/v1/events/{event}/reports/attendees", none, clerk, report_on_event<attendees>, an_event},
       {get, "/admin/v1/events/{event}/reports/ledger", none, operator_, report_on_event<ledger>, an_event},
       {get, "/admin/v1/series/{series}/reports/ledger", none, operator_, report_on_series<ledger>},
       {get, "/admin/v1/series/{series}/reports/sales", none, viewer, report_on_series<sales>},
       {get, "/admin/v1/series/{series}/reports/refunds", none, operator_, report_on_series<refunds>},
-      {get, "/admin/v1/series/{series}/reports/attendees", none, operator_, report_on_series<attendees>},
+      {get, "/admin/v1/series/{series}/reports/attendees", none, clerk, report_on_series<attendees>},
   };
 }
 

@@ -59,7 +59,7 @@ void convert_event_file(bridge& b, const call_ptr& c) {
 
 std::vector<route> upload_routes() {
   return {{net::method::post, "/admin/v1/event-files/convert", body_kind::file, domain::key_role::viewer,
-           convert_event_file}};
+           convert_event_file, within_scope}};
 }
 
 } // namespace sluice::http::routes

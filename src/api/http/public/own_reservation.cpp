@@ -19,6 +19,8 @@ std::optional<reservation_id> own_reservation_in_path(bridge& b, const call_ptr&
     b.fail(c, errc::reservation_unknown, "there is no such reservation");
     return std::nullopt;
   }
+  if (!c->who.ticket) // a buyer token
+    c->who.ticket = id->queue_entry();
   return id;
 }
 

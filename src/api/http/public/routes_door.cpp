@@ -47,6 +47,8 @@ std::string scan_refusal_text(const domain::scan_reply& scan, const domain::even
     return "the ticket was returned or refunded";
   case errc::ticket_exchanged:
     return "the ticket was exchanged; ask for the new one";
+  case errc::ticket_reissued:
+    return "the ticket was replaced; ask for the new one";
   case errc::scan_undone:
     return "this scan was undone; scan again with a new scanId";
   case errc::not_checked_in:
@@ -117,7 +119,8 @@ void write_door_event(json::json_writer& w, const views::event_view& event, cons
 void list_door_events(bridge& b, const call_ptr& c) {
   std::vector<std::pair<std::shared_ptr<views::event_view>, std::shared_ptr<const views::plan_view>>> events;
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->summary(); plan && plan->definition().tickets)
+    if (auto plan = event->summary();
+        plan && plan->definition().tickets && c->scope.has_event(plan->definition().id, plan->definition().series.id))
       events.emplace_back(event, std::move(plan));
   std::ranges::stable_sort(events, {}, [](const auto& one) { return one.second->definition().starts_at; });
   std::string text;
@@ -142,15 +145,15 @@ std::vector<route> door_routes() {
   using enum boost::beast::http::verb;
   using kind = body_kind;
   constexpr auto door = domain::key_role::door;
-  constexpr auto operator_ = domain::key_role::operator_;
+  constexpr auto clerk = domain::key_role::clerk;
   return {
-      {get, "/api/v1/door/events", kind::none, door, list_door_events},
+      {get, "/api/v1/door/events", kind::none, door, list_door_events, within_scope},
       {get, "/api/v1/door/events/{event}", kind::none, door, show_door_event, an_event},
       {post, "/api/v1/door/events/{event}/check-ins", kind::json, door, scan_ticket, an_event},
       {post, "/api/v1/door/events/{event}/check-ins/undo", kind::json, door, undo_ticket_scan, an_event},
       // For the console, whose session counts only below /admin/v1.
-      {post, "/admin/v1/events/{event}/check-ins", kind::json, operator_, scan_ticket, an_event},
-      {post, "/admin/v1/events/{event}/check-ins/undo", kind::json, operator_, undo_ticket_scan, an_event},
+      {post, "/admin/v1/events/{event}/check-ins", kind::json, clerk, scan_ticket, an_event},
+      {post, "/admin/v1/events/{event}/check-ins/undo", kind::json, clerk, undo_ticket_scan, an_event},
   };
 }
 

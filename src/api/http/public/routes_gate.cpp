@@ -179,7 +179,7 @@ void gate(bridge& b, const call_ptr& c) {
   if (d.gate == domain::gate_mode::off)
     return b.fail(c, errc::not_found, "this event does not protect another site: set `gate` in its file");
   if (d.gate_when_down == domain::gate_failure::open) // for a gate that finds no node at all
-    c->limit_fields = "X-Gate-When-Down: open\r\n";
+    c->extra_fields = "X-Gate-When-Down: open\r\n";
   // Proxies turn a 503 into an error page, so a node without news still answers, from what it knew last. The header
   // tells the built-in gate to look for a better node.
   bool fails_open = d.gate_when_down == domain::gate_failure::open &&
@@ -187,7 +187,7 @@ void gate(bridge& b, const call_ptr& c) {
                      c->event->with_board([](const views::serving_board& board) { return board.is_suspended(); }));
   bool is_stale = c->event->is_stale();
   if (fails_open || is_stale)
-    c->limit_fields += "X-Stale: true\r\n";
+    c->extra_fields += "X-Stale: true\r\n";
   auto who = b.filter().caller_of(*c, {});
   auto shown = credentials_of(b, c);
   if (is_blocked_at_gate(b, c, who, shown))

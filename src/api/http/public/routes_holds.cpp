@@ -1,4 +1,5 @@
 // Holds: seats or places set aside for an admitted user.
+#include "api/http/login/address_check.hpp"
 #include "api/http/public/hold_request.hpp"
 #include "api/http/rebooking_request.hpp"
 #include "api/http/routes.hpp"
@@ -44,18 +45,19 @@ void hold_as_replacement(bridge& b, const call_ptr& c, domain::request_hold comm
   command.replaces = request->old;
   if (request->old.event == c->event->number())
     return propose_hold(b, c, command);
-  auto owner = b.auth().tokens().verify(request->token);
+  auto owner = b.auth().verify(request->token);
   if (!owner || owner->event != request->old.event || b.auth().is_outdated(*c, *owner))
     return b.fail(c, errc::reservation_unknown,
                   "/replaces/token must be the buyer's token for the old booking's event");
   const auto& series = c->plan->definition().series.id;
   if (series.empty() || series != request->plan->definition().series.id)
     return b.fail(c, errc::not_exchangeable, "a booking can be moved only to another date of its series");
-  preview_replacement(b, c, std::move(*request), owner->user,
-                      [&b, c, command](replacement_request checked, const domain::change_preview&) mutable {
-                        command.replaces = std::move(checked.old);
-                        propose_hold(b, c, command);
-                      });
+  auto hold = [&b, c, command](replacement_request checked, const domain::change_preview&) mutable {
+    command.replaces = std::move(checked.old);
+    propose_hold(b, c, command);
+  };
+  check_address(b, c, *owner, request->old.reservation,
+                [&b, c, old = *request, user = owner->user, hold] { preview_replacement(b, c, old, user, hold); });
 }
 
 void make_hold(bridge& b, const call_ptr& c) {

@@ -1,5 +1,6 @@
 // Joining a line: who it is, with whom they come, and what they get.
 #include "api/http/gate_cookie.hpp"
+#include "api/http/login/buyer_login.hpp"
 #include "api/http/public/intent_calls.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/signed_identity.hpp"
@@ -81,9 +82,8 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
     return reject(b, c, body.why());
   using enum domain::identity_mode;
   const auto& d = c->plan->definition();
-  if (d.identity == keyed)
-    if (auto why = b.auth().authorise(*c, domain::key_role::caller))
-      return reject(b, c, *why);
+  if (d.identity == keyed && !b.authorise(c, domain::key_role::caller))
+    return std::nullopt;
   joiner j;
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
@@ -110,6 +110,7 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
   if (d.identity == signed_)
     j.user = signed_user.user;
   j.groups = signed_user.groups;
+  j.login = signed_user.login ? signed_user.login : portal_login(b, d);
   if (is_valid_user(j.user))
     return j;
   auto odd = hidden_in(j.user);
@@ -196,6 +197,7 @@ void answer_join(bridge& b, const call_ptr& c, const joiner& j, const domain::ti
   c->who.ticket = ticket.ticket;
   c->who.event = c->event->number();
   c->who.intent = j.intent;
+  c->who.login = j.login;
   auto answer = [&b, c, version, claims_turn = j.claims_turn, groups = ticket.groups,
                  token = queue_token(b, c, j, ticket.ticket),
                  receipt = receipt_of(b, c, j.user, ticket.ticket)](views::ticket_view told, bool waited) {
@@ -234,6 +236,7 @@ void join_again(bridge& b, const call_ptr& c, const auth::claims& known, const s
 std::string queue_token(bridge& b, const call_ptr& c, const joiner& j, ticket_number ticket) {
   auto who = b.auth().queue_claims(*c, j.user, ticket);
   who.intent = j.intent;
+  who.login = j.login;
   return b.auth().tokens().sign(who);
 }
 

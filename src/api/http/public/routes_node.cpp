@@ -115,7 +115,8 @@ void metrics(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_value, "events must be all, active, none, or event ids separated by commas");
   net::response r;
   r.content_type = "text/plain; version=0.0.4";
-  bool has_key = !c->req.authorization.empty() && b.auth().key_of(c->req, domain::key_role::viewer);
+  auto who = c->req.authorization.empty() ? error{} : b.auth().principal_of(c->req, domain::key_role::viewer);
+  bool has_key = who && !who->scope().is_limited();
   r.body = b.services().node.health->metrics(has_key, *events);
   b.answer(c, std::move(r));
 }

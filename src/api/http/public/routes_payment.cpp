@@ -1,10 +1,12 @@
 // Payment and reservations.
 #include "actors/card_keeper.hpp"
+#include "api/http/login/address_check.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/own_reservation.hpp"
 #include "api/http/public/payment_calls.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/views/json/views.hpp"
@@ -119,6 +121,13 @@ void pay(bridge& b, const call_ptr& c) {
   auto request = read_payment_request(*body, *c->plan, mistakes);
   if (!b.accept(c, mistakes))
     return;
+  if (!c->who.ticket) // a buyer token, for an offer
+    c->who.ticket = hold->queue_entry();
+  if (const auto& address = c->who.address; !address.empty()) { // or the token could not read what it has booked
+    if (!request.contact.email.empty() && ascii_lower_case(request.contact.email) != address)
+      return b.fail(c, errc::bad_value, "email must be the address that the link was sent to");
+    request.contact.email = address;
+  }
   auto payment = prepare_payment(b, c, std::move(*once), std::move(request));
   if (!payment)
     return;
@@ -135,6 +144,18 @@ void pay(bridge& b, const call_ptr& c) {
   });
 }
 
+/// The newest first.
+std::vector<domain::reservation_reply> reservations_in(const domain::reply& reply, const auth::claims& who) {
+  if (const auto* all = std::get_if<domain::reservations_reply>(&reply))
+    return all->reservations;
+  std::vector<domain::reservation_reply> own;
+  for (const auto& booked : std::get<domain::tickets_reply>(reply).bookings)
+    if (may_reach(who, booked))
+      own.push_back(booked.booking);
+  std::ranges::sort(own, std::greater{}, &domain::reservation_reply::created);
+  return own;
+}
+
 void list_reservations(bridge& b, const call_ptr& c) {
   c->event = b.services().models.find(c->who.event);
   c->plan = c->event ? c->event->plan() : nullptr;
@@ -142,18 +163,22 @@ void list_reservations(bridge& b, const call_ptr& c) {
     return;
   if (!c->plan)
     return b.fail(c, errc::event_unknown, "there is no such event");
-  b.partitions().ask(session_of(c), domain::ask_reservations{}, [&b, c](const domain::reply& reply, log_index) {
+  auto on_reply = [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
     std::string text;
     json::json_writer w{text};
     w.begin_object().key("reservations").begin_array();
     auto plan = c->event->plan();
-    for (const auto& r : std::get<domain::reservations_reply>(reply).reservations)
+    for (const auto& r : reservations_in(reply, c->who))
       views::write_reservation(w, plan ? *plan : *c->plan, r);
     w.end_array().end_object();
     b.answer_json(c, 200, std::move(text));
-  });
+  };
+  if (c->who.address.empty())
+    b.partitions().ask(session_of(c), domain::ask_reservations{}, on_reply);
+  else
+    b.partitions().ask(session_of(c), domain::ask_tickets{}, on_reply);
 }
 
 void show_reservation(bridge& b, const call_ptr& c) {

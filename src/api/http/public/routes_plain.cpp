@@ -54,8 +54,8 @@ bool has_place(bridge& b, const call_ptr& c) {
   auto token = c->req.cookie_named(cookie_for(c));
   if (token.empty() || !b.has_secrets(c))
     return false;
-  auto who = b.auth().tokens().verify(token);
-  if (!who || who->event != c->event->number() || b.auth().is_outdated(*c, *who))
+  auto who = b.auth().verify(token);
+  if (!who || !who->ticket || who->event != c->event->number() || b.auth().is_outdated(*c, *who))
     return false;
   c->token = std::string{token};
   c->who = std::move(*who);
@@ -198,6 +198,10 @@ void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) 
     page.add("<form method=\"post\" action=\"" + action + "\"><button class=\"main\">")
         .add(label)
         .add("</button></form>");
+  else if (!c->plan->definition().provider.login.empty())
+    page.paragraph(
+        page.say("Signing in for this event needs JavaScript. Turn it on, or use another device.",
+                 "이 행사에 로그인하려면 자바스크립트가 필요합니다. 자바스크립트를 켜거나 다른 기기를 이용하세요."));
   else
     page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
 }

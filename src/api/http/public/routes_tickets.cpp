@@ -1,6 +1,8 @@
 // A booking's tickets, receipts, calendar entry and its mail: for its buyer, whoever has the mail's link, the shop and operators.
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/downloads.hpp"
+#include "api/http/login/address_check.hpp"
+#include "api/http/login/buyer_login.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/public/ticket_access.hpp"
@@ -16,7 +18,6 @@
 #include "platform/views/json/ticket_names.hpp"
 #include "platform/views/json/views.hpp"
 #include "services/delivery/delivery_policy.hpp"
-#include "services/payments/account_directory.hpp"
 
 #include <charconv>
 
@@ -34,6 +35,12 @@ struct opened_booking {
 
 using on_booking = void (*)(bridge&, const call_ptr&, const opened_booking&);
 
+/// A link is verified before the read, but only the session knows whether it was replaced since.
+bool is_replaced_link(bridge& b, const call& c, const domain::booking_tickets& booked) {
+  tickets::ticket_signer signer{*b.services().models.catalogue()};
+  return signer.generation_of(visitor_token(c.req), booked.booking.reservation) != booked.link_generation;
+}
+
 void read_booking(bridge& b, const call_ptr& c, const std::string& owner, const reservation_id& id,
                   booking_reader reader, on_booking then) {
   b.partitions().ask(entity_ref::of_session(c->event->number(), owner), domain::ask_tickets{id},
@@ -41,6 +48,11 @@ void read_booking(bridge& b, const call_ptr& c, const std::string& owner, const 
                        const auto* found = std::get_if<domain::tickets_reply>(&reply);
                        if (found == nullptr || found->bookings.empty())
                          return answer_done(b, c, reply);
+                       if (reader == booking_reader::link && is_replaced_link(b, *c, found->bookings.front()))
+                         return b.fail(c, errc::token_invalid,
+                                       "this link was replaced; use the one in the latest mail");
+                       if (!may_reach(c->who, found->bookings.front()))
+                         return b.fail(c, errc::reservation_unknown, "there is no such reservation");
                        if (auto plan = c->event->plan())
                          c->plan = std::move(plan);
                        then(b, c, {reader, owner, found->bookings.front()});
@@ -65,7 +77,7 @@ void open_own_booking(bridge& b, const call_ptr& c) {
   if (!signer)
     return;
   auto id = reservation_id_from(c->parameters.front());
-  if (is_link && (!id || !signer->opens(given, *id)))
+  if (is_link && (!id || !signer->generation_of(given, *id)))
     return b.fail(c, errc::token_invalid, "this is not the booking's key; use the whole link from the mail");
   auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
   c->event = id ? b.services().models.find(event) : nullptr;
@@ -98,11 +110,6 @@ std::optional<std::size_t> number_parameter(bridge& b, const call_ptr& c, const 
     return number;
   b.fail(c, errc::bad_value, complaint);
   return std::nullopt;
-}
-
-std::string public_url_of(bridge& b) {
-  const auto* accounts = b.services().node.accounts;
-  return accounts != nullptr ? accounts->public_url() : std::string{};
 }
 
 void write_receipts(json::json_writer& w, const domain::booking_tickets& booked) {
@@ -139,7 +146,7 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
   const auto& all = opened.content.tickets;
   const auto& contact = opened.content.contact;
   auto public_url = public_url_of(b);
-  auto key = signer->booking_key_of(booking.reservation);
+  auto key = signer->booking_key_of(booking.reservation, opened.content.link_generation);
   std::string text;
   json::json_writer w{text};
   views::write_reservation(w.begin_object().key("reservation"), *c->plan, booking);
@@ -193,7 +200,7 @@ void answer_tickets_pdf(bridge& b, const call_ptr& c, const opened_booking& open
   auto write = [plan = c->plan, booked = opened.content, language = *language, skipped = *skipped,
                 url = public_url_of(b), catalogue = b.services().models.catalogue()]() -> result<std::string> {
     tickets::document_words words{plan->placed(), language};
-    tickets::ticket_signer signer{catalogue->ticket_secret};
+    tickets::ticket_signer signer{*catalogue};
     auto printed = tickets::printed_tickets(words, booked, signer, url, tickets::printed_tickets_max, skipped);
     if (printed.empty())
       return error{errc::action_not_allowed,
@@ -243,7 +250,7 @@ std::optional<error> why_not_resend(const domain::event_definition& event, const
     return error{errc::action_not_allowed, "the event sends no mail; its file must set `notices`"};
   if (!email.empty() && opened.reader == booking_reader::buyer && event.contact == domain::contact_policy::off)
     return error{errc::action_not_allowed, "the event takes no e-mail addresses; contact the organiser"};
-  bool is_vouched = event.identity == domain::identity_mode::keyed || event.identity == domain::identity_mode::signed_;
+  bool is_vouched = event.has_verified_users();
   bool has_address =
       !email.empty() || !opened.content.contact.email.empty() ||
       delivery::disposition_of_user_id({opened.owner, is_vouched, {}, {}}).what == delivery::handling::send;
@@ -252,15 +259,35 @@ std::optional<error> why_not_resend(const domain::event_definition& event, const
   return std::nullopt;
 }
 
+void propose_sending(bridge& b, const call_ptr& c, const opened_booking& opened, const std::string& email,
+                     domain::reissue_rule reissue) {
+  auto key = idempotency_key(c->req); // optional
+  auto request = email + (reissue == domain::reissue_rule::always ? " reissue" : "");
+  domain::send_tickets command{opened.content.booking.reservation, std::nullopt,
+                               key ? crypto::sha256_hex(*key + ' ' + request).substr(0, 32) : rpc::new_request_id(),
+                               c->key_name, reissue};
+  if (!email.empty())
+    command.contact = domain::buyer_contact{email};
+  if (b.is_active(c, command.level()))
+    b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+/// Unlike a resend, it needs no mail: a lost paper ticket is printed again.
+void reissue_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) {
+  std::string email;
+  if (read_body(b, c, true, [&](json::object_reader& r) { email = read_email(r); }))
+    propose_sending(b, c, opened, email, domain::reissue_rule::always);
+}
+
 void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
-  auto body = optional_json_body(c->req, b.limits());
-  if (!body)
-    return b.fail(c, body.why());
-  std::vector<json::document_error> mistakes;
-  json::object_reader r{*body, "", mistakes};
-  auto email = read_email(r);
-  r.finish();
-  if (!b.accept(c, mistakes))
+  std::string email;
+  bool keeps_tickets = false;
+  auto read = [&](json::object_reader& r) {
+    email = read_email(r);
+    r.read("keepTickets", keeps_tickets);
+  };
+  if (!read_body(b, c, true, read))
     return;
   if (auto why = why_not_resend(c->plan->definition(), opened, email))
     return b.fail(c, *why);
@@ -268,14 +295,8 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
     return b.answer(c,
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
-  auto key = idempotency_key(c->req); // optional
-  domain::send_tickets command{opened.content.booking.reservation, std::nullopt,
-                               key ? crypto::sha256_hex(*key + ' ' + email).substr(0, 32) : rpc::new_request_id(),
-                               c->key_name};
-  if (!email.empty())
-    command.contact = domain::buyer_contact{email};
-  b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,
-                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  propose_sending(b, c, opened, email,
+                  keeps_tickets ? domain::reissue_rule::never : domain::reissue_rule::if_address_changes);
 }
 
 void show_order_tickets(bridge& b, const call_ptr& c) {
@@ -308,14 +329,15 @@ std::vector<route> ticket_routes() {
       {post, "/api/v1/reservations/{reservation}/mail", kind::optional_json, {}, open_own_booking<resend_mail, false>},
       {get, "/api/v1/events/{event}/orders/{reservation}/tickets", kind::none, role::caller, show_order_tickets,
        an_event},
-      {get, "/admin/v1/reservations/{reservation}/tickets", kind::none, role::operator_,
-       open_for_operator<answer_tickets>},
-      {get, "/admin/v1/reservations/{reservation}/tickets/pdf", kind::none, role::operator_,
+      {get, "/admin/v1/reservations/{reservation}/tickets", kind::none, role::clerk, open_for_operator<answer_tickets>},
+      {get, "/admin/v1/reservations/{reservation}/tickets/pdf", kind::none, role::clerk,
        open_for_operator<answer_tickets_pdf>},
-      {get, "/admin/v1/reservations/{reservation}/sales-receipt", kind::none, role::operator_,
+      {get, "/admin/v1/reservations/{reservation}/sales-receipt", kind::none, role::clerk,
        open_for_operator<answer_receipt_pdf>},
-      {post, "/admin/v1/reservations/{reservation}/mail", kind::optional_json, role::operator_,
+      {post, "/admin/v1/reservations/{reservation}/mail", kind::optional_json, role::clerk,
        open_for_operator<resend_mail>},
+      {post, "/admin/v1/reservations/{reservation}/reissue", kind::optional_json, role::clerk,
+       open_for_operator<reissue_tickets>},
   };
 }
 

@@ -49,11 +49,13 @@ void read_waiting_wish(const views::plan_view& plan, json::object_reader& r, dom
 /// An offer that nobody hears of keeps its seats from everybody until it ends.
 bool needs_offer_address(const call& c) {
   const auto& d = c.plan->definition();
-  bool is_vouched = d.identity == domain::identity_mode::keyed || d.identity == domain::identity_mode::signed_;
+  bool is_vouched = d.has_verified_users();
   return d.contact == domain::contact_policy::required && !(is_vouched && delivery::is_mail_address(c.who.user));
 }
 
 void join_list(bridge& b, const call_ptr& c) {
+  if (!c->who.ticket) // an offer's id names a queue entry
+    return b.fail(c, errc::not_admitted, "a buyer token cannot join a waiting list: join the queue first");
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
@@ -159,7 +161,7 @@ std::vector<route> waiting_list_routes() {
       {post, "/api/v1/events/{event}/waiting-list", kind::json, {}, join_list, writer},
       {get, "/api/v1/events/{event}/waiting-list", kind::none, {}, list_own_entries, reader},
       {delete_, "/api/v1/events/{event}/waiting-list/{entry}", kind::none, {}, end_list_entry, writer},
-      {get, "/admin/v1/events/{event}/waiting-list", kind::none, operator_, list_all_entries, an_event},
+      {get, "/admin/v1/events/{event}/waiting-list", kind::none, domain::key_role::clerk, list_all_entries, an_event},
       {delete_, "/admin/v1/events/{event}/waiting-list/{entry}", kind::none, operator_, end_list_entry, an_event},
   };
 }

@@ -14,7 +14,7 @@ namespace sluice::http::routes {
 inline std::optional<tickets::ticket_signer> ticket_signer_of(bridge& b, const call_ptr& c) {
   if (!b.has_secrets(c) || !b.is_active(c, domain::tickets_level))
     return std::nullopt;
-  return tickets::ticket_signer{b.services().models.catalogue()->ticket_secret};
+  return tickets::ticket_signer{*b.services().models.catalogue()};
 }
 
 /// The id that a shop's order gets if a restore has lost its event: the event that is applied again has another number.

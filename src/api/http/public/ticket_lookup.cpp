@@ -86,7 +86,7 @@ private:
     if (const auto* found = std::get_if<domain::tickets_reply>(&reply))
       for (const auto& one : found->bookings)
         for (const auto& ticket : one.tickets)
-          if (tickets::ticket_ref ref{one.booking.reservation, ticket.key}; signer_.short_code_of(ref) == code_.text)
+          if (tickets::ticket_ref ref{one.booking.reservation, ticket.key}; signer_.has_short_code(ref, code_.text))
             return ref;
     return std::nullopt;
   }

@@ -1,5 +1,7 @@
 // Which view is on: told by the address (#/, #/event/<id>/<step>, #/<view>/<id>) and by what is stored about that event.
-import { onEvent, onTrouble, Problem } from './client/api.js';
+import { checkLogin, dropLogin } from './client/account.js';
+import { showAccount } from './account/account_bar.js';
+import { onEvent, onLoginEnded, onTrouble, Problem } from './client/api.js';
 import { setTitle, wear } from './ui/appearance.js';
 import { el, say, setText } from './ui/dom.js';
 import { language, t } from './ui/format.js';
@@ -18,11 +20,13 @@ import * as viewInside from './queue/view_inside.js';
 import * as viewJoin from './queue/view_join.js';
 import * as viewLine from './queue/view_line.js';
 import * as viewSeries from './events/view_series.js';
+import * as viewSignedIn from './account/view_signed_in.js';
 import { speakOfSite, speaksOfSite } from './ui/site_words.js';
 import { arriveFromGate, noteWayBack, wayOn } from './queue/way_back.js';
 
 const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
 const frontView = viewGate.isUnderGate() ? viewGate : viewEvents;
+const damagedLink = { mount: () => Promise.reject(new Problem(400, { code: 'LINK_DAMAGED' })) };
 const steps = [
   ['line', t`Line`],
   ['seats', t`Choose`],
@@ -32,6 +36,7 @@ const steps = [
 
 const main = document.getElementById('main');
 const stepList = document.getElementById('steps');
+const account = document.getElementById('account');
 const fallback = document.getElementById('fallback'); // offers the line without JavaScript
 let dressedAs = null; // the event whose organiser the page looks like
 const organisers = new Set(); // of the events that the view has read
@@ -75,7 +80,9 @@ function wanted() {
     return { view: queueViews[step] ?? purchaseView('steps', step), step, id, rest, name: `${step}:${id}`, address: addressOf(id, step) };
   }
   if (kind === 'series' && id) return { view: viewSeries, id, name: `series:${id}` };
-  if (/^[a-z-]+$/.test(kind) && id) return { view: purchaseView('views', kind), id, rest, name: [kind, id, ...rest].join(':') };
+  if (kind === 'signed-in' && id) return { view: viewSignedIn, id, name: kind };
+  if (kind === 'continue') return { view: damagedLink, name: kind };
+  if (/^[a-z-]+$/.test(kind) && (id || kind === 'my' || kind === 'signed-out')) return { view: purchaseView('views', kind), id, rest, name: [kind, id, ...rest].join(':') };
   return { view: frontView, name: 'events' };
 }
 
@@ -130,6 +137,8 @@ function frameFor(id) {
   const isFromGate = Boolean(id && store.wayBack(id));
   speakOfSite(id ? (siteEvents.get(id) ?? isFromGate) : viewGate.isUnderGate());
   document.querySelector('.brand').href = id && (isFromGate || speaksOfSite()) ? addressOf(id, 'join') : '#/';
+  account.hidden = isFromGate || speaksOfSite() || viewGate.isUnderGate();
+  showAccount(account, tell);
 }
 
 /// Shows what the address and the store ask for.
@@ -142,8 +151,8 @@ function show(known) {
   const next = wanted();
   if (next.address && next.address !== location.hash) history.replaceState(null, '', next.address);
   frameFor(next.id);
-  const { token, reservation } = next.step ? store.journey(next.id) : { token: store.hiddenBookings().join(), reservation: '' };
-  const owner = [token, reservation].join();
+  const { token, reservation } = next.step ? store.journey(next.id) : { token: '', reservation: '' };
+  const owner = [token, reservation, store.erasure()].join();
   if (next.name === shown && owner === shownFor) return;
   shownFor = owner;
   const first = shown === '';
@@ -240,7 +249,11 @@ addEventListener('pageshow', (e) => {
   shown = '';
   show();
 });
-store.onOtherTab((event) => (place()[1] !== 'event' || place()[2] === event) && show());
+store.onOtherTab((event) => (!event || place()[1] !== 'event' || place()[2] === event) && show());
+onLoginEnded((token) => {
+  dropLogin(token);
+  show();
+});
 document.querySelector('.skip').addEventListener('click', (e) => {
   e.preventDefault();
   main.focus();
@@ -249,7 +262,9 @@ document.documentElement.lang = language;
 offerOtherLanguage(document.getElementById('language'));
 for (const node of document.querySelectorAll('[data-t]')) node.textContent = t([node.textContent]);
 stepList.setAttribute('aria-label', t`Steps to your booking`);
+account.setAttribute('aria-label', t`Account`);
 document.getElementById('health').hidden = false;
 watchHealth();
 arriveFromGate();
 show();
+if (store.person()) checkLogin({}).then(() => show(), () => {});

@@ -22,6 +22,7 @@ export const korean = {
   'Not a valid ticket': '유효하지 않은 티켓',
   "Point your phone's camera app at the QR code, and open its link.": '휴대전화 카메라 앱으로 QR 코드를 비춘 뒤 링크를 열어 주세요.',
   'Reload the list': '목록 새로 고침',
+  'Replaced': '재발급된 티켓',
   'Returned or refunded': '반납 또는 환불된 티켓',
   'Scan again': '다시 확인',
   'Scan it again, or type its short code.': '다시 스캔하거나 티켓 번호를 입력해 주세요.',

@@ -23,6 +23,8 @@ export function explainRefusal({ code, status, body, final }) {
       return [t`Returned or refunded`, t`This ticket is no longer valid.`];
     case 'TICKET_EXCHANGED':
       return [t`Exchanged`, t`Ask for the new ticket.`];
+    case 'TICKET_REISSUED':
+      return [t`Replaced`, t`Ask for the new ticket.`];
     case 'TICKET_CANCELLED':
       return [t`Booking cancelled`, t`This ticket is no longer valid.`];
     case 'WRONG_EVENT':

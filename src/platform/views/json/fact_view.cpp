@@ -317,9 +317,13 @@ struct data_writer {
   void operator()(const domain::tickets_requested& f) const {
     w.field("reservationId", to_text(f.reservation)).field("userId", buyer_of(f.user));
     optional("by", f.by);
+    if (f.is_reissue)
+      w.field("reissued", true);
   }
 
   void operator()(const domain::contact_noted&) const {} // never shown
+
+  void operator()(const domain::selection_saved&) const {} // likewise
 
   void operator()(const domain::users_erased&) const {} // likewise
 
@@ -393,6 +397,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::ticket_scanned& m) { return m.undone ? "checkin.undone" : "checkin.admitted"; },
           [](const domain::tickets_requested&) { return "reservation.resent"; },
           [](const domain::contact_noted&) { return "contact.noted"; },
+          [](const domain::selection_saved&) { return "selection.saved"; },
           [](const domain::users_erased&) { return "users.erased"; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
           [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },

@@ -14,6 +14,8 @@ std::string_view ticket_status_word(const domain::issued_ticket& ticket) {
     return "REFUNDED";
   case domain::ticket_status::exchanged:
     return "EXCHANGED";
+  case domain::ticket_status::reissued:
+    return "REISSUED";
   case domain::ticket_status::cancelled:
     return "CANCELLED";
   case domain::ticket_status::valid:

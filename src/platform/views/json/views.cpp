@@ -417,6 +417,8 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   write_payment_offer(w, d, payment);
   w.field("holdTtlSeconds", d.hold_ttl_seconds).field("limitPerUser", d.limit_per_user);
   w.field("identity", domain::word_of(d.identity));
+  if (!d.provider.login.empty())
+    w.field("login", d.provider.login);
   if (d.shows_order())
     w.field("receipts", true);
   if (d.raffle)

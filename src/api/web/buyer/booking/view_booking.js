@@ -1,12 +1,12 @@
-// A booking made in this browser, looked at again.
+// A booking, looked at again.
+import { findBooking } from '../client/account.js';
 import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { showReservation } from './reservation_card.js';
 import * as store from '../client/store.js';
 
 export async function mount(root, { id, signal, title }) {
-  const booking = store.bookings().find((b) => b.id === id);
-  if (!booking) throw Object.assign(new Error('unknown'), { code: 'RESERVATION_UNKNOWN' });
+  const booking = await findBooking(id, signal);
   await showReservation(root, {
     id,
     token: booking.token,
@@ -14,6 +14,6 @@ export async function mount(root, { id, signal, title }) {
     title,
     stored: booking.order && booking,
     onState: store.noteBooking,
-    actions: () => [el('a', { class: 'button', href: '#/', text: t`All events` })],
+    actions: () => [el('a', { class: 'button', href: '#/my', text: t`My bookings` })],
   });
 }

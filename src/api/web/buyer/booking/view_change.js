@@ -1,4 +1,5 @@
 // Changes a booking: returns some of its items, exchanges them for others, or begins a rebooking.
+import { findBooking } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, money, t } from '../ui/format.js';
@@ -23,8 +24,7 @@ const keyOf = (/** @type {Item} */ item) => JSON.stringify([item.seat, item.area
  * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
  */
 export async function mount(root, { id, signal, title }) {
-  const token = store.bookings().find((/** @type {{id: string}} */ b) => b.id === id)?.token;
-  if (!token) throw new api.Problem(404, { code: 'RESERVATION_UNKNOWN' });
+  const { token } = await findBooking(id, signal);
   /** @type {import('./changes.js').Booking} */
   const order = await api.reservation(id, token, { signal });
   const event = await api.event(order.event, { signal });

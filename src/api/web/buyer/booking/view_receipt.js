@@ -43,7 +43,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       step(['PAYING', 'FAILED'].includes(r.state) ? 'checkout' : 'receipt');
       store.noteBooking(r);
       if (r.state === 'CONFIRMED') store.update(id, { choice: undefined });
-      if (r.state === 'FAILED') return store.forgetBooking(r.reservationId);
+      if (r.state === 'FAILED') return store.forgetBookings((b) => b.id === r.reservationId);
       keepOrder(event, r, own.token);
     },
     findHold,

@@ -1,14 +1,16 @@
 // A buyer's waiting lists at one event: positions, offers, and the form to join another list.
+import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
-import { busy, button, el, every, isBusy, say, setText } from '../ui/dom.js';
+import { el, every, say, setText } from '../ui/dom.js';
 import { count, itemText, t } from '../ui/format.js';
-import { bookedAs, switchToOwner } from '../client/identity.js';
+import { switchToOwner, tokenAt } from '../client/identity.js';
 import { nameOf } from '../items.js';
-import { askFirst, eventHead, problemBox, timer } from '../ui/parts.js';
+import { askFirst, eventHead, problemBox } from '../ui/parts.js';
 import { explain } from '../ui/problems.js';
 import { waitingAddress } from '../purchase/catalogue.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
+import { offerBody } from './offer.js';
 import { listsOnOffer, waitingForm } from './waiting_form.js';
 
 /**
@@ -35,14 +37,16 @@ const outcomes = {
  */
 export async function mount(root, { id, rest, signal, title }) {
   if (rest[0] === 'token' && rest[1]) {
-    switchToOwner(id, rest[1]);
+    if (!switchToOwner(rest[1])) throw new api.Problem(400, { code: 'LINK_DAMAGED' });
     store.setListToken(id, rest[1]);
     return location.replace(waitingAddress({ id })); // the token stays out of the history
   }
   const eventAddress = `#/event/${encodeURIComponent(id)}`;
-  const token = store.journey(id).token ?? store.listToken(id) ?? bookedAs(id)?.token;
-  if (!token) return location.replace(eventAddress);
   const [event, availability] = await Promise.all([api.event(id, { signal }), api.availability(id, { signal })]);
+  if (!tokenAt(id)) await syncEvent(event);
+  const token = tokenAt(id);
+  // The link in an offer's mail may be opened on any device.
+  if (!token) return location.replace(event.login && store.person() ? eventAddress : '#/my');
   const box = problemBox();
   const list = el('ul', { class: 'entries' });
   /** @type {Map<number, {look: string, node: HTMLElement, position: HTMLElement, stop: AbortController}>} */
@@ -61,43 +65,14 @@ export async function mount(root, { id, rest, signal, title }) {
   }
 
   /**
-   * An offer is a hold, so the usual checkout takes it from here.
-   * @param {Entry} entry
-   * @param {HTMLElement} control
-   */
-  async function accept({ offer }, control) {
-    if (isBusy(control)) return;
-    const own = store.journey(id);
-    const isBusyElsewhere = own.hold ? own.hold.holdId !== offer.holdId : store.isUnpaid(id) && own.outcome !== 'FAILED';
-    if (isBusyElsewhere)
-      return box.show({ text: t`You have another order in progress.`, next: t`Complete or release it first.` }, el('a', { class: 'button', href: eventAddress, text: t`Continue to payment` }));
-    busy(control, true);
-    try {
-      const hold = await api.ownHold(id, offer.holdId, token, { signal });
-      const paying = hold.amount === 0 && !event.contact && event.payment?.method !== 'external' ? { key: store.newKey(), hold: hold.holdId } : undefined;
-      if (!own.hold) store.update(id, { token, hold: { ...hold, offer: true }, paying, reservation: undefined, outcome: undefined });
-      location.hash = eventAddress;
-    } catch (problem) {
-      if (signal.aborted) return;
-      busy(control, false);
-      box.show(problem);
-    }
-  }
-
-  /**
    * @param {Entry} entry
    * @param {HTMLElement} position
    * @param {AbortSignal} shown
    * @returns {(HTMLElement | undefined)[]}
    */
   function bodyOf(entry, position, shown) {
-    if (entry.state === 'OFFERED') {
-      const left = timer(t`The offer ends in`, shown, () => refresh().catch(() => {}));
-      const yes = button(t`Accept`, () => accept(entry, yes), { class: 'main' });
-      const no = askFirst(t`Decline`, { question: t`Decline? The offer goes to the next person.`, keep: t`Keep it`, sure: t`Yes, decline`, act: () => leave(entry), danger: false });
-      left.until(entry.offer.expiresAt);
-      return [el('p', { class: 'lead', text: t`It is available, and reserved for you.` }), left.node, el('div', { class: 'actions' }, yes, no)];
-    }
+    if (entry.state === 'OFFERED')
+      return offerBody(entry.offer, { event: id, token, signal: shown, box, decline: () => leave(entry), onExpiry: () => refresh().catch(() => {}) });
     if (entry.state !== 'WAITING') {
       const booking = entry.state === 'EXCHANGED' && el('a', { href: `#/booking/${encodeURIComponent(entry.give.reservationId)}`, text: t`See your booking` });
       return [el('p', { class: 'muted' }, outcomes[entry.state] ?? entry.state, ' ', booking)];
@@ -146,7 +121,7 @@ export async function mount(root, { id, rest, signal, title }) {
     title(entries.some((entry) => entry.state === 'OFFERED') ? t`You have an offer from a waiting list` : t`Waiting list`);
   }
 
-  const advice = el('p', { class: 'muted small', text: t`Anything that is returned is offered to the waiting list in order, for a limited time. Your offer appears on this page.` });
+  const advice = el('p', { class: 'muted small', text: t`Anything that is returned is offered to the waiting list in order, for a limited time. Your offer appears on this page, and under “My bookings”.` });
   const lists = listsOnOffer(event, availability, rest);
   const onJoined = () => (rest.length ? location.replace(waitingAddress(event)) : refresh().then(() => ((more.open = false), scrollTo(0, 0)), box.show));
   const more = el('details', { class: 'join-list' }, el('summary', { text: t`Join a waiting list` }), lists.length > 0 && waitingForm(event, { lists, asked: rest, token, signal, onJoined }));

@@ -3,6 +3,7 @@ import { NodeClock } from '../../connection/node_clock.js';
 import { browser } from '../../connection/platform.js';
 import { request, send } from '../../connection/request.js';
 import { answerTo, deviceCode } from './robot_check.js';
+import * as store from './store.js';
 
 export { Problem } from '../../connection/request.js';
 
@@ -17,6 +18,10 @@ export const onTrouble = (listener) => troubleListeners.push(listener);
 let eventListener = (_event) => {};
 export const onEvent = (listener) => (eventListener = listener);
 
+// Hears that the login of a request has ended, with the request's token.
+let loginListener = (_token) => {};
+export const onLoginEnded = (listener) => (loginListener = listener);
+
 // The node's clock decides; the device's may be wrong, and may be set at any time.
 const clock = new NodeClock(browser.now, Date.now());
 export const now = () => clock.now();
@@ -24,13 +29,16 @@ export const now = () => clock.now();
 /// Without the user name and password that the page's own address may have: browsers refuse requests with them.
 export const absolute = (path) => new URL(path, location.origin + location.pathname).href;
 
-/// See connection/request.js for the options, and for what is retried.
+/// See connection/request.js for the options, and for what is retried. `login`: the id of a login whose cookie is to count.
 export async function call(method, path, options = {}) {
   const answer = await request(browser, method, absolute(path), {
     ...options,
-    headers: { 'X-Device': device, Prefer: options.prefer },
+    headers: { 'X-Device': device, Prefer: options.prefer, 'X-CSRF-Token': options.login },
     onTrouble: (problem) => troubleListeners.forEach((listener) => listener(problem)),
     solve: (challenge) => answerTo(challenge, options.signal),
+  }).catch((problem) => {
+    if (problem.code === 'LOGIN_REQUIRED' && (options.token || options.login)) loginListener(options.token);
+    throw problem;
   });
   clock.learn(answer.headers);
   return answer;
@@ -70,7 +78,7 @@ export function checkIfClosed(id, signal, ...states) {
 export const availability = (id, o) => bodyOf('GET', `${at(id)}/availability`, 'categories', o);
 export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 
-export const join = (id, body, o) => bodyOf('POST', `${at(id)}/queue`, 'token', { ...o, body });
+export const join = (id, body, o) => bodyOf('POST', `${at(id)}/queue`, 'token', { ...o, body, login: store.person()?.id });
 export const claim = (id, token, o) => call('POST', `${at(id)}/queue/admission`, { ...o, token, expect: 'state', hedge: true });
 export const complete = (id, token, o) => call('POST', `${at(id)}/queue/complete`, { ...o, token });
 export const leave = (id, token, o) => call('DELETE', `${at(id)}/queue`, { ...o, token });

@@ -1,86 +1,90 @@
-// Whose visit to an event this browser shows. A link with a queue token names a person, and that person takes precedence over
-// whatever is stored. The previous person's data is set aside in the browser; nothing is sent to the server.
+// Whose data this browser has. It has that of one signed-in person at most, and of its own guest, who joined without a login.
+// A link's token takes precedence over whatever is stored.
+import { claimsOf } from './claims.js';
 import * as store from './store.js';
 
+/** @returns {string[]} every stored token, those of visits first */
+export function storedTokens() {
+  const ofEvents = store.knownEvents().flatMap((event) => [store.journey(event).token, store.listToken(event)]);
+  const ofBookings = store.bookings().map((/** @type {{token: string}} */ b) => b.token);
+  return [...new Set([...ofEvents, ...store.givenTokens(), ...ofBookings])].filter(Boolean);
+}
+
 /**
- * The claims of a queue token. They are not verified here: they only select among data that this browser already has.
- * @param {string | undefined} token
- * @returns {{sub?: string, tkt?: number, evn?: number, epoch?: number, exp?: number}} empty if the token is unreadable
+ * A token of the browser's user at an event. One from a link by mail reaches only some of a user's bookings, so it does not count.
+ * @param {string} event
+ * @returns {string | undefined}
  */
-function claimsOf(token) {
-  try {
-    const bytes = atob((token ?? '').split('.')[1].replaceAll('-', '+').replaceAll('_', '/'));
-    return JSON.parse(bytes) ?? {};
-  } catch {
-    return {};
+export const tokenAt = (event) => storedTokens().find((token) => claimsOf(token).aud === event && !claimsOf(token).adr);
+
+/** @returns {string | undefined} what to call the person who is signed in; the organiser's site names only an id */
+export const signedInName = () => store.person()?.name ?? storedTokens().map(claimsOf).find(({ sid }) => sid)?.sub;
+
+/**
+ * Removes tokens with all that belongs to them.
+ * @param {(claims: ReturnType<typeof claimsOf>) => boolean} isGone
+ */
+export function forget(isGone) {
+  const goes = (/** @type {string | undefined} */ token) => Boolean(token) && isGone(claimsOf(token));
+  const gone = storedTokens().filter(goes);
+  for (const event of new Set(gone.map((token) => claimsOf(token).aud))) {
+    const { token } = store.journey(event);
+    if (!token || goes(token)) store.forgetVisit(event);
+    if (goes(store.listToken(event))) store.setListToken(event, null);
   }
+  store.forgetBookings((booking) => goes(booking.token));
+  store.setGivenTokens(store.givenTokens().filter((token) => !goes(token)));
+  if (gone.length) store.noteErasure();
 }
 
 /**
- * @param {string} event
- * @returns {string | undefined} the user id of the current visit or, after it, of the latest booking or waiting list
- */
-export function currentUser(event) {
-  return claimsOf(store.journey(event).token ?? bookedAs(event)?.token).sub;
-}
-
-/**
- * @param {string} event
- * @returns {{token: string, user?: string} | null} who made the latest booking that this browser shows for the event, or
- *   joined a waiting list
- */
-export function bookedAs(event) {
-  const token = store.bookings().find((/** @type {{event?: {id: string}}} */ b) => b.event?.id === event)?.token ?? store.listToken(event);
-  return token && { token, user: claimsOf(token).sub };
-}
-
-/**
- * Sets the current user's data aside, and brings back that of `user`.
- * @param {string} event
- * @param {string | undefined} user undefined: somebody whose link is unreadable
- */
-export function switchUser(event, user) {
-  const current = currentUser(event);
-  const all = store.otherVisits(event);
-  const others = all.filter((visit) => visit.user !== user && visit.user !== current);
-  const left = store.replaceVisit(event, all.find((visit) => visit.user === user));
-  store.showBookings(event, (booking) => claimsOf(booking.token).sub === user);
-  store.setOtherVisits(event, current === undefined ? others : [{ ...left, user: current }, ...others]);
-}
-
-/**
- * Shows the data of a link's owner, unless it is shown already.
- * @param {string} event
+ * Keeps one token for each login and user of an event, so that signing out finds them all.
  * @param {string} token
  */
-export function switchToOwner(event, token) {
-  const { sub } = claimsOf(token);
-  if (sub === undefined || sub !== currentUser(event)) switchUser(event, sub);
+export function keepToken(token) {
+  const keyOf = (/** @type {string} */ one) => JSON.stringify(claimsOf(one), ['aud', 'sub', 'sid']);
+  store.setGivenTokens([token, ...store.givenTokens().filter((other) => keyOf(other) !== keyOf(token))]);
 }
 
 /**
- * Continues as the owner of a link's token.
+ * Continues as the owner of a link. Others who came by a link or a login can come back that way, so their data is removed. The
+ * guest has no such way, and keeps their bookings.
+ * @param {string} token
+ * @returns {boolean} false: the link is damaged, and nothing has changed
+ */
+export function switchToOwner(token) {
+  const { sub, aud: event, sid } = claimsOf(token);
+  if (!sub || !event) return false;
+  const linked = store.givenTokens().map((other) => claimsOf(other).sub);
+  const isGuest = (/** @type {string} */ user) => store.hasVisitorKey(event) && !linked.includes(user);
+  const current = claimsOf(tokenAt(event)).sub;
+  if (current === sub && isGuest(sub)) return true;
+  forget((other) => other.sub !== sub && (other.sid ? Boolean(sid) : other.aud === event && !isGuest(other.sub)));
+  if (store.journey(event).token && current !== sub) store.forgetVisit(event);
+  if (sid && store.person()?.userId !== sub) store.setPerson(null);
+  keepToken(token);
+  return true;
+}
+
+/**
+ * Continues in the queue with a link's token.
  * @param {string} event
  * @param {string} token
  * @param {number} ticket
+ * @returns {boolean} false: the link is damaged
  */
 export function adoptToken(event, token, ticket) {
   const given = claimsOf(token);
-  switchToOwner(event, token);
-  const kept = claimsOf(store.journey(event).token);
+  if (given.aud !== event || !switchToOwner(token)) return false;
+  const { token: own, isForOffer, choice, choiceSavedAt } = store.journey(event);
+  const kept = claimsOf(isForOffer ? null : own);
   const isSameQueue = kept.sub !== undefined && kept.evn === given.evn && kept.epoch === given.epoch;
-  if (isSameQueue && Number(given.tkt) < Number(kept.tkt)) return; // an old link must not end the same person's later visit
+  if (isSameQueue && Number(given.tkt) < Number(kept.tkt)) return true; // an old link must not end the same person's later visit
   if (isSameQueue && given.tkt === kept.tkt) {
     if (Number(given.exp) > Number(kept.exp)) store.update(event, { token });
-    return;
+    return true;
   }
   store.restart(event);
-  store.update(event, { token, ticket });
+  store.update(event, { token, ticket, choice, choiceSavedAt });
+  return true;
 }
-
-/**
- * Somebody who joined in this browser has no link that leads back, so the list of events offers one.
- * @param {string} event
- * @returns {string | undefined} the user id of the latest such visit that was set aside
- */
-export const displacedGuest = (event) => store.otherVisits(event).find((visit) => visit.key)?.user;

@@ -8,7 +8,7 @@ import * as store from './store.js';
  * @typedef {import('../items.js').Sale} Sale
  * @typedef {import('../items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean}} Hold
  * @typedef {import('../items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
- *   holdId: string, createdAt: string}} Reservation
+ *   holdId: string, createdAt: string, updatedAt: string}} Reservation
  */
 
 /**
@@ -17,7 +17,7 @@ import * as store from './store.js';
  * @param {Reservation} order
  * @param {string} token
  */
-export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories, blocks, areas, organiser }, order, token) {
+export function keepOrder({ id, name, venue, startsAt, timeZone, currency, categories = [], blocks = [], areas = [], organiser }, order, token) {
   const own = new Set(itemsOf(order).flatMap((item) => [item.area, item.block, item.category]));
   const used = (/** @type {(Named & {place?: string})[]} */ all) => all.filter((one) => own.has(one.id)).map((one) => ({ id: one.id, name: one.place ?? one.name }));
   store.keepBooking({
@@ -59,6 +59,7 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold 
   // Open offers of waiting lists count against the buyer's limits, as bookings do.
   const offered = holds.flatMap((h) => (h.offer ? itemsOf(h).map((item) => ({ ...item, isOffered: true })) : []));
   if (offered.length || journey.offered) store.update(event.id, { offered: offered.length ? offered : undefined });
+  if (offered.length) store.setListToken(event.id, token);
   if (buyerGroups) store.update(event.id, { buyerGroups });
   for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
   if (journey.hold || journey.holding || journey.reservation) return false; // this browser's own order goes first

@@ -1,5 +1,6 @@
 // What survives a reload: one journey per event, in this browser. Written before a request leaves, so that a repeat after
 // a reload is the same request to the node.
+import { claimsOf } from './claims.js';
 import { countOf, itemsOf } from '../items.js';
 
 const prefix = 'sluice.';
@@ -39,7 +40,8 @@ function write(name, value, to = () => localStorage) {
 }
 
 // What another tab has changed or removed counts. A page that was kept for the Back button has missed such events.
-addEventListener('storage', ({ key }) => {
+addEventListener('storage', ({ key, newValue }) => {
+  if (key === `${prefix}erased` && newValue?.includes('all')) eraseAll();
   if (key?.startsWith(prefix)) for (const entries of [memory, unsaved]) entries.delete(key.slice(prefix.length));
 });
 addEventListener('pageshow', (e) => {
@@ -125,7 +127,7 @@ export function stepOf(event) {
   if (j.reservation) return 'receipt';
   if (j.hold) return 'checkout';
   if (j.admission) return j.gate ? 'inside' : 'seats';
-  return j.token ? 'line' : 'join';
+  return j.token && !j.isForOffer ? 'line' : 'join';
 }
 
 /// A payment was sent, and no booking has come of it so far.
@@ -139,77 +141,91 @@ export const user = () => read('user') ?? '';
 export const setUser = (name) => write('user', name);
 
 /**
- * What is stored about one person at one event, except their bookings.
- * @typedef {{user?: string, journey?: object, key?: string, receipt?: string, lists?: string, name?: string}} Visit
+ * Who has signed in, with the organiser's login or a link by mail. The cookie that proves it is the browser's secret.
+ * @typedef {{id: string, name: string, login?: string, userId?: string, email?: string}} Person
+ * @returns {Person | null}
  */
+export const person = () => read('person');
+export const setPerson = (/** @type {Person | null} */ who) => write('person', who);
 
 /**
- * The visits that another person's link has displaced, latest first.
- * @param {string} event
- * @returns {Visit[]}
+ * The tokens that came by a link or from a login, latest first. They outlast a visit.
+ * @returns {string[]}
  */
-export const otherVisits = (event) => read(`others.${event}`) ?? [];
+export const givenTokens = () => read('tokens') ?? [];
+export const setGivenTokens = (/** @type {string[]} */ tokens) => write('tokens', tokens.length ? tokens.slice(0, 50) : null);
 
-/**
- * @param {string} event
- * @param {Visit[]} visits
- */
-export const setOtherVisits = (event, visits) => write(`others.${event}`, visits.slice(0, 20));
+/** Whether somebody may have joined that event's queue on this page, without a login. */
+export const hasVisitorKey = (/** @type {string} */ event) => Boolean(read(`visitor.${event}`));
 
-/**
- * @param {string} event
- * @param {Visit} [next] without it, the browser knows nobody at this event
- * @returns {Visit} the visit that was replaced
- */
-export function replaceVisit(event, next = {}) {
-  const before = { journey: journey(event), key: read(`visitor.${event}`), receipt: receipt(event), lists: listToken(event), name: user() };
-  write(`visitor.${event}`, next.key ?? null);
-  write(`receipt.${event}`, next.receipt ?? null);
-  setListToken(event, next.lists ?? null);
-  setEmail(event, null);
-  setBuyerName(event, null);
-  setRebooking(event, null);
-  write(`journey.${event}`, next.journey ?? null);
-  setUser(next.name ?? '');
-  return before;
+function eachStorage(call) {
+  for (const storage of [() => localStorage, () => sessionStorage])
+    try {
+      call(storage());
+    } catch {
+      // It is blocked.
+    }
 }
 
-const allBookings = () => read('bookings') ?? [];
-
-/// Without those of people whose visits were displaced.
-export const bookings = () => allBookings().filter((b) => !b.hidden);
-
-/** @returns {string[]} the ids of the other bookings */
-export const hiddenBookings = () => allBookings().flatMap((b) => (b.hidden ? [b.id] : []));
-
-/**
- * Hides an event's bookings, except those that `isOwn` accepts.
- * @param {string} event
- * @param {(booking: {token: string}) => boolean} isOwn
- */
-export function showBookings(event, isOwn) {
-  write(
-    'bookings',
-    allBookings().map((b) => (b.event?.id === event ? { ...b, hidden: !isOwn(b) } : b)),
-  );
+/** @returns {string[]} the names of all entries */
+function names() {
+  const all = new Set(memory.keys());
+  eachStorage((storage) => Object.keys(storage).forEach((key) => key.startsWith(prefix) && all.add(key.slice(prefix.length))));
+  return [...all];
 }
+
+function remove(name) {
+  write(name, null);
+  write(name, null, () => sessionStorage);
+}
+
+/** The events for which a token may be stored. */
+export const knownEvents = () => [...new Set(names().flatMap((name) => name.match(/^(?:journey|lists)\.(.+)/)?.[1] ?? []))];
+
+/** Removes a visit, and what was typed for it. */
+export function forgetVisit(/** @type {string} */ event) {
+  for (const kind of ['journey', 'receipt', 'email', 'name', 'rebooking', 'leaving', 'returned']) remove(`${kind}.${event}`);
+}
+
+/** Removes bookings with their tickets. */
+export function forgetBookings(/** @type {(booking: {id: string, token: string}) => boolean} */ isGone) {
+  const gone = bookings().flatMap((b) => (isGone(b) ? [b.id] : []));
+  for (const list of gone.length ? ['bookings', 'tickets'] : []) write(list, (read(list) ?? []).filter((one) => !gone.includes(one.id)));
+}
+
+/** The console and the door page keep their own sign-ins under the same prefix. */
+const eraseAll = () => names().forEach((name) => /^(language|erased|console|door)\b/.test(name) || remove(name));
+
+/** Changes whenever somebody's data was removed, so that every tab shows its view anew. */
+export const erasure = () => read('erased');
+export const noteErasure = () => write('erased', newKey());
+
+/** Removes all but the language, in every tab. */
+export function clear() {
+  eraseAll();
+  write('erased', `all ${newKey()}`);
+}
+
+export const bookings = () => read('bookings') ?? [];
 
 export function keepBooking(booking) {
-  const all = allBookings();
-  const hidden = all.find((b) => b.id === booking.id)?.hidden; // another tab may not have noticed a switch of user yet
-  const others = all.filter((b) => b.id !== booking.id);
-  write('bookings', [{ ...booking, hidden }, ...others].slice(0, 50));
+  write('bookings', [booking, ...bookings().filter((b) => b.id !== booking.id)].slice(0, 50));
 }
 
-export function forgetBooking(id) {
-  write(
-    'bookings',
-    allBookings().filter((b) => b.id !== id),
-  );
+// Version 0.3 kept the data of earlier users of the browser, hidden. Only a guest has no other way to their bookings.
+for (const name of names().filter((one) => one.startsWith('others.'))) {
+  const guests = (read(name) ?? []).flatMap((visit) => (visit.key ? [visit.user] : []));
+  const isHidden = (b) => b.hidden && `others.${b.event?.id}` === name;
+  forgetBookings((b) => isHidden(b) && !guests.includes(claimsOf(b.token).sub));
+  remove(name);
 }
 
 /// The bookings that this browser has at an event and that count towards its limits, as far as it knows.
-export const bookingsAt = (event) => bookings().filter((b) => b.event?.id === event && ['CONFIRMED', 'PAYING', 'STUCK'].includes(b.state));
+export function bookingsAt(event) {
+  const { sub } = claimsOf(journey(event).token);
+  const isOwn = (b) => b.event?.id === event && (!sub || claimsOf(b.token).sub === sub);
+  return bookings().filter((b) => isOwn(b) && ['CONFIRMED', 'PAYING', 'STUCK'].includes(b.state));
+}
 export const itemsAt = (event) => bookingsAt(event).flatMap((b) => itemsOf(b.order));
 export const ticketsAt = (event) => countOf(itemsAt(event));
 
@@ -217,7 +233,7 @@ export const ticketsAt = (event) => countOf(itemsAt(event));
 export function noteBooking(order) {
   write(
     'bookings',
-    allBookings().map((b) => (b.id === order.reservationId ? { ...b, order, state: order.state } : b)),
+    bookings().map((b) => (b.id === order.reservationId ? { ...b, order, state: order.state } : b)),
   );
   if (journey(order.event).reservation === order.reservationId) update(order.event, { outcome: order.state });
 }
@@ -248,9 +264,10 @@ export function newKey() {
   return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
 }
 
-/// Another tab moved on in that event, or switched to another user there.
+/// Another tab moved on in that event. Without an event: somebody signed in or out there.
 export function onOtherTab(call) {
-  addEventListener('storage', (e) => {
-    for (const kind of [`${prefix}journey.`, `${prefix}others.`]) if (e.key?.startsWith(kind)) call(e.key.slice(kind.length));
+  addEventListener('storage', ({ key }) => {
+    if (key?.startsWith(`${prefix}journey.`)) call(key.slice(`${prefix}journey.`.length));
+    else if (['erased', 'person', 'tokens'].some((name) => key === prefix + name)) call();
   });
 }

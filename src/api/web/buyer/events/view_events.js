@@ -1,23 +1,12 @@
 // The events, and where one stands in each.
 import * as api from '../client/api.js';
-import { button, el, every, meter, say, setText, sleep } from '../ui/dom.js';
-import { clock, count, date, dateParts, day, moment, money, month, prices, t } from '../ui/format.js';
-import { displacedGuest, switchUser } from '../client/identity.js';
+import { el, every, meter, say, setText, sleep } from '../ui/dom.js';
+import { clock, count, date, dateParts, day, month, prices, t } from '../ui/format.js';
 import { phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import * as store from '../client/store.js';
 
 const shownAtOnce = 60;
-const became = {
-  PAYING: t`Payment under way`,
-  STUCK: t`Payment under way`,
-  FAILED: t`Not booked`,
-  CANCELLING: t`Cancelled`,
-  CANCELLED: t`Cancelled`,
-  REFUND_PENDING: t`Cancelled`,
-  REFUNDED: t`Cancelled`,
-  REFUND_FAILED: t`Refund not completed`,
-};
 const goOn = {
   line: t`Back to your position in line`,
   seats: t`Continue choosing`,
@@ -128,47 +117,9 @@ export async function mount(root, { signal, title, placeInList }) {
     el('li', { class: 'card muted', text: t`Looking for events…` }),
   );
   root.append(list);
-  const own = store.bookings();
-  const updates = []; // of bookings that change if their event is cancelled
-  if (own.length) {
-    preloadPurchase().catch(() => {}); // a booking can then be opened without a connection
-    root.append(
-      el(
-        'section',
-        { class: 'own' },
-        el('h2', { text: t`Your bookings in this browser` }),
-        el(
-          'ul',
-          {},
-          own.map((b) => {
-            const chip = el('span', { class: 'chip', text: became[b.state] ?? '', hidden: !became[b.state] });
-            const update = () =>
-              api
-                .reservation(b.id, b.token, { signal, tries: 2 })
-                .then((r) => {
-                  store.noteBooking(r);
-                  setText(chip, became[r.state] ?? '');
-                  chip.hidden = !became[r.state];
-                })
-                .catch(() => {});
-            // Nobody may take a payment for open that has been settled since.
-            if (['PAYING', 'STUCK', 'REFUND_FAILED'].includes(b.state)) update();
-            else if (b.state === 'CONFIRMED') updates.push({ event: b.event?.id, update });
-            return el(
-              'li',
-              {},
-              el('a', { href: `#/booking/${encodeURIComponent(b.id)}`, text: b.name }),
-              el('span', { class: 'muted', text: b.amount ? `${money(b.amount, b.currency)} · ${moment(b.at)}` : moment(b.at) }),
-              chip,
-            );
-          }),
-        ),
-      ),
-    );
-  }
+  if (store.bookings().length) preloadPurchase().catch(() => {}); // a booking can then be opened without a connection
 
   let events = await api.events({ signal });
-  for (const { event, update } of updates) if (events.some((e) => e.id === event && e.cancelled)) update();
   list.setAttribute('aria-busy', 'false');
   if (!events.length) {
     list.replaceChildren(
@@ -184,13 +135,6 @@ export async function mount(root, { signal, title, placeInList }) {
     await sleep(5_000, signal);
     if (signal.aborted) return;
     if (document.visibilityState === 'visible') events = await api.events({ signal });
-  }
-  for (const { id, name } of events.filter((e) => displacedGuest(e.id))) {
-    const back = () => {
-      switchUser(id, displacedGuest(id));
-      location.hash = `#/event/${encodeURIComponent(id)}`;
-    };
-    root.append(el('p', {}, button(t`Return to the earlier visit in this browser: ${name}`, back, { class: 'quiet' })));
   }
   const now = new Date(api.now()).toISOString();
   const isOver = (e) => e.startsAt < now;

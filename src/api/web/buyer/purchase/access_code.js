@@ -1,8 +1,8 @@
 // An access code that is entered after joining: it adds the code's buyer groups.
 import * as api from '../client/api.js';
+import { claimsOf } from '../client/claims.js';
 import { busy, el, isBusy, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
-import { currentUser } from '../client/identity.js';
 import { nameOf } from '../items.js';
 import { problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
@@ -15,7 +15,8 @@ import * as store from '../client/store.js';
  */
 export function accessCode(event, signal, onGroups) {
   const { token } = store.journey(event.id);
-  if (!token || !event.buyerGroups?.some((group) => group.byCode) || ['keyed', 'signed'].includes(event.identity)) return null;
+  const mayJoin = event.login ? store.person()?.login === event.login : !['keyed', 'signed'].includes(event.identity);
+  if (!token || !event.buyerGroups?.some((group) => group.byCode) || !mayJoin) return null;
   const box = problemBox();
   const input = el('input', { id: 'late-code', type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: 64, 'aria-label': t`Access code` });
   const apply = el('button', { type: 'submit', text: t`Apply` });
@@ -27,9 +28,9 @@ export function accessCode(event, signal, onGroups) {
     box.clear();
     busy(apply, true);
     try {
-      const userId = event.identity === 'anonymous' ? undefined : currentUser(event.id);
+      const userId = event.identity === 'anonymous' || event.login ? undefined : claimsOf(token).sub;
       /** @type {{buyerGroups?: string[]}} */
-      const { buyerGroups = [] } = await api.join(event.id, { userId, accessCode: input.value }, { signal, token, key: store.visitorKey(event.id) });
+      const { buyerGroups = [] } = await api.join(event.id, { userId, accessCode: input.value }, { signal, token, key: event.login ? undefined : store.visitorKey(event.id) });
       store.update(event.id, { buyerGroups });
       result.textContent = t`You can book as: ${buyerGroups.map((id) => nameOf(event.buyerGroups, id)).join(', ')}`;
       result.hidden = !buyerGroups.length;

@@ -2,7 +2,7 @@
 import { button, el, setText } from '../ui/dom.js';
 import { count, money, priceRange, t } from '../ui/format.js';
 import { byId, isFree, nameOf } from '../items.js';
-import { priceOf, sizeName, typesFor, waitingListOf } from './catalogue.js';
+import { priceOf, sizeName, typesFor, waitingAddress, waitingListOf } from './catalogue.js';
 import { ruleWords } from './refusals.js';
 import { slotText } from './timetable.js';
 
@@ -23,7 +23,10 @@ export function oneOf({ event, buyer }, area, ticketType) {
 }
 
 /** @param {import('../items.js').Item} item */
-const ownText = (item) => (item.isOffered ? t`You have an offer from a waiting list` : t`You have booked this.`);
+const ownText = (item) => (item.isOffered ? t`You have an offer from a waiting list. It is not booked yet.` : t`You have booked this.`);
+
+/** @param {import('../items.js').Sale} event */
+const offerLink = (event) => el('a', { class: 'button main', href: waitingAddress(event), text: t`Accept or decline`, hidden: true });
 
 /**
  * Whether a buyer can have only one, so that there is no quantity to choose.
@@ -109,6 +112,7 @@ function areaRow(selection, area) {
   const left = el('span', {});
   const why = el('p', { class: 'small conflict' });
   const wait = el('a', { class: 'button', href: list, text: t`Waiting list`, 'aria-label': t`Waiting list: ${area.name || area.id}` });
+  const offer = offerLink(event);
   const choose = el('div', { class: 'quantities' }, controls.map((control) => control.node));
   const node = el(
     'div',
@@ -123,6 +127,7 @@ function areaRow(selection, area) {
     ),
     choose,
     wait,
+    offer,
   );
   return {
     node,
@@ -137,6 +142,7 @@ function areaRow(selection, area) {
       why.hidden = !why.textContent;
       choose.hidden = isDone || (available === 0 && !isChosen);
       wait.hidden = !list || area.cancelled || isDone || available !== 0 || !selection.mayWait;
+      offer.hidden = !selection.buyer().booked.some((item) => item.area === area.id && item.isOffered);
       node.classList.toggle('picked', isChosen);
       controls.forEach((control) => control.show());
     },
@@ -157,6 +163,7 @@ function productRow(selection, { group, areas }) {
   const description = areas.every((area) => area.description === areas[0].description) && areas[0].description;
   const details = el('div', {});
   const why = el('p', { class: 'small conflict' });
+  const offer = offerLink(event);
   /** @type {{area: Area, row: Row} | null} */
   let open = null;
 
@@ -187,6 +194,7 @@ function productRow(selection, { group, areas }) {
     const booked = isOne && selection.buyer().booked.find(isOwn);
     setText(why, booked ? ownText(booked) : '');
     why.hidden = !booked;
+    offer.hidden = !booked || !booked.isOffered;
     open?.row.show();
   }
 
@@ -200,6 +208,7 @@ function productRow(selection, { group, areas }) {
       el('p', { class: 'muted small', text: [priceText(selection, areas), limit].filter(Boolean).join(' · ') }),
       el('div', { class: 'sizes' }, sizes.map((size) => size.node)),
       why,
+      offer,
       details,
     ),
     show,

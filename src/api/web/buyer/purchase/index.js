@@ -1,6 +1,8 @@
 // The purchase bundle: the views that the page loads while the buyer waits. See ../../README.md.
 import './translations.js'; // first, because modules translate while they load
 import './problems.js';
+import { mailLink, signedOut, signInFailed } from '../account/login_views.js';
+import * as viewMyBookings from '../account/view_my_bookings.js';
 import * as viewChange from '../booking/view_change.js';
 import * as viewWaiting from '../booking/view_waiting.js';
 import * as viewTickets from '../tickets/view_tickets.js';
@@ -21,8 +23,12 @@ export const steps = { seats: viewChoose, held: viewHeld, checkout: viewCheckout
 export const views = {
   booking: viewBooking,
   change: viewChange,
+  link: mailLink,
+  my: viewMyBookings,
   order: viewOrder,
   return: viewReturned,
+  'sign-in-failed': signInFailed,
+  'signed-out': signedOut,
   tickets: viewTickets,
   waiting: viewWaiting,
 };

@@ -5,6 +5,8 @@ import { counted } from './rules.js';
 
 /** @typedef {import('../items.js').Slot} Slot */
 
+/** @type {Record<string, string>} */
+const kinds = { booked: t`Booked`, offered: t`Offer`, chosen: t`Selected` };
 const aMonday = Date.UTC(2024, 0, 1);
 
 /** @param {{weekday: number, date?: string}} slot */
@@ -41,13 +43,13 @@ export function timetable(event) {
     hours.append(label);
   }
 
-  /** @param {{slot: Slot, name: string, isBooked: boolean}} lesson */
-  function block({ slot, name, isBooked }) {
+  /** @param {{slot: Slot, name: string, kind: string}} lesson */
+  function block({ slot, name, kind }) {
     const node = el(
       'li',
-      { class: isBooked ? 'booked' : '', title: `${name}, ${slotText(slot)}` },
-      name,
-      el('span', { class: 'unseen', text: `, ${slotText(slot)}, ${isBooked ? t`Booked` : t`Selected`}` }),
+      { class: kind, title: `${name}, ${slotText(slot)}` },
+      kind === 'offered' ? `${kinds.offered}: ${name}` : name,
+      el('span', { class: 'unseen', text: `, ${slotText(slot)}, ${kinds[kind]}` }),
     );
     node.style.top = share(slot.from - first);
     node.style.height = share(slot.until - slot.from);
@@ -57,8 +59,8 @@ export function timetable(event) {
   return {
     node: el('details', { class: 'timetable-part', open: true }, el('summary', { text: t`Your timetable` }), days),
     show({ booked, chosen }) {
-      const lessons = [booked, chosen]
-        .flatMap((items) => counted(event, items).flatMap(({ of }) => (of?.slots ?? []).map((slot) => ({ slot, name: of.name || of.id, isBooked: items === booked }))))
+      const lessons = Object.entries({ booked: booked.filter((item) => !item.isOffered), offered: booked.filter((item) => item.isOffered), chosen })
+        .flatMap(([kind, items]) => counted(event, items).flatMap(({ of }) => (of?.slots ?? []).map((slot) => ({ slot, name: of.name || of.id, kind }))))
         .sort((a, b) => a.slot.from - b.slot.from);
       const columns = [...new Map([...weekdays, ...new Map(lessons.map(({ slot }) => [keyOf(slot), slot]))])];
       columns.sort(([a], [b]) => a.length - b.length || a.localeCompare(b));

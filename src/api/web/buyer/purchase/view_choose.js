@@ -1,4 +1,5 @@
 // The buyer's turn: they make a selection, and it is held for them.
+import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
@@ -17,6 +18,8 @@ import { visitChooser } from './visit_chooser.js';
  */
 export async function mount(root, { id, signal, go, title }) {
   const event = await api.event(id, { signal });
+  if (!store.journey(id).choice) await syncEvent(event); // it may have been prepared on another device
+  if (signal.aborted) return;
   const { admission, token, resume } = store.journey(id);
   if (Date.parse(admission.expiresAt) <= api.now()) {
     store.restart(id);
@@ -84,7 +87,7 @@ export async function mount(root, { id, signal, go, title }) {
 
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
   const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
-  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(id, signal), box.node, chooser.node].filter(Boolean));
+  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, chooser.node].filter(Boolean));
   visit.until(admission.expiresAt);
   const { lapsed, refused } = store.journey(id);
   if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });

@@ -1,22 +1,29 @@
 // The chooser for a new order. The selection is stored with the visit, so one that is prepared in line is there at the turn.
 import { keptItems } from '../booking/rebooking.js';
-import { el } from '../ui/dom.js';
+import { selectionSaver } from '../account/saved_selection.js';
+import { el, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
 import { accessCode } from './access_code.js';
+import { Choice } from './choice.js';
 import { chooser } from './chooser.js';
 
 /**
  * @param {import('../items.js').Sale} event
  * @param {Pick<import('./chooser.js').Options, 'signal' | 'box' | 'action' | 'isSending'>} options
+ * @param {() => void} [onChange]
  */
-export function visitChooser(event, options) {
+export function visitChooser(event, options, onChange) {
   const { id } = event;
   const made = chooser(event, {
     ...options,
     stored: store.journey(id).choice,
-    save: (choice) => store.update(id, { choice }),
+    save: (choice) => {
+      const [before, now] = [new Choice(event, store.journey(id).choice), new Choice(event, choice)].map((one) => JSON.stringify(one.body()));
+      store.update(id, before === now ? { choice } : { choice, choiceSavedAt: undefined });
+      if (before !== now) onChange?.();
+    },
     booked: () => [...keptItems(id), ...(store.journey(id).offered ?? [])],
     groups: () => store.journey(id).buyerGroups,
     mayWait: Boolean(store.journey(id).admission) && !store.rebooking(id), // an offer replaces nothing
@@ -33,7 +40,11 @@ export function visitChooser(event, options) {
  */
 export async function prepare(root, event, signal) {
   const box = problemBox();
-  const { node, start } = visitChooser(event, { signal, box });
-  root.append(el('p', { class: 'muted small', text: t`Your selection is saved for your turn. Nothing is reserved until then.` }), box.node, node);
+  const saved = el('span', { class: 'saved', role: 'status' });
+  const save = selectionSaver(event, (isSaved) => setText(saved, isSaved ? t`It is also on your other devices.` : t`It could not be saved for your other devices.`));
+  const { node, start } = visitChooser(event, { signal, box }, () => (setText(saved, ''), save()));
+  root.append(el('p', { class: 'muted small' }, t`Your selection is saved for your turn. Nothing is reserved until then.`, ' ', saved), box.node, node);
+  const { choice, choiceSavedAt } = store.journey(event.id);
+  if (choice && !choiceSavedAt && new Choice(event, choice).body()) save();
   await start();
 }

@@ -33,7 +33,5 @@ export function handOver(event) {
 
 /// Takes the queue entry that such a link carries. The event's id, or nothing.
 export function takeOver([, kind, event, ticket, token]) {
-  if (kind !== 'continue' || !event || !token) return null;
-  adoptToken(event, token, Number(ticket));
-  return event;
+  return kind === 'continue' && event && adoptToken(event, token, Number(ticket)) ? event : null;
 }

@@ -1,4 +1,5 @@
 // What a person can do before their turn: prepare a selection, and look after their waiting lists.
+import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { el, every, say, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
@@ -28,7 +29,7 @@ export function preparation(event, signal) {
     open = new AbortController();
     const shown = open.signal;
     try {
-      const purchase = await loadPurchase(shown);
+      const [purchase] = await Promise.all([loadPurchase(shown), syncEvent(event)]);
       if (shown.aborted) return;
       const started = purchase.prepare(body, event, shown);
       if (isAsked) node.scrollIntoView(); // now: once the stock has arrived, the person may be choosing already
@@ -45,26 +46,27 @@ export function preparation(event, signal) {
 }
 
 /**
- * A link to the person's waiting lists, which tells of an offer. Null if they have joined none.
- * @param {string} event
+ * A link to the person's waiting lists, which tells of an offer. Hidden while they have joined none.
+ * @param {import('../items.js').Sale} event
  * @param {AbortSignal} signal
- * @returns {HTMLElement | null}
+ * @returns {HTMLElement}
  */
 export function waitingListLink(event, signal) {
-  const token = store.listToken(event);
-  if (!token) return null;
-  const link = el('a', { href: `#/waiting/${encodeURIComponent(event)}`, text: t`Your waiting lists` });
-  const node = el('p', { class: 'list-link' }, link);
+  const link = el('a', { href: `#/waiting/${encodeURIComponent(event.id)}`, text: t`Your waiting lists` });
+  const node = el('p', { class: 'list-link', hidden: !store.listToken(event.id) }, link);
   const look = async () => {
+    const token = store.listToken(event.id);
+    node.hidden = !token;
+    if (!token) return;
     /** @type {{state: string}[]} */
-    const entries = await api.waitingList(event, token, { signal, tries: 1 });
+    const entries = await api.waitingList(event.id, token, { signal, tries: 1 });
     const hasOffer = entries.some((entry) => entry.state === 'OFFERED');
     const text = hasOffer ? t`You have an offer from a waiting list` : t`Your waiting lists`;
     if (hasOffer && text !== link.textContent) say(text, true);
     setText(link, text);
     node.classList.toggle('message', hasOffer);
   };
-  look().catch(() => {});
+  syncEvent(event).then(look).catch(() => {});
   every(15_000, () => document.hidden || look().catch(() => {}), signal);
   return node;
 }

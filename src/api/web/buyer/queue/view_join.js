@@ -1,8 +1,10 @@
 // One event, and the way to its queue, or with nobody waiting, to its seats. `#/event/<id>/book` goes there without a press.
+import { checkLogin, signInUrl, syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
+import { claimsOf } from '../client/claims.js';
 import { busy, el, every, isBusy, setText } from '../ui/dom.js';
 import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
-import { bookedAs } from '../client/identity.js';
+import { keepToken, tokenAt } from '../client/identity.js';
 import { hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
 import { preparation, waitingListLink } from './preparation.js';
@@ -58,15 +60,14 @@ function categories(event) {
   };
 }
 
-/// How this browser joins. It is known by a secret of its own, so that no name, typed by whomever, leads to its place. Null: the
-/// organiser's servers join for people.
+/// How this browser joins. Without a login, it is known by a secret of its own, so that no name, typed by whomever, leads to its
+/// place. Null: the person has yet to sign in, or the organiser's servers join for people.
 function joiner(event) {
+  if (event.login) return store.person()?.login === event.login ? { body: {} } : null;
   if (event.identity === 'keyed' || event.identity === 'signed') return null;
   const secret = store.visitorKey(event.id);
-  const buyer = bookedAs(event.id); // perhaps on another device: their limit counts here too
-  return event.identity === 'anonymous'
-    ? { body: {}, key: secret, token: buyer?.token }
-    : { body: { userId: buyer?.user ?? `guest-${secret}` } };
+  const token = tokenAt(event.id); // perhaps from another device: that buyer's limit counts here too
+  return event.identity === 'anonymous' ? { body: {}, key: secret, token } : { body: { userId: claimsOf(token).sub ?? `guest-${secret}` } };
 }
 
 /// The event; or null, after going to the dates, if the id is that of a series.
@@ -83,6 +84,12 @@ async function eventOrSeries(id, signal) {
 export async function mount(root, { id, rest, signal, go, title, step }) {
   const event = await eventOrSeries(id, signal);
   if (!event) return;
+  if (event.login && !store.person()) {
+    await checkLogin({ signal }); // the browser may have the cookie, and block other storage
+    if (store.person()) return go();
+  }
+  await syncEvent(event);
+  if (signal.aborted) return;
   const readAt = api.now();
   title(event.name);
   const sells = event.categories.length > 0;
@@ -124,7 +131,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const form = el(
     'form',
     { class: 'join', novalidate: true, hidden: true },
-    sells && naming,
+    sells && !event.login && naming,
     takesCodes ? el('label', { for: 'code', text: t`Access code (optional)` }) : null,
     takesCodes ? code : null,
     event.looksForRobots
@@ -143,6 +150,12 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       })
     : null;
   const elsewhere = el('p', { hidden: true });
+  const signIn = el(
+    'div',
+    { class: 'join' },
+    el('p', { class: 'muted small', text: t`Sign in to book. If you are in line already, you get your position back.` }),
+    el('a', { class: 'button main', href: signInUrl(event.login, `/event/${encodeURIComponent(id)}`), text: t`Sign in` }),
+  );
   const invitation = el('h2', { hidden: true });
   const toSite = el('p', { hidden: true }, wayOn(id));
 
@@ -161,7 +174,8 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     try {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
       const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
-      store.update(id, { over: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
+      store.update(id, { over: undefined, isForOffer: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
+      if (event.login) keepToken(ticket.token);
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
       else go({ ticket, event: api.now() - readAt < eventFreshFor ? event : undefined });
@@ -174,7 +188,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
 
   root.append(
     eventHead(event),
-    ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), waitingListLink(id, signal)].filter(Boolean),
+    ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), waitingListLink(event, signal)].filter(Boolean),
     note.node,
     el(
       'div',
@@ -189,7 +203,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
       ),
-      el('section', { class: 'card' }, invitation, state, opens.node, booked, who ? form : elsewhere, toSite),
+      el('section', { class: 'card' }, invitation, state, opens.node, booked, who ? form : event.login ? signIn : elsewhere, toSite),
     ),
   );
 
@@ -235,11 +249,12 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
     if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
     setText(submit, isForLists ? t`Go to the waiting list` : !isDirect ? t`Join the line` : event.blocks.length ? t`Choose seats` : t`Make your selection`);
-    const shut = !isForLists && ['SCHEDULED', 'DRAINING', 'CLOSED', 'SOLD_OUT'].includes(s.phase);
+    // By joining, a person who has signed in also finds the position that they have on another device.
+    const shut = !isForLists && (['SCHEDULED', 'CLOSED'].includes(s.phase) || (!event.login && ['DRAINING', 'SOLD_OUT'].includes(s.phase)));
     form.hidden = elsewhere.hidden = shut || (isMost && !isForLists && !store.journey(id).resume);
     invitation.hidden = shut && !sells;
     toSite.hidden = sells || (who && !['DRAINING', 'CLOSED'].includes(s.phase));
-    if (prepare && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
+    if (prepare && (who || !event.login) && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
     if (comesToWait && !form.hidden && wasHidden && !document.prerendering) submit.click();

@@ -16,13 +16,15 @@ function explainMail(problem) {
  * @param {import('./calls.js').Booked} booked
  * @param {string} token the buyer's
  * @param {AbortSignal} signal
+ * @param {(address: string) => void} onNewAddress the tickets were replaced
  */
-export function mailForm({ reservation, email, emailMuted }, token, signal) {
+export function mailForm({ reservation, email, emailMuted }, token, signal, onNewAddress) {
   const box = problemBox();
   const told = el('p', { class: 'small', hidden: !email });
   setText(told, emailMuted ? t`No mail was sent for this booking. Save its link, or send the mail later.` : t`Mail about this booking goes to ${email}.`);
   const field = el('input', { id: 'mail-to', type: 'email', autocomplete: 'email', required: true, maxlength: 254, value: email ?? '' });
   const send = el('button', { type: 'submit', text: t`Send mail` });
+  const warning = email && el('p', { class: 'muted small', text: t`With another address, you get new tickets and a new link. The old ones stop working.` });
   const submit = async (/** @type {Event} */ e) => {
     e.preventDefault();
     if (isBusy(send)) return;
@@ -33,6 +35,7 @@ export function mailForm({ reservation, email, emailMuted }, token, signal) {
       setText(told, t`A mail is on its way to ${field.value}.`);
       told.hidden = false;
       say(told.textContent);
+      if (email && email.toLowerCase() !== field.value.toLowerCase()) onNewAddress(field.value);
     } catch (problem) {
       if (!signal.aborted) box.show(explainMail(problem));
     }
@@ -46,7 +49,7 @@ export function mailForm({ reservation, email, emailMuted }, token, signal) {
       'details',
       {},
       el('summary', { text: email ? t`Send the mail again` : t`Get this booking by mail` }),
-      el('form', { on: { submit } }, el('label', { for: 'mail-to', text: t`Send to` }), el('div', { class: 'beside' }, field, send), box.node),
+      el('form', { on: { submit } }, el('label', { for: 'mail-to', text: t`Send to` }), el('div', { class: 'beside' }, field, send), warning, box.node),
     ),
   );
 }

@@ -36,7 +36,12 @@ export function ownTickets(root, { id, token, signal }) {
       if (shown !== wanted) return;
       receipts.replaceChildren(receiptList(booked, { token, signal }));
       if (!hasTickets) return;
-      node.replaceChildren(...ticketPanel(booked, event, { token, signal, isBuyer: true }));
+      const onNewAddress = async (/** @type {string} */ address) => {
+        shown = '';
+        await show(order, event, isValid);
+        node.querySelector('.mail-form > p')?.replaceChildren(t`A mail is on its way to ${address}.`);
+      };
+      node.replaceChildren(...ticketPanel(booked, event, { token, signal, isBuyer: true, onNewAddress }));
       root.classList.toggle('has-tickets', booked.tickets.length > 0);
     } catch (problem) {
       if (signal.aborted || shown !== wanted) return;

@@ -23,10 +23,10 @@ function linkField({ reservation, bookingKey }) {
 /**
  * @param {import('./calls.js').Booked} booked
  * @param {any} event
- * @param {{token: string, signal: AbortSignal, isBuyer: boolean}} how
+ * @param {{token: string, signal: AbortSignal, isBuyer: boolean, onNewAddress?: (address: string) => void}} how
  * @returns {HTMLElement[]}
  */
-export function ticketPanel(booked, event, { token, signal, isBuyer }) {
+export function ticketPanel(booked, event, { token, signal, isBuyer, onNewAddress }) {
   const valid = booked.tickets.filter((ticket) => ticket.qrSvg);
   const box = problemBox();
   return [
@@ -38,7 +38,7 @@ export function ticketPanel(booked, event, { token, signal, isBuyer }) {
       { class: 'card ticket-tools' },
       el('div', { class: 'actions' }, valid.length > 0 && button(t`Print tickets`, () => window.print()), ticketDownloads(booked, event, { token, signal, box })),
       box.node,
-      isBuyer && event.contact && mailForm(booked, token, signal),
+      isBuyer && event.contact && mailForm(booked, token, signal, onNewAddress),
       isBuyer && linkField(booked),
     ),
   ].filter(Boolean);

@@ -45,7 +45,7 @@ export async function mount(root, { id, rest: [key], signal, title }) {
         el('p', { class: 'muted small' }, t`Booking number`, ' ', el('code', { text: order.bookingNumber ?? id }), booked.name && ` · ${booked.name}`),
         receiptList(booked, { token: key, signal }),
         isOwn && el('p', { class: 'actions' }, el('a', { class: 'button', href: `#/booking/${id}`, text: t`Manage this booking` })),
-        !isOwn && isValid && el('p', { class: 'muted small', text: t`To change or cancel it, use the browser in which you booked, or ask the organiser.` }),
+        !isOwn && isValid && el('p', { class: 'muted small', text: t`To change or cancel it, go to “My bookings”, or ask the organiser.` }),
       ),
     );
   }
@@ -54,8 +54,10 @@ export async function mount(root, { id, rest: [key], signal, title }) {
     await draw();
   } catch (problem) {
     if (problem.status !== 401) throw problem;
+    if (store.storedTickets(id)?.booked?.bookingKey === key) store.storeTickets(id, { booked: undefined }); // they admit nobody
     title(t`Booking`);
-    root.append(el('section', { class: 'card' }, el('h1', { text: t`This link does not open a booking` }), el('p', { text: t`Copy the whole link from your mail.` })));
+    const advice = t`Copy the whole link from your mail. If the organiser has replaced your tickets, use the link in the newest mail.`;
+    root.append(el('section', { class: 'card' }, el('h1', { text: t`This link does not open a booking` }), el('p', { text: advice })));
     return;
   }
   document.addEventListener('visibilitychange', () => document.hidden || draw().catch(() => {}), { signal });

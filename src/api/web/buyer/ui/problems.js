@@ -11,7 +11,7 @@ const known = {
   HOLD_LAPSED: [t`The time to pay ran out, and the seats went back on sale.`, t`Choose your seats again.`],
   LIMIT_PER_USER: [t`That is more than one person may book for this event.`, t`Choose fewer, or look at your bookings.`],
   PAYMENT_RUNNING: [t`This payment is already under way.`, t`Wait a moment; you will not be charged twice.`],
-  RESERVATION_UNKNOWN: [t`This booking cannot be found.`, t`Go back to the events.`],
+  RESERVATION_UNKNOWN: [t`This booking cannot be found.`, t`Look under “My bookings”, where you can also sign in.`],
   NOT_CANCELLABLE: [t`This booking cannot be cancelled now.`, t`Look again in a moment.`],
   CANCELLATION_CLOSED: [t`This booking can no longer be cancelled.`, t`Ask the organiser.`],
   EXTENSION_LIMIT: [t`The time for these seats cannot be extended any further.`, t`Pay before the time runs out.`],
@@ -51,6 +51,9 @@ const known = {
   UNAUTHENTICATED: [t`Your position in line is no longer stored in this browser.`, t`Join the line again.`],
   TOKEN_INVALID: [t`Your position in line is no longer valid.`, t`Join the line again.`],
   TOKEN_EXPIRED: [t`Your position in line has expired.`, t`Join the line again.`],
+  LOGIN_REQUIRED: [t`You are no longer signed in.`, t`Sign in again. Your bookings and your position in line are kept.`],
+  NO_COOKIE: [t`Signing in needs cookies.`, t`Allow cookies for this site, then sign in again.`],
+  LINK_DAMAGED: [t`This link is incomplete.`, t`If you came by a link from another device, copy it there once more.`],
   EVENT_UNKNOWN: [t`This event no longer exists.`, t`Look at the other events.`],
   BLOCK_UNKNOWN: [t`The seating plan has changed.`, t`Reload the page.`],
   NOT_FOUND: [t`This page does not exist.`, t`Go back to the events.`],
@@ -103,6 +106,7 @@ export function endsVisit(problem) {
     'UNAUTHENTICATED',
     'TOKEN_INVALID',
     'TOKEN_EXPIRED',
+    'LOGIN_REQUIRED',
     'EVENT_UNKNOWN',
   ].includes(problem?.code);
 }

@@ -5,4 +5,4 @@ import { t } from './words.js';
 export { showAlertBanner } from './banner.js';
 
 /** @type {import('../frame/index.js').View[]} */
-export const views = [{ path: '/alerts', menu: 'main', title: t`Alerts`, show: showAlerts }];
+export const views = [{ path: '/alerts', menu: 'main', title: t`Alerts`, isClusterWide: true, show: showAlerts }];

@@ -35,5 +35,5 @@ async function showEventLog(/** @type {Context} */ { root, signal, event }) {
 /** @type {import('../frame/index.js').View[]} */
 export const views = [
   { path: '/events/:event/audit', menu: 'event', title: t`Audit log`, show: showEventLog },
-  { path: '/audit', menu: 'main', title: t`Audit log`, show: showClusterLog },
+  { path: '/audit', menu: 'main', title: t`Audit log`, isClusterWide: true, show: showClusterLog },
 ];

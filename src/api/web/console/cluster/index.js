@@ -36,7 +36,7 @@ function withTabs(/** @type {View} */ view) {
     context.heading.append(el('nav', { class: 'tabs', 'aria-label': t`Cluster` }, links));
     return view.show(context);
   };
-  return { ...view, show };
+  return { ...view, isClusterWide: true, show };
 }
 
 /** @type {View[]} */

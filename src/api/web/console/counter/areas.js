@@ -1,5 +1,5 @@
 // An event's areas, with the dialogs that change a capacity, and that withhold and release places.
-import { actionButton, actions, api, card, confirmAction, count, el, facts, field, forgetEvent, note, path, table, update } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, count, el, facts, field, forgetEvent, note, path, table, update } from '../frame/index.js';
 import { reasonField } from './change_dialog.js';
 import { postOnce } from './once.js';
 import { t } from './words.js';
@@ -88,7 +88,7 @@ export function areasCard(/** @type {Hall} */ hall) {
   });
   const areaActions = (/** @type {Area} */ area) =>
     actions(
-      action(t`Capacity…`, area, () => changeCapacity(id, area)),
+      can('operator') && action(t`Capacity…`, area, () => changeCapacity(id, area)),
       area.available > 0 && action(t`Withhold…`, area, () => changeOffSale(id, area, 'withhold')),
       area.offSale > 0 && action(t`Release…`, area, () => changeOffSale(id, area, 'release')),
     );

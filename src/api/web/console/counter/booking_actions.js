@@ -1,4 +1,4 @@
-// The dialogs that refund, exchange, rebook and resend a booking.
+// The dialogs that refund, exchange, rebook, resend and reissue a booking.
 import { itemsOf } from '../../buyer/items.js';
 import { actions, api, button, confirmAction, el, field, inform, moment, money, note, path, problemNote, toMinor } from '../frame/index.js';
 import { book, paymentField } from './box_office.js';
@@ -200,8 +200,20 @@ export function resend(/** @type {Booking} */ booking) {
     title: t`Send the tickets again?`,
     text: t`The mail cannot be recalled, and whoever gets it can use the tickets.`,
     confirm: t`Send`,
-    fields: [field(t`E-mail address`, { name: 'email', type: 'email', value: booking.email, hint: t`Later mail about this booking also goes there.` })],
+    fields: [field(t`E-mail address`, { name: 'email', type: 'email', value: booking.email, hint: t`Later mail about this booking also goes there. With another address, the old link and tickets stop working.` })],
     run: ({ email }) => post(path`/reservations/${booking.reservationId}/mail`, email ? { email } : {}),
     done: t`The mail is queued.`,
+  });
+}
+
+export function reissue(/** @type {Booking} */ booking) {
+  const post = postOnce();
+  return confirmAction({
+    title: t`Replace the link and the tickets?`,
+    text: t`Use this if they were lost or passed on. The old ones stop working, and check-ins stay. If the booking has an address, the new ones are mailed there.`,
+    confirm: t`Reissue`,
+    danger: true,
+    run: () => post(path`/reservations/${booking.reservationId}/reissue`, {}),
+    done: t`The tickets were reissued.`,
   });
 }

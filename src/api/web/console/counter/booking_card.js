@@ -1,6 +1,6 @@
 // One booking, with everything that a clerk can do to it.
 import { actionButton, actions, confirmAction, el, facts } from '../frame/index.js';
-import { exchange, rebook, refund, resend, resolveRebooking } from './booking_actions.js';
+import { exchange, rebook, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
 import { amountText, itemsText, reasonText, stateBadge } from './item_words.js';
 import { isOwed, owedText, settlements } from './owed.js';
 import { showTickets } from './tickets.js';
@@ -57,6 +57,7 @@ export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, rel
         isConfirmed && action(t`Exchange`, () => exchange(booking, eventId)),
         isConfirmed && action(t`Rebook`, () => rebook(booking, eventId)),
         isConfirmed && canMail && action(t`Resend tickets`, () => resend(booking)),
+        isConfirmed && action(t`Reissue`, () => reissue(booking)),
       ),
   );
 }

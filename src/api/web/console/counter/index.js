@@ -11,7 +11,7 @@ export { settlements } from './owed.js';
 
 /** @type {import('../frame/index.js').View[]} */
 export const views = [
-  { path: '/events/:event/box-office', menu: 'event', title: t`Box office`, role: 'operator', show: showBoxOffice },
-  { path: '/events/:event/bookings', menu: 'event', title: t`Bookings`, role: 'operator', show: showBookings },
-  { path: '/events/:event/stock', menu: 'event', title: t`Stock`, role: 'operator', show: showStock },
+  { path: '/events/:event/box-office', menu: 'event', title: t`Box office`, role: 'clerk', show: showBoxOffice },
+  { path: '/events/:event/bookings', menu: 'event', title: t`Bookings`, role: 'clerk', show: showBookings },
+  { path: '/events/:event/stock', menu: 'event', title: t`Stock`, role: 'clerk', show: showStock },
 ];

@@ -28,7 +28,6 @@ export const korean = {
   'The mail cannot be recalled, and whoever gets it can use the tickets.': '발송한 메일은 회수할 수 없으며, 받은 사람은 누구나 티켓을 사용할 수 있습니다.',
   'Send': '보내기',
   'E-mail address': '이메일 주소',
-  'Later mail about this booking also goes there.': '이 예매에 관한 이후 메일도 이 주소로 발송됩니다.',
   'The mail is queued.': '메일이 곧 발송됩니다.',
   'Reason': '사유',
   'Seat ids': '좌석 ID',
@@ -213,4 +212,10 @@ export const korean = {
   'The old tickets are not returned': '기존 티켓이 반납되지 않았습니다',
   'The new booking stands. Pay out nothing before you have checked the old one.': '새 예매는 유효합니다. 기존 예매를 확인하기 전에는 환불금을 지급하지 마세요.',
   'Choose seats on the map, or type their ids or names with commas between them. Seats that are kept off sale can be chosen too.': '좌석 배치도에서 고르거나 좌석 ID 또는 이름을 쉼표로 구분해 입력하세요. 판매 보류 좌석도 선택할 수 있습니다.',
+  'Later mail about this booking also goes there. With another address, the old link and tickets stop working.': '이 예약에 관한 이후 메일도 이 주소로 갑니다. 주소를 바꾸면 이전 링크와 티켓은 쓸 수 없게 됩니다.',
+  'Replace the link and the tickets?': '링크와 티켓을 재발급할까요?',
+  'Use this if they were lost or passed on. The old ones stop working, and check-ins stay. If the booking has an address, the new ones are mailed there.': '분실했거나 다른 사람에게 넘어갔을 때 사용하세요. 이전 것은 쓸 수 없게 되고 입장 기록은 유지됩니다. 예약에 이메일 주소가 있으면 새 티켓을 그 주소로 보냅니다.',
+  'Reissue': '재발급',
+  'The tickets were reissued.': '티켓을 재발급했습니다.',
+  'Replaced': '재발급됨',
 };

@@ -1,6 +1,6 @@
 // An event's tab for its stock: house seats, the capacity of areas, and waiting lists.
 import { hasWaitingLists, nameOf } from '../../buyer/items.js';
-import { actionButton, actions, api, card, confirmAction, count, el, empty, field, form, moment, path, table, update } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, count, el, empty, field, form, moment, path, table, update } from '../frame/index.js';
 import { areasCard } from './areas.js';
 import { reasonField } from './change_dialog.js';
 import { Hall } from './hall.js';
@@ -71,7 +71,7 @@ async function waitingListsCard(/** @type {Hall} */ { sale, options: { signal } 
     { title: t`Customer`, cell: (entry) => entry.userId },
     { title: t`Quantity`, numeric: true, cell: (entry) => count(entry.quantity) },
     { title: t`Since`, cell: (entry) => moment(entry.joinedAt, sale.timeZone) },
-    { title: t`Actions`, cell: (entry) => actionButton(t`Remove…`, () => remove(entry), { class: 'small' }) },
+    can('operator') && { title: t`Actions`, cell: (entry) => actionButton(t`Remove…`, () => remove(entry), { class: 'small' }) },
   ]);
   await entries.show();
   const lists = [...sale.areas.map((area) => ({ ...area, kind: 'area' })), ...sale.categories.map((category) => ({ ...category, kind: 'category' }))];

@@ -11,6 +11,7 @@ const statuses = {
   CHECKED_IN: [t`Checked in`, 'warn'],
   REFUNDED: [t`Returned`, 'plain'],
   EXCHANGED: [t`Exchanged`, 'plain'],
+  REISSUED: [t`Replaced`, 'plain'],
   CANCELLED: [t`Cancelled`, 'plain'],
 };
 

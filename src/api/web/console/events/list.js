@@ -1,5 +1,5 @@
 // Events, searched and paged by the node.
-import { actions, api, button, card, count, el, empty, field, href, moment, note, phaseBadge, poll, setQuery, setText, table, update } from '../frame/index.js';
+import { actions, api, button, card, count, el, empty, field, href, isLimited, moment, note, phaseBadge, poll, session, setQuery, setText, table, update } from '../frame/index.js';
 import { t } from './words.js';
 
 const pageSize = 50;
@@ -31,6 +31,19 @@ const eventTable = (/** @type {any[]} */ events) =>
     events,
   );
 
+/**
+ * The events that the session is limited to, as one page.
+ * @param {{q: string, phase: string}} search
+ * @param {AbortSignal} signal
+ */
+async function ownEvents(search, signal) {
+  const { events, series } = session();
+  const listed = async (/** @type {object} */ query) => (await api('GET', '/events', { base: '/api/v1', query: { ...search, ...query }, signal })).events;
+  const named = events.map(async (id) => (await listed({ q: id })).filter((/** @type {any} */ event) => event.id === id && `${id} ${event.name}`.toLowerCase().includes(search.q.toLowerCase())));
+  const all = (await Promise.all([...named, ...series.map((id) => listed({ series: id }))])).flat();
+  return { events: [...new Map(all.map((event) => [event.id, event])).values()] };
+}
+
 export function showList(/** @type {import('../frame/index.js').Context} */ { root, signal, query }) {
   const search = { q: query.get('q') ?? '', phase: query.get('phase') ?? '' };
   let cursors = ['']; // of the pages up to the one that is shown
@@ -44,7 +57,8 @@ export function showList(/** @type {import('../frame/index.js').Context} */ { ro
 
   async function load() {
     const asked = cursors;
-    const page = await api('GET', '/events', { base: '/api/v1', query: { ...search, limit: pageSize, after: asked[asked.length - 1] }, signal });
+    const query = { ...search, limit: pageSize, after: asked[asked.length - 1] };
+    const page = await (isLimited() ? ownEvents(search, signal) : api('GET', '/events', { base: '/api/v1', query, signal }));
     if (asked !== cursors) return;
     if (!page.events.length && asked.length > 1) return turnTo(asked.slice(0, -1)); // its events were deleted
     next = page.next ?? '';

@@ -13,7 +13,7 @@ export { nodeUrl } from './http.js';
 export { actions, badge, card, empty, facts, figures, note, phaseBadge, table, toast, update } from './parts.js';
 export { poll } from './poll.js';
 export { problemNote } from './problems.js';
-export { can } from './session.js';
+export { can, isLimited, session } from './session.js';
 export { forgetEvent } from './shell.js';
 
 /**
@@ -30,5 +30,6 @@ export { forgetEvent } from './shell.js';
  * @property {string} title
  * @property {'main' | 'event'} [menu]
  * @property {import('./session.js').Role} [role] the least; viewer by default
+ * @property {boolean} [isClusterWide] closed to sessions that are limited to some events
  * @property {(context: Context) => unknown} show
  */

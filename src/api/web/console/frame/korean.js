@@ -1,6 +1,5 @@
 // This folder's sentences in Korean.
 export const korean = {
-  'A key with the role viewer, operator or admin. The first one is in the file admin.key in the node’s data folder.': 'viewer, operator 또는 admin 역할의 키를 입력하세요. 최초의 키는 노드 데이터 폴더의 admin.key 파일에 있습니다.',
   'API key': 'API 키',
   'Cancel': '취소',
   'Cancelled': '취소됨',
@@ -49,4 +48,13 @@ export const korean = {
   '{0} s': '{0}초',
   'Something has changed since the preview, so nothing was done. Go back, and preview it again.': '미리 보기 이후 달라진 내용이 있어 아무것도 처리하지 않았습니다. 돌아가서 다시 미리 보기를 하세요.',
   'Link for buyers:': '구매자용 링크:',
+  'clerk': '창구 직원',
+  'Your access is limited to some events.': '일부 이벤트에만 접근할 수 있습니다.',
+  'The identity provider does not answer. Try again, or use a key.': '인증 제공자가 응답하지 않습니다. 다시 시도하거나 키를 사용하세요.',
+  'The sign-in was cancelled, or the identity provider did not allow it.': '로그인을 취소했거나 인증 제공자가 허용하지 않았습니다.',
+  'The sign-in took too long, or the browser blocks cookies. Try again.': '로그인이 너무 오래 걸렸거나 브라우저가 쿠키를 차단합니다. 다시 시도하세요.',
+  'The identity provider’s answer was not accepted. The node’s log says why, under login.refused.': '인증 제공자의 응답을 받아들일 수 없었습니다. 이유는 노드 로그의 login.refused에 있습니다.',
+  'Your account has no role here. An admin gives one with sluicectl staff add.': '이 계정에는 역할이 없습니다. 관리자가 sluicectl staff add로 부여할 수 있습니다.',
+  'Sign in with {0}': '{0} 계정으로 로그인',
+  'A key with the role viewer, clerk, operator or admin. The first one is in the file admin.key in the node’s data folder.': '역할이 viewer, clerk, operator 또는 admin인 키입니다. 첫 번째 키는 노드 데이터 폴더의 admin.key 파일에 있습니다.',
 };

@@ -2,12 +2,12 @@
 import { readJson, send } from './http.js';
 
 /**
- * @typedef {'viewer' | 'operator' | 'admin'} Role
- * @typedef {{name: string, role: Role, csrfToken: string, publicUrl?: string}} Session
+ * @typedef {'viewer' | 'clerk' | 'operator' | 'admin'} Role
+ * @typedef {{name: string, role: Role, csrfToken: string, publicUrl?: string, events?: string[], series?: string[]}} Session
  */
 
 const storageKey = 'sluice.console';
-const roles = ['viewer', 'operator', 'admin'];
+const roles = ['viewer', 'clerk', 'operator', 'admin'];
 /** @type {((before: Session | null) => void)[]} */
 const listeners = [];
 let current = stored();
@@ -41,14 +41,18 @@ addEventListener('storage', ({ key }) => key === storageKey && change(stored()))
 
 export const session = () => current;
 export const can = (/** @type {Role} */ role) => roles.indexOf(current?.role) >= roles.indexOf(role);
+/** Whether the session reaches only some events, and so nothing about the cluster. */
+export const isLimited = () => Boolean(current?.events);
 export const credentials = () => ({ 'X-CSRF-Token': current?.csrfToken ?? '' });
 
 /** Also reports what other tabs do. */
 export const onSessionChange = (/** @type {(before: Session | null) => void} */ listener) => listeners.push(listener);
 
-export async function signIn(/** @type {string} */ key) {
-  const { name, role, csrfToken, publicUrl } = await send('POST', '/session', { headers: { Authorization: `Bearer ${key}` }, timeout: 20_000 }, readJson);
-  keep({ name, role, csrfToken, publicUrl });
+/** @param {string} [key] without it, the cookie counts that a login has just left */
+export async function signIn(key) {
+  const headers = key ? { Authorization: `Bearer ${key}` } : { 'X-CSRF-Token': 'login' };
+  const { name, role, csrfToken, publicUrl, events, series } = await send('POST', '/session', { headers, timeout: 20_000 }, readJson);
+  keep({ name, role, csrfToken, publicUrl, events, series });
 }
 
 /** Extends the cookie's life. A failure needs no handling: the next call finds out. */

@@ -9,15 +9,15 @@ import { moment } from './format.js';
 import { nodeUrl } from './http.js';
 import { actions, empty } from './parts.js';
 import { isAbort, problemNote } from './problems.js';
-import { can, onSessionChange, renew, session, signOut } from './session.js';
-import { signInPage } from './sign_in.js';
+import { can, isLimited, onSessionChange, renew, session, signOut } from './session.js';
+import { finishLogin, signInPage } from './sign_in.js';
 import { t } from './words.js';
 
 /** @typedef {import('./index.js').View} View */
 
 const renewEveryMs = 5 * 60_000;
 const byId = (/** @type {string} */ id) => document.getElementById(id);
-const mayOpen = (/** @type {View} */ view) => can(view.role ?? 'viewer');
+const mayOpen = (/** @type {View} */ view) => can(view.role ?? 'viewer') && !(view.isClusterWide && isLimited());
 let leaving = new AbortController();
 /** @type {any} the file of the event whose tabs are shown */
 let event = null;
@@ -48,7 +48,7 @@ function buyersLink(/** @type {string} */ eventId) {
 function showAccount() {
   const who = session();
   const other = language === 'ko' ? 'en' : 'ko';
-  const roles = { viewer: t`viewer`, operator: t`operator`, admin: t`admin` };
+  const roles = { viewer: t`viewer`, clerk: t`clerk`, operator: t`operator`, admin: t`admin` };
   const switchLanguage = () => {
     setLanguage(other);
     location.reload();
@@ -86,6 +86,7 @@ async function showView(views, heading, root, signal) {
       el('nav', { class: 'tabs', 'aria-label': t`This event` }, menuLinks(views, 'event', params)),
     );
   }
+  if (view.isClusterWide && isLimited()) return root.append(empty(t`Your access is limited to some events.`, t`Choose a page from the menu.`));
   if (!mayOpen(view)) return root.append(empty(t`This key’s role does not allow that.`, t`Sign in with a key that has the role ${view.role}.`));
   await view.show({ heading, root, signal, params, query: address.query, event });
 }
@@ -119,22 +120,23 @@ async function show(/** @type {View[]} */ views) {
 
 /**
  * @param {View[]} views the first is the home page
- * @param {(signal: AbortSignal) => void} whileSignedIn starts what runs beside every view
+ * @param {(signal: AbortSignal) => void} whileSignedIn starts what runs beside every view, for those who may see the cluster
  */
-export function start(views, whileSignedIn) {
+export async function start(views, whileSignedIn) {
   let signedIn = new AbortController();
   function begin() {
     signedIn.abort();
     signedIn = new AbortController();
     showAccount();
     show(views);
-    if (session()) whileSignedIn(signedIn.signal);
+    if (session() && !isLimited()) whileSignedIn(signedIn.signal);
   }
   document.documentElement.lang = language;
   byId('menu').setAttribute('aria-label', t`Main menu`);
   byId('skip').textContent = t`Skip to the content`;
   byId('skip').addEventListener('click', () => byId('main').focus());
   byId('toast').addEventListener('click', () => byId('toast').replaceChildren());
+  await finishLogin();
   addEventListener('hashchange', () => show(views));
   onSessionChange((before) => (before?.name !== session()?.name || before?.role !== session()?.role) && begin());
   setInterval(renew, renewEveryMs);

@@ -2,9 +2,10 @@
 import { button, el } from '../../buyer/ui/dom.js';
 import { openDialog } from './dialog.js';
 import { field, form } from './forms.js';
-import { nodeUrl } from './http.js';
-import { update } from './parts.js';
+import { nodeUrl, readJson, send } from './http.js';
+import { actions, note, update } from './parts.js';
 import { poll } from './poll.js';
+import { problemNote } from './problems.js';
 import { onSessionChange, signIn, signOut } from './session.js';
 import { t } from './words.js';
 
@@ -15,6 +16,38 @@ async function reasonsNotReady(/** @type {AbortSignal} */ signal) {
   } catch {
     return [];
   }
+}
+
+/** @type {HTMLElement | null} why the latest sign-in with a login has failed */
+let failure = null;
+
+/** The identity provider's redirect ends at `#/signed-in/<address>` or `#/sign-in-failed/<reason>/<login>/<address>`. */
+export async function finishLogin() {
+  const [, kind, ...rest] = location.hash.split('/');
+  if (kind !== 'signed-in' && kind !== 'sign-in-failed') return;
+  history.replaceState(null, '', `#${decodeURIComponent(rest[rest.length - 1] ?? '')}`.replace(/^#\/$/, '#'));
+  /** @type {Record<string, string>} */
+  const reasons = {
+    unavailable: t`The identity provider does not answer. Try again, or use a key.`,
+    denied: t`The sign-in was cancelled, or the identity provider did not allow it.`,
+    expired: t`The sign-in took too long, or the browser blocks cookies. Try again.`,
+    refused: t`The identity provider’s answer was not accepted. The node’s log says why, under login.refused.`,
+    'no-role': t`Your account has no role here. An admin gives one with sluicectl staff add.`,
+  };
+  if (kind === 'signed-in') await signIn().catch((problem) => (failure = problemNote(problem)));
+  else failure = note(reasons[rest[0]] ?? reasons.refused, 'bad');
+}
+
+/** A button for each identity provider that staff can use. */
+function loginButtons(/** @type {AbortSignal} */ signal) {
+  const node = el('div', { class: 'stack logins' }, failure);
+  failure = null;
+  const link = (/** @type {{name: string, label: string}} */ { name, label }) => {
+    const href = nodeUrl(`/admin/v1/logins/${encodeURIComponent(name)}/start?to=${encodeURIComponent(location.hash.slice(1) || '/')}`);
+    return el('a', { class: 'button main', href, text: t`Sign in with ${label}` });
+  };
+  send('GET', '/logins', { signal }, readJson).then(({ logins }) => logins.length && node.append(actions(logins.map(link))), () => {});
+  return node;
 }
 
 /**
@@ -36,9 +69,9 @@ function signInForm(signal, buttons = []) {
     autocomplete: 'current-password',
     required: true,
     pattern: '\\s*[!-~]+\\s*',
-    hint: t`A key with the role viewer, operator or admin. The first one is in the file admin.key in the node’s data folder.`,
+    hint: t`A key with the role viewer, clerk, operator or admin. The first one is in the file admin.key in the node’s data folder.`,
   });
-  return form([readiness, key], t`Sign in`, (values) => signIn(values.key.trim()), { buttons });
+  return form([readiness, loginButtons(signal), key], t`Sign in`, (values) => signIn(values.key.trim()), { buttons });
 }
 
 export const signInPage = (/** @type {AbortSignal} */ signal) =>

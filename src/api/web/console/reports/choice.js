@@ -11,7 +11,8 @@ import { t } from './words.js';
  */
 
 /** Lists name people, so viewers get none. */
-export const reportChoices = () => [['sales', t`Sales`], ...(can('operator') ? [['refunds', t`Refunds`], ['attendees', t`Attendees`], ['ledger', t`Ledger`]] : [])];
+export const reportChoices = () =>
+  [['sales', t`Sales`], can('operator') && ['refunds', t`Refunds`], can('clerk') && ['attendees', t`Attendees`], can('operator') && ['ledger', t`Ledger`]].filter(Boolean);
 
 export const groupChoices = (/** @type {any} */ event) => [
   ['day', t`Day`],

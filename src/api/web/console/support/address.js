@@ -1,5 +1,5 @@
 // All customers who gave one e-mail address. Without accounts, a person is a new customer with each purchase.
-import { actionButton, actions, api, can, card, el } from '../frame/index.js';
+import { actionButton, actions, api, can, card, el, isLimited } from '../frame/index.js';
 import { t } from './words.js';
 
 /** @typedef {{address: string, users: string[]}} Group */
@@ -52,8 +52,8 @@ export function groupCard({ address, users }, erase) {
     t`${users.length} customers have the address ${address}`,
     el('p', { text: t`They may be one person who bought several times, or people who share the address. These actions cover all of them, in every event.` }),
     actions(
-      actionButton(t`Export all with this address`, () => wholeGroup(address).then(exportGroup)),
-      can('admin') && actionButton(t`Erase all with this address`, () => wholeGroup(address).then(erase)),
+      can('operator') && !isLimited() && actionButton(t`Export all with this address`, () => wholeGroup(address).then(exportGroup)),
+      can('admin') && !isLimited() && actionButton(t`Erase all with this address`, () => wholeGroup(address).then(erase)),
     ),
   );
 }

@@ -1,7 +1,7 @@
 // One customer: their bookings with the actions on them, and their history.
 import { bookingCard, reasonText } from '../counter/index.js';
 import { timeText } from '../frame/format.js';
-import { actionButton, actions, can, card, download, el, href, moment, note } from '../frame/index.js';
+import { actionButton, actions, can, card, download, el, href, isLimited, moment, note } from '../frame/index.js';
 import { sentenceOf } from './history_words.js';
 import { t } from './words.js';
 
@@ -64,11 +64,12 @@ export function customerCards({ userId, reference, events, blocked }, { reload, 
   const contacts = new Set(events.flatMap((e) => e.history.flatMap((entry) => [entry.name, entry.email])).filter(Boolean));
   const exportAll = () => download('/customers/export', `${reference}.json`, { method: 'POST', body: { userId } });
   const [exportText, eraseText] = groupCards.length ? [t`Export only this customer`, t`Erase only this customer`] : [t`Export`, t`Erase`];
+  const mayExport = can('operator') && !isLimited();
   const header = el(
     'div',
     { class: 'support-line support-customer' },
     el('div', {}, el('h2', { text: customerName(userId), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') })),
-    !isErased(userId) && actions(actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
+    !isErased(userId) && mayExport && actions(actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
   );
   const ban = blocked ? [note(t`This customer is blocked until ${moment(blocked.until)}.`, 'warn')] : [];
   return [header, ...ban, ...groupCards, ...events.map((event) => eventCard(event, !isErased(userId), reload))];

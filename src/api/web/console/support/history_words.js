@@ -57,6 +57,7 @@ export function sentenceOf(entry, timeZone) {
     'reservation.cancelled': () => [t`The booking was cancelled`],
     'reservation.assigned': () => [t`A restored booking was assigned to them`],
     'reservation.resent': () => [t`The booking’s mail was requested again`],
+    'reservation.reissued': () => [t`The booking’s link and tickets were replaced`, 'warn'],
     'reservation.rebooked': () => [t`The new booking has replaced their earlier tickets`],
     'reservation.rebooking_failed': () => [t`Their earlier tickets could not be returned, so both bookings stand`, 'bad'],
     'reservation.rebooking_resolved': () => [t`The failed rebooking was resolved`],

@@ -2,4 +2,4 @@ import { showSearch } from './search.js';
 import { t } from './words.js';
 
 /** @type {import('../frame/index.js').View[]} */
-export const views = [{ path: '/support', menu: 'main', title: t`Support`, role: 'operator', show: showSearch }];
+export const views = [{ path: '/support', menu: 'main', title: t`Support`, role: 'clerk', show: showSearch }];

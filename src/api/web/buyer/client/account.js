@@ -1,0 +1,137 @@
+// The buyer's login, and what the server has for them on any device.
+import * as api from './api.js';
+import { claimsOf } from './claims.js';
+import { forget, keepToken, storedTokens, tokenAt } from './identity.js';
+import { keepOrder } from './server_state.js';
+import * as store from './store.js';
+
+/**
+ * What one user has at one event. `token` acts on all of it.
+ * @typedef {{entryId: number, state: string, name: string, quantity: number, holdId?: string, expiresAt?: string,
+ *   items?: import('../items.js').Item[]}} Entry
+ * @typedef {{quantity: number, ticketTypes?: Record<string, number>, category?: string, wheelchair?: number, allowSplit?: boolean}} Best
+ * @typedef {{event: import('../items.js').Sale & {phase: string}, token: string, reservations: import('./server_state.js').Reservation[],
+ *   waitingList: Entry[], selection?: {items: import('../items.js').Item[], best?: Best}}} Holdings
+ */
+
+const tokensMax = 100;
+const indexLag = 10_000; // the server's list may not have a change yet that is younger
+
+/**
+ * @param {string} login
+ * @param {string} to the address behind the # to come back to
+ */
+export const signInUrl = (login, to) => `api/v1/logins/${encodeURIComponent(login)}/start?to=${encodeURIComponent(to)}`;
+
+/** @param {store.Person & {signedIn: boolean}} answer */
+function setLogin({ signedIn, ...person }) {
+  const before = store.person();
+  if (signedIn ? before?.id === person.id : !before) return;
+  store.setPerson(signedIn ? person : null);
+  forget(({ sid, sub }) => (signedIn ? Boolean(sid) && sid !== person.id && sub !== person.userId : sid === before.id));
+  store.noteErasure();
+}
+
+/**
+ * Asks whose cookie the browser has. It drops the cookie when it is closed, and the person's data must go with it.
+ * @param {import('../../connection/request.js').Options} options
+ */
+export const checkLogin = async (options) => setLogin((await api.call('GET', 'api/v1/me', { ...options, expect: 'signedIn' })).body);
+
+/**
+ * The node has said that a login is over.
+ * @param {string | undefined} token that of the request; without one, the cookie's login
+ */
+export function dropLogin(token) {
+  const id = token ? claimsOf(token).sid : store.person()?.id;
+  if (id && id === store.person()?.id) setLogin({ ...store.person(), signedIn: false });
+  else if (id) forget(({ sid }) => sid === id);
+}
+
+/**
+ * @param {string[]} claims
+ * @returns {string[]} one token for each combination of these claims
+ */
+const oneTokenPer = (claims) => [...new Map(storedTokens().reverse().map((token) => [JSON.stringify(claimsOf(token), claims), token])).values()].slice(-tokensMax);
+
+/**
+ * Ends every login on the server, and then leaves nothing in the browser. If no node answers, the cookie stays, and so does all else.
+ * @returns {Promise<boolean>} false: a node has removed the cookie, but could not record the sign-out
+ */
+export async function signOut() {
+  const tokens = oneTokenPer(['sid']).filter((token) => claimsOf(token).sid);
+  const request = () => api.call('POST', 'api/v1/me/sign-out', { body: { tokens }, login: store.person()?.id ?? 'any', tries: 3 });
+  const isRecorded = !(tokens.length || store.person()) || (await request().then(() => true, (problem) => (problem.status ? false : Promise.reject(problem))));
+  store.clear();
+  const scope = api.absolute('./');
+  const worker = await navigator.serviceWorker?.getRegistration(scope).catch(() => {});
+  if (worker && worker.scope === scope) await Promise.allSettled([worker.unregister(), caches.delete(`sluice ${scope}`)]);
+  return isRecorded;
+}
+
+/**
+ * @param {import('../../connection/request.js').Options} options
+ * @returns {Promise<{events: Holdings[], incomplete: boolean}>}
+ */
+export async function loadHoldings(options) {
+  const tokens = oneTokenPer(['aud', 'sub', 'sid']);
+  if (!tokens.length && !store.person()) return { events: [], incomplete: false };
+  return (await api.call('POST', 'api/v1/me/bookings', { ...options, body: { tokens }, login: store.person()?.id, expect: 'events' })).body;
+}
+
+/**
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @returns {Promise<any>} the stored booking; it may have been made on another device
+ */
+export async function findBooking(id, signal) {
+  const stored = () => store.bookings().find((/** @type {{id: string}} */ b) => b.id === id);
+  for (const { event, token, reservations } of stored() ? [] : (await loadHoldings({ signal })).events)
+    for (const order of reservations) if (order.reservationId === id) keepOrder(event, order, token);
+  if (!stored()) throw new api.Problem(404, { code: 'RESERVATION_UNKNOWN' });
+  return stored();
+}
+
+/**
+ * Whether the server knows the event's buyers as persons, and saves their selections.
+ * @param {import('../items.js').Sale & {featureLevel?: number}} event
+ */
+export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identity) && event.featureLevel >= 6 && event.categories.length > 0;
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {Holdings | undefined} own
+ */
+function adoptHoldings(event, own) {
+  const { choice, choiceSavedAt } = store.journey(event.id);
+  if (!choice || choiceSavedAt < api.now() - indexLag) {
+    const { items, best } = own?.selection ?? {};
+    const counts = best && (best.ticketTypes ?? { '': best.quantity });
+    if (items || choice) store.update(event.id, { choice: items && { items, best: best && { ...best, counts } }, choiceSavedAt: 1 });
+  }
+  if (!own) return;
+  if (!tokenAt(event.id)) keepToken(own.token);
+  if (own.waitingList.length) store.setListToken(event.id, own.token);
+  const known = new Map(store.bookings().map((/** @type {any} */ b) => [b.id, Date.parse(b.order?.updatedAt)]));
+  for (const order of own.reservations) if (!(known.get(order.reservationId) >= Date.parse(order.updatedAt))) keepOrder(event, order, own.token);
+}
+
+/** @type {{key: string, at: number, done: Promise<void>} | undefined} */
+let lastSync;
+
+/**
+ * Stores what the person has at an event, from whichever device. It never fails: the page works without it.
+ * @param {import('../items.js').Sale} event
+ */
+export async function syncEvent(event) {
+  const key = [event.id, store.erasure()].join();
+  if (!hasAccounts(event) || (!tokenAt(event.id) && store.person()?.login !== (event.login ?? ''))) return;
+  if (lastSync?.key !== key || lastSync.at < api.now() - 3 * indexLag) {
+    const adopt = (/** @type {{events: Holdings[], incomplete: boolean}} */ { events, incomplete }) => {
+      const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
+      if ((own || !incomplete) && key === [event.id, store.erasure()].join()) adoptHoldings(event, own);
+    };
+    lastSync = { key, at: api.now(), done: loadHoldings({ tries: 1, timeout: 3_000 }).then(adopt, () => {}) };
+  }
+  await lastSync.done;
+}

@@ -1,0 +1,23 @@
+// Makes a login from a provider's claims. It must fit into one cookie.
+#pragma once
+
+#include "base/core/result.hpp"
+#include "platform/auth/login.hpp"
+#include "services/login/provider_settings.hpp"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace sluice::login {
+
+/// The values that buyer groups or staff are known by, for each claim.
+using claims_in_use = std::map<std::string, std::vector<std::string>>;
+
+/// Keeps all claims about the person, so that a group that is defined later applies. If they are too large, it calls
+/// `in_use` and keeps only those.
+result<auth::login> login_from(const provider_settings& provider, json::document claims, wall_time now,
+                               const std::function<claims_in_use()>& in_use);
+
+} // namespace sluice::login

@@ -1,0 +1,230 @@
+#!/usr/bin/env python3
+"""Logins of buyers and staff on three nodes, and links by mail and reissues on one."""
+import datetime
+import re
+import secrets
+
+import identity_providers
+from cluster import ClusterCase
+from harness import APPROVED, Case, Customer, definition, main, wait_for
+from hosted_provider import url_of
+from identity_providers import IdentityProvider, Person
+from readers import MailSink
+
+
+def book(node, event, token, seat, **contact):
+    buyer = Customer(node, event)
+    buyer.token = token
+    buyer.claim()
+    paid = buyer.try_pay(buyer.hold(seat), {"method": "card", "card": APPROVED, **contact}, wait=20)
+    return buyer.await_state(paid.json["reservationId"], "CONFIRMED")["reservationId"]
+
+
+def booked_ids(holdings):
+    return {r["reservationId"] for own in holdings.values() for r in own["reservations"]}
+
+
+class OnThreeNodes(ClusterCase):
+    @classmethod
+    def setUpClass(cls):
+        Case.setUpClass.__func__(cls)
+        cls.provider = cls.make_provider().start()
+        cls.identity = IdentityProvider(cls.folder, "node")
+        cls.programs.append(cls.identity)
+        cls.cluster = cls.make_cluster(start=False)
+        cls.node = cls.cluster.nodes[0]
+        cls.site = url_of(cls.node)
+        for node in cls.cluster.nodes:
+            node.options = (*node.options, "--public-url", cls.site, *cls.identity.flags())
+        cls.identity.start(cls.site)
+        cls.cluster.start()
+
+    def sell(self, event, **more):
+        self.cluster.put_event(definition(event, identity="signed", identityProvider={"login": "node"}, **more))
+
+    def signed_in(self, name, part="api"):
+        person = Person(self.site)
+        self.assertEqual(person.sign_in("node", name, part), "/signed-in/%2Fmy")
+        return person
+
+    def join(self, person, event):
+        return person.call("POST", f"/api/v1/events/{event}/queue", {}).json["token"]
+
+    def test_bookings_follow_the_person_and_a_sign_out_holds_on_every_node(self):
+        for event in ("monday", "tuesday"):
+            self.sell(event)
+        library, phone = self.signed_in("ann"), self.signed_in("ann")
+        token = self.join(library, "monday")
+        booked = {book(self.node, "monday", token, "A-1-1"), book(self.node, "tuesday", self.join(library, "tuesday"), "A-1-1")}
+        wait_for(lambda: booked_ids(phone.holdings()) == booked, 10, "the phone lists both")
+        self.assertEqual(self.signed_in("bob").holdings(), {})
+        self.assertEqual(library.call("POST", "/api/v1/me/sign-out", {}).status, 204)
+        for node in self.cluster.nodes:
+            node.stop()
+        self.cluster.restart_all()
+        for node in self.cluster.nodes:
+            self.assert_problem(node.client().get("/api/v1/reservations", token), 401, "LOGIN_REQUIRED")
+        own = wait_for(lambda: phone.holdings().get("monday"), 20, "the phone is still signed in")
+        self.assertEqual(self.node.client().delete(f"/api/v1/reservations/{own['reservations'][0]['reservationId']}", own["token"]).status, 202)
+        self.assertEqual(library.sign_in("node", "cy"), "/signed-in/%2Fmy")  # the provider asks again
+        self.assertEqual(library.call("GET", "/api/v1/me").json["userId"], "cy")
+
+    def test_signing_in_and_listing_write_nothing(self):
+        self.sell("quiet")
+        book(self.node, "quiet", self.join(self.signed_in("dee"), "quiet"), "A-1-1")
+
+        def commands():
+            return [[entry["commands"] for entry in self.node.log_entries(p) if entry.get("commands")] for p in range(4)]
+        wait_for(lambda: "quiet" in self.signed_in("dee").holdings(), 10, "it is indexed")
+        before = str(commands()).count("session")
+        for _ in range(5):
+            self.assertIn("quiet", self.signed_in("dee").holdings())
+        self.assertGreater(before, 0)
+        self.assertEqual(str(commands()).count("session"), before)
+
+    def test_the_cookie_alone_and_a_callback_of_another_browser_do_nothing(self):
+        self.sell("guarded")
+        ann = self.signed_in("ann")
+        ann.headers = {}
+        self.assert_problem(ann.call("POST", "/api/v1/events/guarded/queue", {}), 401, "LOGIN_REQUIRED")
+        self.assertEqual(ann.holdings(), {})
+        stranger = Person(self.site)
+        stranger.fetch(self.site + "/api/v1/logins/node/callback?code=c&state=s")
+        self.assertIn("#/sign-in-failed/expired/", stranger.landed)
+        ann.fetch(self.site + "/api/v1/logins/node/start?to=//other.example/")
+        self.assertEqual(ann.landed, self.site + "/#/signed-in/%2F")
+
+    def test_staff_have_the_roles_of_their_claims_until_those_are_removed(self):
+        self.sell("own")
+        self.sell("other")
+        self.node.admin("POST", "/staff", {"name": "counter", "role": "clerk", "login": "node", "claim": "groups", "value": "box-office", "events": ["own"]})
+        self.assertIn("/sign-in-failed/no-role/", Person(self.site).sign_in("node", "ann", "admin"))
+        clerk, colleague = self.signed_in("clerk-1", "admin"), self.signed_in("clerk-2", "admin")
+        sale = {"items": [{"seat": "A-1-1"}], "payment": "cash"}
+        clerk.headers["Idempotency-Key"] = secrets.token_hex(8)
+        self.assertEqual(clerk.call("POST", "/admin/v1/events/own/reservations", sale).status, 201)
+        self.assert_problem(clerk.call("POST", "/admin/v1/events/other/reservations", sale), 403, "FORBIDDEN")
+        copy = [*clerk.cookies]
+        self.assertEqual(clerk.call("DELETE", "/admin/v1/session").status, 204)
+        for cookie in copy:
+            clerk.cookies.set_cookie(cookie)
+        wait_for(lambda: clerk.call("GET", "/admin/v1/session").status == 401, 5, "a copy of the session is refused")
+        self.assertEqual(colleague.call("GET", "/admin/v1/session").json["name"], "node:clerk-2@example.edu")
+        self.node.admin("DELETE", "/staff/counter")
+        wait_for(lambda: colleague.call("GET", "/admin/v1/session").status == 401, 5, "the role is gone")
+
+    def test_without_the_provider_people_who_are_signed_in_go_on(self):
+        self.sell("outage")
+        eve = self.signed_in("eve")
+        self.identity.kill()
+        try:
+            def is_told():
+                try:
+                    return "/sign-in-failed/unavailable/" in Person(self.site).sign_in("node", "fay")
+                except OSError:  # the node still took the provider for up
+                    return False
+            wait_for(is_told, 30, "others are told why they cannot enter", 0.5)
+            book(self.node, "outage", self.join(eve, "outage"), "A-1-1")
+        finally:
+            self.identity.start(self.site)
+        fay = Person(self.site)
+        wait_for(lambda: "/signed-in/" in fay.sign_in("node", "fay"), 30, "the provider is back, with a new key", 1)
+        book(self.node, "outage", self.join(fay, "outage"), "A-1-2")
+
+
+class OnOneNode(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.sink = MailSink()
+        cls.programs.append(cls.sink)
+        cls.node = cls.make_node(provider=cls.make_provider().start())
+        cls.site = url_of(cls.node)
+        cls.node.options = ("--webhook-allow", "127.0.0.1", "--public-url", cls.site)
+        cls.node.start().admin("POST", "/webhooks", {"name": "mail", "url": cls.sink.url, "sender": "box@tickets.example"})
+
+    def link_mailed_to(self, address, kind, skip=0):
+        def links():
+            texts = [mail.get_body(("plain",)).get_content() for mail in self.sink.mail if address in mail["To"]]
+            return [link for text in texts for link in re.findall(rf"/#/{kind}/(\S+)", text)[:1]][skip:]
+        return wait_for(links, 20, f"a mail to {address}")[0]
+
+    def test_a_link_by_mail_opens_only_the_bookings_that_have_its_address_now(self):
+        self.node.put_event(definition("play", tickets=True, contact="required"))
+        buyer = Customer(self.node, "play")
+        mine, friends = (book(self.node, "play", buyer.join()["token"], seat, email=address)
+                         for seat, address in (("A-1-1", "Ann@example.org"), ("A-1-2", "bob@example.org")))
+        self.link_mailed_to("bob@", "tickets")
+        ann = Person(self.site)
+        for address in ("stranger@example.org", "ann@example.org"):
+            self.assertEqual(ann.call("POST", "/api/v1/me/link", {"email": address}).status, 204)
+        link = self.link_mailed_to("ann@", "link")
+        ann.headers = {"X-CSRF-Token": ann.call("POST", "/api/v1/me/link/open", {"link": link}).json["id"]}
+        self.assertEqual(booked_ids(ann.holdings()), {mine})
+        http = self.node.client(ann.holdings()["play"]["token"])
+        self.assertEqual([r["reservationId"] for r in http.get("/api/v1/reservations").json["reservations"]], [mine])
+        for refused in (http.get(f"/api/v1/reservations/{friends}/tickets"), http.delete(f"/api/v1/reservations/{friends}")):
+            self.assert_problem(refused, 404, "RESERVATION_UNKNOWN")
+        self.assert_problem(http.post("/api/v1/events/play/queue/admission", {}), 403, "NOT_ADMITTED")
+        self.node.admin("POST", f"/reservations/{mine}/mail", {"email": "anne@example.org"})
+        self.assert_problem(http.delete(f"/api/v1/reservations/{mine}"), 404, "RESERVATION_UNKNOWN")
+        ann.call("POST", "/api/v1/me/sign-out", {})
+        self.assert_problem(ann.call("POST", "/api/v1/me/link/open", {"link": link}), 401, "LOGIN_REQUIRED")
+        self.assertFalse([mail for mail in self.sink.mail if "stranger" in mail["To"]])
+
+    def test_replaced_tickets_and_retired_secrets_admit_nobody(self):
+        self.node.put_event(definition("gala", tickets=True, contact="required"))
+        booking = book(self.node, "gala", Customer(self.node, "gala").join()["token"], "A-1-1", email="wrong@example.org")
+
+        def code():
+            return self.node.admin("GET", f"/reservations/{booking}/tickets")["tickets"][-1]["code"]
+
+        def scan(text):
+            return self.node.client(self.node.key).post("/api/v1/door/events/gala/check-ins", {"code": text, "scanId": secrets.token_hex(4)})
+
+        def opens(link):
+            return self.node.client().get(f"/api/v1/reservations/{booking}/tickets", link.split("/")[1]).status
+        first, wrong_link = code(), self.link_mailed_to("wrong@", "tickets")
+        self.assertIn("no longer work", self.node.ctl("tickets", "resend", booking, "--email", "right@example.org").stdout)
+        second, link = code(), self.link_mailed_to("right@", "tickets")
+        self.assertEqual((opens(wrong_link), opens(link)), (401, 200))
+        self.assert_problem(scan(first), 409, "TICKET_REISSUED")
+        self.assertEqual(self.node.ctl("cluster", "rotate-ticket-secret").returncode, 0)
+        wait_for(lambda: code() != second, 5, "the new secret signs")
+        self.assertEqual(opens(link), 200)
+        self.assertEqual(self.node.ctl("cluster", "retire-ticket-secrets", "--yes").returncode, 0)
+        wait_for(lambda: opens(link) == 401, 5, "the old link ends")
+        self.assert_problem(scan(second), 404, "TICKET_UNKNOWN")
+        self.assertEqual(scan(code()).status, 200)
+
+    def test_a_portals_user_has_their_selection_before_the_opening_and_can_sign_out(self):
+        self.node.put_event(definition("term", identity="keyed", sale={"opensAt": "2031-04-01T09:00"}))
+        portal = self.node.client(self.node.key)
+        laptop, phone = (portal.post("/api/v1/events/term/buyer-token", {"userId": "ann"}).json["token"] for _ in range(2))
+        saved = self.node.client(laptop).request("PUT", "/api/v1/events/term/selection", {"items": [{"seat": "A-2-3"}]})
+        self.assertEqual(saved.status, 204, saved)
+        browser = Person(self.site)
+        own = wait_for(lambda: browser.holdings(phone).get("term"), 10, "the phone has it")
+        self.assertEqual([item["seat"] for item in own["selection"]["items"]], ["A-2-3"])
+        self.assertEqual(browser.call("POST", "/api/v1/me/sign-out", {"tokens": [laptop]}).status, 204)
+        self.assertEqual((browser.holdings(laptop), list(browser.holdings(phone))), ({}, ["term"]))
+
+    def test_a_key_has_a_creator_a_last_use_and_an_end(self):
+        deputy = self.node.client(self.node.admin("POST", "/keys", {"name": "deputy", "role": "admin"})["key"])
+        deputy.post("/admin/v1/keys", {"name": "spare", "role": "viewer"})
+        hook = deputy.post("/admin/v1/webhooks", {"name": "crm", "url": self.sink.url, "sender": "crm@tickets.example", "events": ["none"]})
+        self.assertEqual(hook.status, 201, hook)
+
+        def listed(name):
+            return next(key for key in self.node.admin("GET", "/keys")["keys"] if key["name"] == name)
+        wait_for(lambda: "lastUsedAt" in listed("deputy"), 5, "its use is recorded")
+        self.assertEqual((listed("spare")["createdBy"], listed("spare").get("lastUsedAt")), ("deputy", None))
+        self.assertIn("key spare, webhook crm", self.node.ctl("key", "delete", "deputy", "--yes").stdout)
+        soon = (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=5)).strftime("%Y-%m-%dT%H:%M:%SZ")
+        brief = self.node.client(self.node.admin("POST", "/keys", {"name": "brief", "role": "viewer", "expiresAt": soon})["key"])
+        self.assertEqual(brief.get("/admin/v1/session").status, 200)
+        wait_for(lambda: "expired" in brief.get("/admin/v1/session").json.get("detail", ""), 20, "it expires", 0.5)
+
+
+if __name__ == "__main__":
+    main(identity_providers.missing())

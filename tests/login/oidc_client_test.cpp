@@ -1,0 +1,207 @@
+// The client against OpenID Connect Core 1.0, Discovery 1.0, RFC 9207 and RFC 9700, with a provider that the test plays.
+#include "services/login/login_claims.hpp"
+#include "services/login/oidc_client.hpp"
+#include "support/jwt_signer.hpp"
+
+#include <catch2/catch.hpp>
+
+#include <map>
+
+namespace oidc_client_test {
+
+using namespace sluice;
+using namespace sluice::login;
+using namespace std::chrono_literals;
+using Catch::Contains;
+
+namespace {
+
+/// Members with their values as JSON. An empty value leaves the member out.
+using members = std::map<std::string, std::string>;
+
+std::string object_of(const members& all) {
+  std::string text;
+  for (const auto& [name, value] : all)
+    if (!value.empty())
+      text.append(text.empty() ? "\"" : ",\"").append(name).append("\":").append(value);
+  return '{' + text + '}';
+}
+
+struct provider : clock_source {
+  wall_time wall() const override { return wall_time{1'800'000'000s}; }
+
+  steady_time steady() const override { return now; }
+
+  net::http_response respond(const net::http_request& request) {
+    requests.push_back(request);
+    net::http_response response;
+    auto path = request.url.substr(request.url.rfind('/'));
+    response.status = statuses.contains(path) ? statuses[path] : 200;
+    auto token = id_token.empty() ? signer.sign(object_of(claims), "EdDSA") : id_token;
+    response.body = path == "/token"      ? R"({"token_type":"Bearer","access_token":"at","id_token":")" + token + "\"}"
+                    : path == "/keys"     ? signer.key_set()
+                    : path == "/userinfo" ? object_of(userinfo)
+                                          : object_of(metadata);
+    return response;
+  }
+
+  result<json::document> sign_in(std::optional<std::string> issuer = std::nullopt) {
+    std::optional<result<json::document>> outcome;
+    client.finish({attempt, "https://tickets.example/callback", "c&d", std::move(issuer)},
+                  [&](result<json::document> r) { outcome.emplace(std::move(r)); });
+    REQUIRE(outcome);
+    return *outcome;
+  }
+
+  std::string complaint(errc expected = errc::token_invalid) {
+    auto outcome = sign_in();
+    REQUIRE_FALSE(outcome);
+    CHECK(outcome.why().code == expected);
+    return outcome.why().detail;
+  }
+
+  const net::http_request& request_to(const std::string& path) const {
+    auto found = std::ranges::find(requests, "https://id.example" + path, &net::http_request::url);
+    REQUIRE(found != requests.end());
+    return *found;
+  }
+
+  steady_time now;
+  test::jwt_signer signer = test::new_jwt_signer("EdDSA");
+  auth::login_attempt attempt{"campus", "state", "nonce", "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"};
+  members metadata{{"issuer", R"("https://id.example")"},
+                   {"authorization_endpoint", R"("https://id.example/auth?realm=1")"},
+                   {"token_endpoint", R"("https://id.example/token")"},
+                   {"userinfo_endpoint", R"("https://id.example/userinfo")"},
+                   {"jwks_uri", R"("https://id.example/keys")"}};
+  members claims{{"iss", R"("https://id.example")"},
+                 {"aud", R"("sluice")"},
+                 {"sub", R"("ann")"},
+                 {"iat", "1800000000"},
+                 {"exp", "1800000300"},
+                 {"nonce", R"("nonce")"}};
+  members userinfo{{"sub", R"("ann")"}, {"name", R"("Ann Lee")"}, {"iss", R"("https://other.example")"}};
+  std::string id_token; // instead of the signed claims
+  std::map<std::string, int> statuses;
+  std::vector<net::http_request> requests;
+  provider_settings settings{"campus", "https://id.example", "sluice", "s:e cret"};
+  oidc_client client{settings, [this](const net::http_request& r, const auto& done) { return done(respond(r)), true; },
+                     *this};
+};
+
+} // namespace
+
+TEST_CASE_METHOD(provider, "oidc: the request has state, nonce and the PKCE challenge of RFC 7636, B", "[login]") {
+  auto known = read_metadata(settings, respond(metadata_request(settings)));
+  auto url = authorization_url(settings, *known, attempt, "https://tickets.example/callback", false);
+  CHECK(url == "https://id.example/auth?realm=1&response_type=code&client_id=sluice&redirect_uri=https%3A%2F%2F"
+               "tickets.example%2Fcallback&scope=openid%20profile%20email&state=state&nonce=nonce&code_challenge="
+               "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&code_challenge_method=S256");
+  CHECK(authorization_url(settings, *known, attempt, "https://tickets.example/callback", true) ==
+        url + "&prompt=login");
+  auto first = auth::login_attempt::begin("campus", "/", wall());
+  auto second = auth::login_attempt::begin("campus", "/", wall());
+  CHECK((first.state != second.state && first.nonce != second.nonce && first.verifier != second.verifier));
+  CHECK(first.verifier.size() >= 43);
+}
+
+TEST_CASE_METHOD(provider, "oidc: the code is redeemed with the verifier, and UserInfo only adds claims", "[login]") {
+  bool in_body = GENERATE(false, true);
+  metadata["token_endpoint_auth_methods_supported"] = in_body ? R"(["client_secret_post"])" : "";
+  auto who = sign_in();
+  REQUIRE(who);
+  CHECK(who->text_of("name") == "Ann Lee");
+  CHECK(who->text_of("iss") == "https://id.example");
+  const auto& sent = request_to("/token");
+  CHECK_THAT(sent.body, Contains("&code=c%26d&") && Contains("&code_verifier=" + attempt.verifier));
+  CHECK(sent.body.ends_with("&client_secret=s%3Ae%20cret") == in_body);
+  CHECK(std::ranges::count(sent.headers, "Authorization: Basic " + crypto::base64("sluice:s%3Ae%20cret")) ==
+        (in_body ? 0 : 1));
+}
+
+TEST_CASE_METHOD(provider, "oidc: an ID token is refused for each reason of Core 3.1.3.7", "[login]") {
+  auto [claim, value, cause] = GENERATE(table<std::string, std::string, std::string>({
+      {"iss", R"("https://id.example/")", "another issuer"},
+      {"iss", "", "another issuer"},
+      {"aud", R"("shop")", "another client"},
+      {"aud", "", "another client"},
+      {"aud", R"(["sluice","shop"])", "azp"},
+      {"azp", R"("shop")", "azp"},
+      {"exp", "1799990000", "expired"},
+      {"exp", "", "exp"},
+      {"iat", "", "iat"},
+      {"sub", "", "sub"},
+      {"nonce", R"("other")", "nonce"},
+      {"nonce", "", "nonce"},
+  }));
+  claims[claim] = value;
+  CHECK_THAT(complaint(), Contains(cause));
+}
+
+TEST_CASE_METHOD(provider, "oidc: an ID token needs a signature by one of the provider's keys", "[login]") {
+  auto text = object_of(claims);
+  auto unsigned_token = crypto::base64url(R"({"alg":"none"})") + '.' + crypto::base64url(text) + '.';
+  std::array tokens{test::new_jwt_signer("EdDSA").sign(text, "EdDSA"), signer.sign(text, "HS256"), unsigned_token};
+  id_token = tokens.at(GENERATE(0u, 1u, 2u));
+  CHECK_THAT(complaint(), Contains("the ID token"));
+}
+
+TEST_CASE_METHOD(provider, "oidc: a new key of the provider is downloaded (Core 10.1.1)", "[login]") {
+  REQUIRE(sign_in());
+  signer = test::new_jwt_signer("EdDSA");
+  now += 1min;
+  CHECK(sign_in());
+}
+
+TEST_CASE_METHOD(provider, "oidc: UserInfo about another user is refused (Core 5.3.2)", "[login]") {
+  userinfo["sub"] = R"("bob")";
+  CHECK_THAT(complaint(), Contains("another user"));
+}
+
+TEST_CASE_METHOD(provider, "oidc: a response of another issuer redeems no code (RFC 9207)", "[login]") {
+  metadata["authorization_response_iss_parameter_supported"] = "true";
+  CHECK_FALSE(sign_in("https://other.example"));
+  CHECK_FALSE(sign_in());
+  CHECK(requests.size() == 1);
+  CHECK(sign_in("https://id.example"));
+}
+
+TEST_CASE_METHOD(provider, "oidc: discovery must name the issuer and protected endpoints (Discovery 4.3)", "[login]") {
+  auto [name, value] = GENERATE(table<std::string, std::string>({{"issuer", R"("https://id.example/")"},
+                                                                 {"token_endpoint", R"("http://id.example/token")"},
+                                                                 {"authorization_endpoint", R"("javascript:x")"},
+                                                                 {"jwks_uri", ""}}));
+  metadata[name] = value;
+  CHECK_THAT(complaint(errc::identity_provider_unavailable), Contains(name));
+}
+
+TEST_CASE_METHOD(provider, "oidc: a provider that is down is told from one that refuses, and comes back", "[login]") {
+  auto path = GENERATE(as<std::string>{}, "/openid-configuration", "/token", "/keys", "/userinfo");
+  statuses[path] = 503;
+  CHECK_THAT(complaint(errc::identity_provider_unavailable), Contains("503"));
+  now += 1min;
+  statuses = {{"/token", 400}};
+  CHECK_THAT(complaint(), Contains("400"));
+  statuses.clear();
+  CHECK(sign_in());
+}
+
+TEST_CASE_METHOD(provider, "login: an address that is not verified names nobody", "[login]") {
+  auto given = *json::parse_json(R"({"sub":"ann","email":"Boss@example.org","email_verified":false})");
+  auto who = login_from(settings, given, wall(), {});
+  CHECK(who->email.empty());
+  CHECK(who->claims.find("email") == nullptr);
+  settings.user_claim = "email";
+  CHECK_FALSE(login_from(settings, given, wall(), {}));
+}
+
+TEST_CASE_METHOD(provider, "login: of claims that exceed a cookie, it keeps those in use", "[login]") {
+  std::string groups;
+  for (int i = 0; i < 500; ++i)
+    groups += "\"group-" + std::to_string(i) + "\",";
+  auto given = *json::parse_json(R"({"sub":"ann","groups":[)" + groups + R"("staff"]})");
+  auto who = login_from(settings, given, wall(), [] { return claims_in_use{{"groups", {"staff", "alumni"}}}; });
+  CHECK(json::canonical_json(who->claims) == R"({"groups":["staff"]})");
+}
+
+} // namespace oidc_client_test

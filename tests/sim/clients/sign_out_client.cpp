@@ -1,0 +1,36 @@
+#include "sim/clients/sign_out_client.hpp"
+
+namespace sluice::simulation {
+
+void sign_out_client::begin() {
+  run_.time.after(dice_.about(2 * second), [this] {
+    if (!run_.stormy)
+      return;
+    if (run_.level() >= domain::login_level)
+      sign_out();
+    begin();
+  });
+}
+
+/// Some logins have ended long ago, so that the list drops entries during the run.
+void sign_out_client::sign_out() {
+  domain::ended_login login{++logins_, run_.wall() + std::chrono::minutes{dice_.between(-120, 120)},
+                            static_cast<std::uint32_t>(dice_.below(3))};
+  net_.call(
+      entity_ref::of_catalogue(), [login] { return domain::sign_out{{login}}; },
+      [this, login](const outcome& o) {
+        if (o.as<domain::done>() == nullptr)
+          return;
+        confirmed_.push_back(login);
+        ++run_.counts[deed::signed_out];
+      });
+}
+
+/// A leader whose clock is far ahead takes every login for ended.
+void sign_out_client::check(const std::set<std::uint64_t>& published) const {
+  for (const auto& login : confirmed_)
+    if (run_.settings.wrong_clock_every == 0 && login.expires > run_.wall() && !published.contains(login.id))
+      return run_.fail("catalogue", "login " + std::to_string(login.id) + " was signed out, and works again");
+}
+
+} // namespace sluice::simulation
