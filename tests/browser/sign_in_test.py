@@ -7,7 +7,7 @@ import webdriver
 from harness import Case, Customer, free_port, main, wait_for
 from hosted_provider import url_of
 from identity_providers import IdentityProvider, Person
-from page_case import OUTPUT, PageSteps
+from page_case import OUTPUT, PageSteps, from_now
 from readers import MailSink
 from stack import NEXT_YEAR
 
@@ -130,6 +130,20 @@ class SignIn(Case, PageSteps):
         self.browser.wait_text("Drawing", "[data-kind=selection]")
         self.browser.press(".holdings a", "Continue choosing")
         self.browser.find("[data-area=drawing].picked")
+
+    def test_a_buyer_whose_login_ends_in_line_is_told_and_gets_their_position_back(self):
+        self.sell("line", "node", sale={"opensAt": from_now(3_000).isoformat()}, preQueueSeconds=3_600)
+        self.on_new_device("/#/event/line")
+        self.sign_in("eve")
+        self.join()
+        self.at_step("line")
+        before = self.journey()
+        self.node.client().post("/api/v1/me/sign-out", {"tokens": [before["token"]]})
+        self.browser.reload()
+        self.browser.wait_text("Your sign-in has ended")
+        self.sign_in("eve")  # the provider asks again, since it may be the next person
+        self.at_step("line")
+        self.assertEqual(self.journey()["ticket"], before["ticket"])
 
     def test_a_guest_removes_their_booking_and_gets_it_back_by_mail(self):
         self.sell("evening", contact="required", tickets=True)

@@ -58,8 +58,8 @@ TEST_CASE_METHOD(indexed_feed, "holdings: a user has their own bookings of all e
   auto own = of("ann");
   REQUIRE(own.size() == 2);
   REQUIRE(own[0].bookings.size() == 1);
-  CHECK(own[0].bookings[0].booking.reservation == id_in(1, 1));
-  CHECK(own[1].bookings.at(0).booking.state == reservation_state::cancelled);
+  CHECK(own[0].bookings[0].reservation.reservation == id_in(1, 1));
+  CHECK(own[1].bookings.at(0).reservation.state == reservation_state::cancelled);
   CHECK(of("an").empty());
 }
 

@@ -38,6 +38,12 @@ std::string short_code(const reservation_id& id, ticket_key key) {
   return tickets::ticket_signer{secret}.short_code_of({id, key});
 }
 
+catalogue_update catalogue_with_secret() {
+  catalogue_update catalogue;
+  catalogue.ticket_secret = secret;
+  return catalogue;
+}
+
 struct searched_feed : test::written_feed {
   /// "user event matchedBy" of each match.
   static texts described(const rpc::partition_matches& found) {
@@ -73,7 +79,7 @@ struct searched_feed : test::written_feed {
     return all;
   }
 
-  catalogue_update catalogue{.ticket_secret = std::string{secret}};
+  catalogue_update catalogue = catalogue_with_secret();
   indexing::follower indexes{{store, store}};
   support::partition_search search{store, indexes};
 };
@@ -240,7 +246,7 @@ TEST_CASE("search: an address that very many share gives a truncated result", "[
   searched_feed feed;
   for (std::size_t i = 0; i <= support::partition_search::matches_max; ++i)
     feed.append({{{1}, contact_noted{"u" + std::to_string(i), std::nullopt, "desk@example.com"}}});
-  auto found = feed.search.find({partition, "desk@example.com"}, secret);
+  auto found = feed.search.find({partition, "desk@example.com"}, feed.catalogue);
   CHECK(found.is_truncated);
   CHECK(found.matches.size() == support::partition_search::matches_max);
 }

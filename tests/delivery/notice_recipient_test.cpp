@@ -43,7 +43,9 @@ domain::placed_event course() {
 }
 
 delivery::notice told(const domain::fact& f, const domain::placed_event& event = course()) {
-  return delivery::notice_of(f, event, {"https://t.example", [](const reservation_id&) { return "LINK"; }}).value();
+  return delivery::notice_of(f, event,
+                             {"https://t.example", [](const reservation_id&, std::uint32_t) { return "LINK"; }})
+      .value();
 }
 
 std::vector<domain::priced_part> lab() {

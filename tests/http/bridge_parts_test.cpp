@@ -34,13 +34,15 @@ TEST_CASE("authenticator: a key needs its role, and TLS unless it is a caller's"
   test_node node;
   auto shop = node.admin("POST", "/keys", R"({"name":"shop","role":"caller"})").text("/key");
   http::authenticator auth{node.services()};
+  const http::route route{};
   auto check = [&](const std::string& key, domain::key_role needed, bool secure) {
     http::call c;
     c.req.authorization = "Bearer " + key;
     c.req.secure = secure;
-    auto why = auth.authorise(c, needed);
-    CHECK(c.key_name.empty() == why.has_value());
-    return code_in(why);
+    c.matched = &route;
+    auto who = auth.authorise(c, needed);
+    CHECK(c.key_name.empty() == !who);
+    return who ? errc::ok : who.why().code;
   };
   CHECK(check(test_node::admin_key, viewer, true) == errc::ok);
   CHECK(check(test_node::admin_key, viewer, false) == errc::tls_required);

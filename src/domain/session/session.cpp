@@ -99,7 +99,7 @@ private:
 
   rebooking_handler rebookings() { return {ctx_, state_.reservations}; }
 
-  ticket_handler tickets() { return {ctx_, state_.reservations}; }
+  ticket_handler tickets() { return {ctx_, state_.reservations, state_.contact}; }
 
   assignment_handler assignments() { return {ctx_, state_.reservations, state_.keys, state_.quotas}; }
 

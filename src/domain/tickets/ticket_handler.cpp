@@ -24,7 +24,7 @@ refusal bad_scan_id() {
   return {errc::bad_value, "scanId must be 1 to " + std::to_string(scan_id_bytes_max) + " characters", {}};
 }
 
-/// A first address replaces nothing: no mail has gone to anybody else.
+/// A first address replaces nothing. If mail went to the user id, the bridge asks for a reissue.
 bool asks_for_reissue(const send_tickets& c, const reservation& r) {
   if (c.reissue != reissue_rule::if_address_changes)
     return c.reissue == reissue_rule::always;
@@ -87,6 +87,9 @@ void ticket_handler::on(const send_tickets& c) {
       r->tickets.reissue(r->parts);
       ++r->link_generation;
     }
+    bool corrects_offers =
+        ctx_.now.level >= reissue_level && c.contact && !offers_.empty() &&
+        ascii_lower_case(offers_.ask({}, reservations_).contact.email) == ascii_lower_case(r->contact.email);
     r->resends.push_back(std::move(request));
     if (r->resends.size() > resends_remembered)
       r->resends.erase(r->resends.begin());
@@ -96,6 +99,8 @@ void ticket_handler::on(const send_tickets& c) {
     r->contact.muted = c.contact && c.contact->muted;
     ctx_.record(
         tickets_requested{c.reservation, ctx_.user, r->parts, clipped(c.by, reason_max), reissues, r->link_generation});
+    if (corrects_offers)
+      return offers_.on(ctx_, set_offer_contact{*c.contact});
   }
   ctx_.respond(done{});
 }

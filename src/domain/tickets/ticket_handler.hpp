@@ -2,14 +2,15 @@
 #pragma once
 
 #include "domain/session/reservation_table.hpp"
+#include "domain/tickets/contact_store.hpp"
 #include "domain/tickets/ticket_messages.hpp"
 
 namespace sluice::domain {
 
 class ticket_handler {
 public:
-  ticket_handler(const session_context& ctx, reservation_table& reservations)
-      : ctx_{ctx}, reservations_{reservations} {}
+  ticket_handler(const session_context& ctx, reservation_table& reservations, contact_store& offers)
+      : ctx_{ctx}, reservations_{reservations}, offers_{offers} {}
 
   void on(const check_in_ticket& c);
   void on(const undo_check_in& c);
@@ -18,6 +19,7 @@ public:
 private:
   const session_context& ctx_;
   reservation_table& reservations_;
+  contact_store& offers_;
 };
 
 reply list_tickets(const ask_tickets& q, const reservation_table& reservations);

@@ -76,6 +76,8 @@ bool take_claim(const claim_reader& r, written_claims& to) {
     to.not_before = r.number(seconds_max);
   else if (name == "exp")
     to.expires = r.number(seconds_max);
+  else if (name == "one")
+    to.who.login.is_for_one_event = r.number(1).value_or(0) == 1;
   else if (name == "sxp")
     to.login_expires = r.number(seconds_max);
   return true;
@@ -294,6 +296,8 @@ std::string token_office::signing_input(const claims& c) const {
     w.field("prv", *c.proven ? 1 : 0);
   if (c.login)
     w.field("sid", c.login.text()).field("sxp", seconds(c.login.expires));
+  if (c.login.is_for_one_event)
+    w.field("one", 1);
   if (!c.address.empty())
     w.field("adr", c.address);
   w.field("evn", c.event.value).field("epoch", epoch_).field("iat", seconds(c.issued));
@@ -368,7 +372,7 @@ result<claims> token_office::read(std::string_view payload, claims::kind kind) c
     c.id = *admission;
   }
   if (!found.login.empty())
-    c.login = {login_ref::id_from(found.login), at_second(found.login_expires.value_or(0))};
+    c.login = {login_ref::id_from(found.login), at_second(found.login_expires.value_or(0)), c.login.is_for_one_event};
   c.is = kind;
   c.epoch = epoch_;
   c.issued = at_second(std::max(*found.issued, *found.not_before));

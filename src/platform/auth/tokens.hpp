@@ -69,6 +69,7 @@ private:
 struct login_ref {
   std::uint64_t id = 0; // 0: none
   wall_time expires{};
+  bool is_for_one_event = false; // the key that named the user does not reach the other dates of the series
 
   explicit operator bool() const { return id != 0; }
 

@@ -89,7 +89,7 @@ constexpr notice_wording in_english{
          "Your new booking has replaced the tickets below, so they are no longer valid. Any amount below is being refunded."},
     .offered =
         {"Tickets from the waiting list",
-         "The tickets below are held for you. To accept them, open the page in the browser in which you joined the waiting list."},
+         "The tickets below are held for you. To accept them, open the page. On another device, sign in there first, or ask it for a link by mail."},
     .area_cancelled =
         {"Part of the event is cancelled",
          "We are sorry: the part of the event below is cancelled, and your tickets for it are no longer valid."},
@@ -168,8 +168,9 @@ constexpr notice_wording in_korean{
                   "티켓이 아래와 같이 변경되었습니다. 반납하신 티켓은 더 이상 사용할 수 없습니다."},
     .rebooked = {"기존 티켓이 취소되었습니다",
                  "새 예매로 변경되어 아래 티켓은 더 이상 사용할 수 없습니다. 아래에 금액이 있으면 환불됩니다."},
-    .offered = {"대기 신청하신 항목이 배정되었습니다",
-                "아래 항목이 배정되었습니다. 예매하시려면 대기를 신청하신 브라우저에서 페이지를 열어 주세요."},
+    .offered =
+        {"대기 신청하신 항목이 배정되었습니다",
+         "아래 항목이 배정되었습니다. 예매하시려면 페이지를 열어 주세요. 다른 기기에서는 먼저 로그인하거나 메일로 링크를 받아야 합니다."},
     .area_cancelled = {"행사 일부가 취소되었습니다",
                        "아래 항목이 취소되어 해당 티켓은 더 이상 사용할 수 없습니다. 불편을 드려 죄송합니다."},
     .area_refunded =

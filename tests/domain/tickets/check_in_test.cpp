@@ -75,7 +75,9 @@ TEST_CASE_METHOD(door, "reissue: it follows from a changed address, not from a f
   };
   CHECK_FALSE(is_reissued("alise@example.org"));
   CHECK_FALSE(is_reissued("Alise@Example.org"));
+  get<done>(alice, set_offer_contact{{"alise@example.org"}});
   CHECK(is_reissued("alice@example.org"));
+  CHECK(contact_of(*this, std::nullopt).email == "alice@example.org");
   CHECK_FALSE(is_reissued("alice@work.example", reissue_rule::never));
 }
 

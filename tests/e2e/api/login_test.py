@@ -94,6 +94,14 @@ class OnThreeNodes(ClusterCase):
         ann.fetch(self.site + "/api/v1/logins/node/start?to=//other.example/")
         self.assertEqual(ann.landed, self.site + "/#/signed-in/%2F")
 
+    def test_several_tabs_can_sign_in_at_once(self):
+        person, forms = Person(self.site), []
+        for tab in range(8):
+            person.fetch(f"{self.site}/api/v1/logins/node/start?to=/{tab}")
+            forms.append(person.landed)
+        person.fetch(forms[0], b"username=gil")
+        self.assertEqual(person.landed, self.site + "/#/signed-in/%2F0")
+
     def test_staff_have_the_roles_of_their_claims_until_those_are_removed(self):
         self.sell("own")
         self.sell("other")
@@ -165,6 +173,11 @@ class OnOneNode(Case):
         self.assertEqual([r["reservationId"] for r in http.get("/api/v1/reservations").json["reservations"]], [mine])
         for refused in (http.get(f"/api/v1/reservations/{friends}/tickets"), http.delete(f"/api/v1/reservations/{friends}")):
             self.assert_problem(refused, 404, "RESERVATION_UNKNOWN")
+        self.assert_problem(http.get("/api/v1/events/play/waiting-list"), 403, "FORBIDDEN")
+        bob = Person(self.site)  # offers fall back to the address of his ticket, but are not his
+        bob.call("POST", "/api/v1/me/link", {"email": "bob@example.org"})
+        bob.headers = {"X-CSRF-Token": bob.call("POST", "/api/v1/me/link/open", {"link": self.link_mailed_to("bob@", "link")}).json["id"]}
+        self.assert_problem(self.node.client().get("/api/v1/events/play/waiting-list", bob.holdings()["play"]["token"]), 403, "FORBIDDEN")
         self.assert_problem(http.post("/api/v1/events/play/queue/admission", {}), 403, "NOT_ADMITTED")
         self.node.admin("POST", f"/reservations/{mine}/mail", {"email": "anne@example.org"})
         self.assert_problem(http.delete(f"/api/v1/reservations/{mine}"), 404, "RESERVATION_UNKNOWN")
@@ -209,9 +222,27 @@ class OnOneNode(Case):
         self.assertEqual(browser.call("POST", "/api/v1/me/sign-out", {"tokens": [laptop]}).status, 204)
         self.assertEqual((browser.holdings(laptop), list(browser.holdings(phone))), ({}, ["term"]))
 
+    def test_a_token_reaches_the_other_dates_that_its_key_reaches(self):
+        for day in (1, 2):
+            self.node.put_event(definition(f"date-{day}", identity="keyed", tickets=True, contact="optional", startsAt=f"2031-05-0{day}T20:00",
+                                           series={"id": "season", "name": "Season"}))
+            sale = {"items": [{"seat": "A-1-1"}], "payment": "cash", "userId": "typo@example.org"}
+            booked = self.node.client(self.node.key).post(f"/admin/v1/events/date-{day}/reservations", sale, key=f"sale-of-day-{day}-0000").json
+
+        def dates(**scope):
+            key = self.node.admin("POST", "/keys", {"name": secrets.token_hex(4), "role": "caller", **scope})["key"]
+            token = self.node.client(key).post("/api/v1/events/date-1/buyer-token", {"userId": "typo@example.org"}).json["token"]
+            return sorted(Person(self.site).holdings(token))
+        wait_for(lambda: dates(series=["season"]) == ["date-1", "date-2"], 10, "both are listed", 0.5)
+        self.assertEqual(dates(events=["date-1"]), ["date-1"])
+        self.node.admin("POST", f"/reservations/{booked['reservationId']}/mail", {"email": "right@example.org"})  # it went to the user id
+        repeated = self.node.client(self.node.key).post("/admin/v1/events/date-2/reservations", sale, key="sale-of-day-2-0000").json
+        self.assertEqual([self.node.client().get(f"/api/v1/reservations/{booked['reservationId']}/tickets", answer["ticketsUrl"].rpartition("/")[2]).status
+                          for answer in (booked, repeated)], [401, 200])
+
     def test_a_key_has_a_creator_a_last_use_and_an_end(self):
         deputy = self.node.client(self.node.admin("POST", "/keys", {"name": "deputy", "role": "admin"})["key"])
-        deputy.post("/admin/v1/keys", {"name": "spare", "role": "viewer"})
+        spare = deputy.post("/admin/v1/keys", {"name": "spare", "role": "admin"}).json["key"]
         hook = deputy.post("/admin/v1/webhooks", {"name": "crm", "url": self.sink.url, "sender": "crm@tickets.example", "events": ["none"]})
         self.assertEqual(hook.status, 201, hook)
 
@@ -219,7 +250,8 @@ class OnOneNode(Case):
             return next(key for key in self.node.admin("GET", "/keys")["keys"] if key["name"] == name)
         wait_for(lambda: "lastUsedAt" in listed("deputy"), 5, "its use is recorded")
         self.assertEqual((listed("spare")["createdBy"], listed("spare").get("lastUsedAt")), ("deputy", None))
-        self.assertIn("key spare, webhook crm", self.node.ctl("key", "delete", "deputy", "--yes").stdout)
+        self.node.client(spare).post("/admin/v1/keys", {"name": "hidden", "role": "admin"})
+        self.assertIn("key spare, webhook crm, key hidden (spare)", self.node.ctl("key", "delete", "deputy", "--yes").stdout)
         soon = (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=5)).strftime("%Y-%m-%dT%H:%M:%SZ")
         brief = self.node.client(self.node.admin("POST", "/keys", {"name": "brief", "role": "viewer", "expiresAt": soon})["key"])
         self.assertEqual(brief.get("/admin/v1/session").status, 200)

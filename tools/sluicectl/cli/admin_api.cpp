@@ -163,7 +163,7 @@ void admin_api::refuse(const answer& a) const {
     for (const auto& e : errors->items)
       mistakes.push_back({{}, 0, text_of(e, "pointer"), text_of(e, "detail")});
   std::string hint;
-  if (a.status == 401)
+  if (a.status == 401 && !text_of(a.body, "detail").starts_with("the key expired"))
     hint = (key_.text.empty() ? "; " + key_.note : "; the key belongs to another cluster, or was deleted") +
            "; if the admin key is lost, see: sluicectl key recover --help";
   else if (code == "EVENT_UNKNOWN")

@@ -58,6 +58,8 @@ void list_entries(const settings& s, const std::string& kind) {
     auto time = [&key](const char* name) { return local_time_in(key, name, "UTC").substr(0, 16); };
     std::vector cells{text_in(key, "name"), text_in(key, "role"), scope_text(key),
                       time("expiresAt"),    time("lastUsedAt"),   printable(text_in(key, "createdBy"))};
+    if (auto end = json::time_from(text_in(key, "expiresAt"), "UTC"); end && *end <= wall_now())
+      cells[3] += " (expired)";
     if (kind == "staff")
       cells.insert(cells.begin() + 2,
                    printable(text_in(key, "login") + ": " + text_in(key, "claim") + "=" + text_in(key, "value")));
@@ -125,7 +127,7 @@ void add_staff(const settings& s, const key_arguments& a) {
   put_line(s.json ? made.text : a.name + ": added, " + a.role + ", events: " + scope_text(made.body));
 }
 
-/// The keys, staff and webhooks that this entry created, as "key shop". Staff act under their own names, so for an entry that
+/// The keys, staff and webhooks that this entry created, also through those keys, as "key shop". Staff act under their own names, so for an entry that
 /// is not one address, these are all that people of its login created.
 std::vector<std::string> created_with(admin_api& api, const std::string& kind, const std::string& name) {
   auto creator = name;
@@ -133,13 +135,26 @@ std::vector<std::string> created_with(admin_api& api, const std::string& kind, c
   for (const auto& entry : list_in(own.body, kind))
     if (kind == "staff" && text_in(entry, "name") == name)
       creator = text_in(entry, "login") + ':' + (text_in(entry, "claim") == "email" ? text_in(entry, "value") : "");
+  std::vector<std::pair<std::string, json::document>> all;
+  for (auto [list, noun] : {std::pair{"keys", "key"}, {"staff", "staff"}, {"webhooks", "webhook"}}) {
+    auto answer = api.try_get(std::string{"/admin/v1/"} + list); // an older node lacks some
+    for (const auto& one : list_in(answer.body, list))
+      all.emplace_back(noun, one);
+  }
   std::vector<std::string> created;
-  for (auto [list, noun] :
-       {std::pair<std::string, std::string>{"keys", "key"}, {"staff", "staff"}, {"webhooks", "webhook"}}) {
-    auto all = api.try_get("/admin/v1/" + list); // an older node lacks some
-    for (const auto& one : list_in(all.body, list))
-      if (auto by = text_in(one, "createdBy"); by == creator || (creator.ends_with(':') && by.starts_with(creator)))
-        created.push_back(printable(noun + " " + text_in(one, "name") + (by == name ? "" : " (" + by + ")")));
+  for (std::vector creators{creator}; !creators.empty();) {
+    auto next = std::move(creators.back());
+    creators.pop_back();
+    std::erase_if(all, [&](const auto& entry) {
+      const auto& [noun, one] = entry;
+      auto by = text_in(one, "createdBy");
+      if (by != next && !(next.ends_with(':') && by.starts_with(next)))
+        return false;
+      created.push_back(printable(noun + " " + text_in(one, "name") + (by == name ? "" : " (" + by + ")")));
+      if (noun == "key")
+        creators.push_back(text_in(one, "name"));
+      return true;
+    });
   }
   return created;
 }

@@ -164,12 +164,13 @@ bool takes_user_tokens(const domain::event_definition& d) {
   return !d.identity_key.empty() || !d.provider.keys.empty() || !d.provider.jwks_url.empty();
 }
 
-/// A series file can name any event as a date, and an event file any series.
+/// A series file can name any event as a date, and an event file any series. An existing event must not come under a role that the
+/// caller has only for the series.
 bool is_within_scope(bridge& b, const domain::key_scope& scope, const domain::event_definition& d) {
   auto existing = b.services().models.entry(d.id);
-  const auto& series = existing && existing->defined ? existing->series : d.series.id;
-  bool joins_series = !d.series.id.empty() && (!existing || existing->series != d.series.id);
-  return scope.has_event(d.id, series) && (!joins_series || scope.has_series(d.series.id));
+  if (!scope.is_limited() || !existing || !existing->defined)
+    return scope.has_event(d.id, d.series.id) && (d.series.id.empty() || scope.has_series(d.series.id));
+  return scope.has_event(d.id, existing->series) && (d.series.id.empty() || d.series.id == existing->series);
 }
 
 } // namespace
@@ -215,7 +216,8 @@ std::vector<json::document_error> mistakes_on_node(bridge& b, const domain::even
 bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   if (!is_within_scope(b, c->scope, declared.definition)) {
     b.fail(c, errc::forbidden,
-           "the file has the event " + declared.definition.id + ", or a series, that this key does not reach");
+           "the file has the event " + declared.definition.id +
+               ", which this key does not reach, or cannot put into that series");
     return false;
   }
   auto level = b.services().models.catalogue()->feature_level;

@@ -99,7 +99,8 @@ bool read_guest_booking(bridge& b, const call_ptr& c, const json::document& body
          (best == nullptr || keep(views::wanted_best(*c->plan, *best, "/best", mistakes), to.command.best));
 }
 
-void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const domain::reservation_reply& booked) {
+void answer_with_link(bridge& b, const call_ptr& c, const std::string& user, const domain::reservation_reply& booked,
+                      std::uint32_t link_generation) {
   auto signer = ticket_signer_of(b, c);
   if (!signer)
     return;
@@ -111,9 +112,20 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
   views::write_reservation_fields(w.begin_object(), plan, booked, views::detail_level::operators);
   w.field("userId", user).field("timeZone", plan.definition().time_zone);
   w.field("ticketsUrl",
-          public_url + tickets::booking_path(booked.reservation, signer->booking_key_of(booked.reservation)));
+          public_url +
+              tickets::booking_path(booked.reservation, signer->booking_key_of(booked.reservation, link_generation)));
   w.end_object();
   b.answer_json(c, 201, std::move(text));
+}
+
+/// The request may be a repeat, and the link replaced since the first.
+void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const domain::reservation_reply& booked) {
+  b.partitions().ask(entity_ref::of_session(c->event->number(), user), domain::ask_tickets{booked.reservation},
+                     [&b, c, user, booked](const domain::reply& reply, log_index) {
+                       const auto* found = std::get_if<domain::tickets_reply>(&reply);
+                       answer_with_link(b, c, user, booked,
+                                        found != nullptr ? found->bookings.at(0).link_generation : 0);
+                     });
 }
 
 /// The clerk must know whether the old items were returned before paying out their refund. That usually takes milliseconds.

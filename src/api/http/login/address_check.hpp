@@ -5,11 +5,17 @@
 
 #include <functional>
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace sluice::http {
 
 /// Always true for other tokens.
 bool may_reach(const auth::claims& who, const domain::booking_tickets& booked);
+
+/// Whether a user's waiting lists belong to `address`. Offers fall back to the address of the latest booking, which may be a friend's,
+/// so that one counts only if no booking has another. `of_bookings` begins with the latest.
+bool has_offers_of(const std::string& address, const std::string& of_offers, std::vector<std::string> of_bookings);
 
 /// Calls `then` if the token reaches the reservation, or without one the user's offers and waiting lists. Otherwise it answers
 /// the call.

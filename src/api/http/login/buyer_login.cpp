@@ -33,13 +33,16 @@ std::optional<auth::login> acting_login(bridge& b, const net::request& r) {
   return login && login->ref.text() == r.csrf_token ? login : std::nullopt;
 }
 
-auth::login_ref portal_login(bridge& b, const domain::event_definition& event) {
+auth::login_ref portal_login(bridge& b, const call& c) {
+  const auto& event = c.plan->definition();
   constexpr std::chrono::days year{366};
   if (!event.has_verified_users() || !event.sells() ||
       b.services().models.catalogue()->feature_level < domain::login_level)
     return {};
   auto now = b.clock().wall();
-  return auth::new_login_ref(std::clamp<wall_time>(event.starts_at, now, now + 100 * year) + year);
+  auto login = auth::new_login_ref(std::clamp<wall_time>(event.starts_at, now, now + 100 * year) + year);
+  login.is_for_one_event = !c.scope.has_series(event.series.id);
+  return login;
 }
 
 } // namespace sluice::http

@@ -49,6 +49,6 @@ inline bool has_mail_logins(const domain::event_definition& event) {
 }
 
 /// For a user whom the organiser's site names, so that they too can sign out. None below feature level 6.
-auth::login_ref portal_login(bridge& b, const domain::event_definition& event);
+auth::login_ref portal_login(bridge& b, const call& c);
 
 } // namespace sluice::http

@@ -36,7 +36,13 @@ void show_me(bridge& b, const call_ptr& c) {
     b.answer_json(c, 200, login_json(cookie_login(b, c->req)));
 }
 
+/// The cookie goes whatever the response. A page of another origin cannot send the header.
 void sign_out_buyer(bridge& b, const call_ptr& c) {
+  site_cookies cookies{public_url_of(b)};
+  bool has_cookie = !c->req.csrf_token.empty() && !cookies.get(c->req, login_cookie).empty();
+  if (has_cookie)
+    c->extra_fields += "Set-Cookie: " + cookies.remove(login_cookie) +
+                       "\r\nSet-Cookie: " + cookies.set(signed_out_cookie, "1", std::chrono::days{30}) + "\r\n";
   auto tokens = read_given_tokens(b, c);
   if (!tokens)
     return;
@@ -47,14 +53,8 @@ void sign_out_buyer(bridge& b, const call_ptr& c) {
   };
   for (const auto& token : *tokens)
     add(token.who.login, token.who.user);
-  // A page of another origin cannot send this header. The cookie goes even if the log cannot be reached.
-  if (auto login = c->req.csrf_token.empty() ? std::nullopt : cookie_login(b, c->req)) {
+  if (auto login = has_cookie ? cookie_login(b, c->req) : std::nullopt)
     add(login->ref, login->provider.empty() ? login->email : login->user);
-    site_cookies cookies{public_url_of(b)};
-    c->extra_fields += "Set-Cookie: " + cookies.remove(login_cookie) + "\r\n";
-    if (!login->provider.empty())
-      c->extra_fields += "Set-Cookie: " + cookies.set(signed_out_cookie, "1", std::chrono::days{30}) + "\r\n";
-  }
   if (command.logins.empty())
     return answer_done(b, c, domain::done{});
   b.partitions().propose(entity_ref::of_catalogue(), command,
@@ -126,8 +126,7 @@ void answer_buyer_token(bridge& b, const call_ptr& c, const auth::user_claim& us
     return b.fail(c, errc::bad_id, "a user id is 1 to 128 bytes of UTF-8, without control characters");
   if (!b.passes_limits(c, domain::limited_call::poll, user.user))
     return;
-  auto who =
-      b.auth().buyer_claims(*c->plan, user.user, user.login ? user.login : portal_login(b, c->plan->definition()));
+  auto who = b.auth().buyer_claims(*c->plan, user.user, user.login ? user.login : portal_login(b, *c));
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("token", b.auth().tokens().sign(who)).field("userId", who.user);

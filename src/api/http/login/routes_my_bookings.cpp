@@ -1,4 +1,5 @@
 // All that a buyer has, across events, and saving a selection for it.
+#include "api/http/login/address_check.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/given_tokens.hpp"
 #include "base/core/text/ascii.hpp"
@@ -21,9 +22,12 @@ bool share_users(const domain::event_definition& a, const domain::event_definiti
 }
 
 void keep_address(domain::buyer_holdings& own, const std::string& email) {
-  std::erase_if(own.bookings, [&](const auto& booking) { return ascii_lower_case(booking.email) != email; });
-  if (ascii_lower_case(own.offer_email) != email)
+  std::vector<std::string> addresses;
+  for (const auto& booking : own.bookings)
+    addresses.push_back(booking.email);
+  if (!has_offers_of(email, own.offer_email, addresses))
     own.entries.clear();
+  std::erase_if(own.bookings, [&](const auto& booking) { return ascii_lower_case(booking.email) != email; });
   own.selection.clear();
 }
 
@@ -82,7 +86,8 @@ private:
     if (login_ && !login_->provider.empty() && login_->provider == d.provider.login && login_->user == own.user)
       return issue(login_->ref, {});
     for (const auto& [text, who] : tokens_) {
-      auto view = who.login && who.user == own.user ? b_.services().models.find(who.event) : nullptr;
+      bool reaches_series = who.login && !who.login.is_for_one_event;
+      auto view = reaches_series && who.user == own.user ? b_.services().models.find(who.event) : nullptr;
       if (auto other = view ? view->summary() : nullptr; other && share_users(other->definition(), d))
         return issue(who.login, {});
     }

@@ -89,9 +89,21 @@ private:
 
   std::string redirect_uri() const { return login_url(provider_, is_staff_) + "/callback"; }
 
-  /// Several tabs can sign in at once, but abandoned attempts must not fill the browser's request.
-  static std::string attempt_cookie(const std::string& state) {
-    return "sluice_sign_in_" + crypto::sha256_hex(state).substr(0, 1);
+  /// Several tabs can sign in at once, but abandoned attempts must not fill the browser's request. So there are few cookies, and a
+  /// state begins with the digit of its own.
+  static std::string attempt_cookie(const std::string& state) { return "sluice_sign_in_" + state.substr(0, 1); }
+
+  std::string with_free_cookie(const std::string& state) const {
+    for (char digit = '0'; digit <= '9'; ++digit)
+      if (cookies_.get(c_->req, attempt_cookie({digit})).empty())
+        return digit + state;
+    return std::to_string(state.front() % 10) + state;
+  }
+
+  /// The provider may still have a session of the person before.
+  bool follows_another_login() const {
+    return !cookies_.get(c_->req, signed_out_cookie).empty() ||
+           (!is_staff_ && !cookies_.get(c_->req, login_cookie).empty() && !cookie_login(b_, c_->req));
   }
 
   /// A callback for any thread. It moves the step, which must end on the bridge's thread.
@@ -108,18 +120,21 @@ private:
       return give_up("unavailable");
     auto now = b_.clock().wall();
     auto attempt = auth::login_attempt::begin(provider_.name, return_to_, now);
+    attempt.state = with_free_cookie(attempt.state);
     response_.field("Set-Cookie",
                     cookies_.set(attempt_cookie(attempt.state), b_.auth().logins().seal_attempt(use(), attempt),
                                  std::chrono::ceil<std::chrono::seconds>(attempt.expires - now)));
-    redirect(login::authorization_url(provider_, *metadata, attempt, redirect_uri(),
-                                      !cookies_.get(c_->req, signed_out_cookie).empty()));
+    redirect(login::authorization_url(provider_, *metadata, attempt, redirect_uri(), follows_another_login()));
   }
 
   void sign_in(const result<json::document>& claims) {
     if (!claims)
       return fail(claims.why());
     auto now = b_.clock().wall();
-    auto who = login::login_from(provider_, *claims, now, [this] { return claims_in_use_at(b_, provider_.name); });
+    auto settings = provider_;
+    if (is_staff_) // they may lack the buyers' claim, such as a student number
+      settings.user_claim = "sub";
+    auto who = login::login_from(settings, *claims, now, [this] { return claims_in_use_at(b_, provider_.name); });
     if (!who)
       return fail(who.why());
     if (is_staff_ && staff_principal(*who, b_.services().models.catalogue(), now).grants.empty()) {

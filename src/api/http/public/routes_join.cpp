@@ -110,7 +110,7 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
   if (d.identity == signed_)
     j.user = signed_user.user;
   j.groups = signed_user.groups;
-  j.login = signed_user.login ? signed_user.login : portal_login(b, d);
+  j.login = signed_user.login ? signed_user.login : portal_login(b, *c);
   if (is_valid_user(j.user))
     return j;
   auto odd = hidden_in(j.user);

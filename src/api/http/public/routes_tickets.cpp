@@ -6,6 +6,7 @@
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
 #include "api/http/public/ticket_access.hpp"
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
@@ -243,6 +244,12 @@ void answer_calendar(bridge& b, const call_ptr& c, const opened_booking& opened)
   b.answer(c, std::move(r));
 }
 
+bool is_mailed_to_user_id(const domain::event_definition& event, const opened_booking& opened) {
+  return opened.content.contact.email.empty() &&
+         delivery::disposition_of_user_id({opened.owner, event.has_verified_users(), {}, {}}).what ==
+             delivery::handling::send;
+}
+
 /// Empty: the mail can be sent.
 std::optional<error> why_not_resend(const domain::event_definition& event, const opened_booking& opened,
                                     const std::string& email) {
@@ -250,11 +257,7 @@ std::optional<error> why_not_resend(const domain::event_definition& event, const
     return error{errc::action_not_allowed, "the event sends no mail; its file must set `notices`"};
   if (!email.empty() && opened.reader == booking_reader::buyer && event.contact == domain::contact_policy::off)
     return error{errc::action_not_allowed, "the event takes no e-mail addresses; contact the organiser"};
-  bool is_vouched = event.has_verified_users();
-  bool has_address =
-      !email.empty() || !opened.content.contact.email.empty() ||
-      delivery::disposition_of_user_id({opened.owner, is_vouched, {}, {}}).what == delivery::handling::send;
-  if (!has_address)
+  if (email.empty() && opened.content.contact.email.empty() && !is_mailed_to_user_id(event, opened))
     return error{errc::missing_field, "the booking has no e-mail address; give one as `email`"};
   return std::nullopt;
 }
@@ -262,7 +265,7 @@ std::optional<error> why_not_resend(const domain::event_definition& event, const
 void propose_sending(bridge& b, const call_ptr& c, const opened_booking& opened, const std::string& email,
                      domain::reissue_rule reissue) {
   auto key = idempotency_key(c->req); // optional
-  auto request = email + (reissue == domain::reissue_rule::always ? " reissue" : "");
+  auto request = email + (c->req.path.ends_with("/reissue") ? " reissue" : "");
   domain::send_tickets command{opened.content.booking.reservation, std::nullopt,
                                key ? crypto::sha256_hex(*key + ' ' + request).substr(0, 32) : rpc::new_request_id(),
                                c->key_name, reissue};
@@ -295,8 +298,11 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
     return b.answer(c,
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
-  propose_sending(b, c, opened, email,
-                  keeps_tickets ? domain::reissue_rule::never : domain::reissue_rule::if_address_changes);
+  bool replaces_user_id = !email.empty() && is_mailed_to_user_id(c->plan->definition(), opened) &&
+                          ascii_lower_case(email) != ascii_lower_case(opened.owner) &&
+                          b.services().models.catalogue()->feature_level >= domain::reissue_level;
+  using enum domain::reissue_rule;
+  propose_sending(b, c, opened, email, keeps_tickets ? never : replaces_user_id ? always : if_address_changes);
 }
 
 void show_order_tickets(bridge& b, const call_ptr& c) {

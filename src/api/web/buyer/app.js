@@ -1,7 +1,7 @@
 // Which view is on: told by the address (#/, #/event/<id>/<step>, #/<view>/<id>) and by what is stored about that event.
 import { checkLogin, dropLogin } from './client/account.js';
 import { showAccount } from './account/account_bar.js';
-import { onEvent, onLoginEnded, onTrouble, Problem } from './client/api.js';
+import { now, onEvent, onLoginEnded, onTrouble, Problem } from './client/api.js';
 import { setTitle, wear } from './ui/appearance.js';
 import { el, say, setText } from './ui/dom.js';
 import { language, t } from './ui/format.js';
@@ -250,10 +250,10 @@ addEventListener('pageshow', (e) => {
   show();
 });
 store.onOtherTab((event) => (!event || place()[1] !== 'event' || place()[2] === event) && show());
-onLoginEnded((token) => {
-  dropLogin(token);
-  show();
-});
+const endLogin = (token) => (dropLogin(token), show());
+onLoginEnded(endLogin);
+// A stream in the queue would notice the end only at the buyer's turn.
+setInterval(() => store.person() && (Date.parse(store.person().expiresAt) <= now() ? endLogin() : showAccount(account, tell)), 5_000);
 document.querySelector('.skip').addEventListener('click', (e) => {
   e.preventDefault();
   main.focus();

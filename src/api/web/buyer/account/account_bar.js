@@ -1,8 +1,9 @@
 // The header's part about the buyer: who is signed in, their bookings, and signing out.
-import { signOut } from '../client/account.js';
+import { signInUrl, signOut } from '../client/account.js';
+import { now } from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { busy, button, el, isBusy } from '../ui/dom.js';
-import { t } from '../ui/format.js';
+import { t, timeOfDay } from '../ui/format.js';
 import { signedInName } from '../client/identity.js';
 import { askFirst } from '../ui/parts.js';
 import * as store from '../client/store.js';
@@ -12,6 +13,7 @@ export async function signOutAndLeave(onFailure) {
   const isLogin = Boolean(store.person()?.login);
   try {
     location.replace(`#/signed-out${!(await signOut()) ? '/locally' : isLogin ? '/login' : ''}`);
+    for (const spoken of document.querySelectorAll('#say, #alarm')) spoken.textContent = '';
   } catch {
     onFailure(t`You are not signed out, because the server cannot be reached. Try again before you leave this computer.`);
   }
@@ -25,13 +27,16 @@ export function showAccount(bar, onFailure) {
   const name = signedInName();
   // Only this browser leads to a guest's bookings.
   const hasGuest = store.bookings().some((/** @type {{token: string}} */ b) => !claimsOf(b.token).sid);
-  const look = JSON.stringify([name, hasGuest]);
+  const { login, expiresAt } = store.person() ?? {};
+  const endsSoon = login && Date.parse(expiresAt) - now() < 3_600_000;
+  const look = JSON.stringify([name, hasGuest, endsSoon && location.hash]);
   if (bar.dataset.look === look) return;
   bar.dataset.look = look;
   const act = () => signOutAndLeave(onFailure);
   const press = async () => isBusy(out) || (busy(out, true), await act(), busy(out, false));
   const question = t`This also removes the bookings that were made in this browser without signing in.`;
-  const out = hasGuest ? askFirst(t`Sign out`, { question, keep: t`Stay`, sure: t`Yes, sign out`, act, danger: false }) : button(t`Sign out`, press, { class: 'quiet' });
+  const out = hasGuest ? askFirst(t`Sign out`, { question, keep: t`Stay signed in`, sure: t`Yes, sign out`, act, danger: false }) : button(t`Sign out`, press, { class: 'quiet' });
   const who = el('span', { class: 'muted', text: t`Signed in as ${name}` });
-  bar.replaceChildren(...[name && who, el('a', { href: '#/my', text: t`My bookings` }), name && out].filter(Boolean));
+  const renew = endsSoon && el('a', { href: signInUrl(login, location.hash.slice(1)), text: t`Extend your sign-in beyond ${timeOfDay(expiresAt)}` });
+  bar.replaceChildren(...[name && who, renew, el('a', { href: '#/my', text: t`My bookings` }), name && out].filter(Boolean));
 }

@@ -1,4 +1,5 @@
 // What a buyer has at one event: offers, bookings, waiting lists and the saved selection, each with its actions.
+import { adoptSelection } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { el } from '../ui/dom.js';
@@ -13,7 +14,7 @@ import * as store from '../client/store.js';
 
 /** @type {Record<string, string>} */
 const states = {
-  CONFIRMED: t`Booked`,
+  CONFIRMED: t`Confirmed`,
   PAYING: t`Payment under way`,
   STUCK: t`Payment under way`,
   FAILED: t`Not booked`,
@@ -76,7 +77,7 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
     const isValid = order.state === 'CONFIRMED' && !event.cancelled;
     const facts = [order.bookingNumber, order.amount > 0 && money(order.amount, order.currency)].filter(Boolean).join(' · ');
     const label = order.state === 'CONFIRMED' && !isValid ? undefined : states[order.state];
-    const link = el('a', { class: 'button', href: `#/booking/${encodeURIComponent(order.reservationId)}`, text: isValid ? t`Show, change or cancel` : t`Details` });
+    const link = el('a', { class: 'button', href: `#/booking/${encodeURIComponent(order.reservationId)}`, text: isValid && Date.parse(event.startsAt) > api.now() ? t`Show, change or cancel` : t`Details` });
     return row(isValid ? 'booking' : 'other', label ?? t`Cancelled`, itemList(itemsOf(order), event), el('p', { class: 'muted small', text: facts }), el('div', { class: 'actions' }, link));
   }
 
@@ -91,7 +92,7 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
       el(
         'div',
         { class: 'actions' },
-        el('a', { class: 'button', href: `#/event/${id}`, on: { click: () => (on.click(), store.update(event.id, { preparing: true })) }, text: t`Continue choosing` }),
+        el('a', { class: 'button', href: `#/event/${id}`, on: { click: () => (on.click(), adoptSelection(event.id, selection), store.update(event.id, { preparing: true })) }, text: t`Continue choosing` }),
         askFirst(t`Delete`, { question: t`Delete this selection?`, keep: t`Keep it`, sure: t`Yes, delete`, act: erase, danger: false }),
       ),
     );

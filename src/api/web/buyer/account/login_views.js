@@ -4,6 +4,7 @@ import * as api from '../client/api.js';
 import { busy, button, el, isBusy } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
+import * as store from '../client/store.js';
 
 /** @typedef {{id: string, rest: string[], signal: AbortSignal, title: (text: string) => void}} Context */
 
@@ -26,6 +27,7 @@ export const signInFailed = {
   /** @type {(root: HTMLElement, context: Context) => Promise<void>} */
   async mount(root, context) {
     const [login = '', to = '/'] = context.rest;
+    if (context.id === 'expired' && store.person()?.login === login) return location.replace(`#${to}`); // the Back button has repeated it
     const again = el('a', { class: 'button main', href: signInUrl(login, to), text: t`Try again` });
     const actions = el('p', { class: 'actions' }, again, el('a', { class: 'button', href: `#${to}`, text: t`Back` }));
     notice(root, context, t`You could not be signed in`, failures[context.id] ?? failures.refused, actions);

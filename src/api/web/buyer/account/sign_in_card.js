@@ -43,7 +43,7 @@ export async function signInCard(signal) {
   return el(
     'section',
     { class: 'card sign-in' },
-    el('h2', { text: t`Find your bookings from any device` }),
+    el('h2', { text: t`Find your bookings and offers from any device` }),
     buttons.length > 0 && el('p', { class: 'actions' }, buttons),
     linkByMail && linkForm(signal),
   );

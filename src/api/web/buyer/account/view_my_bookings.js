@@ -2,6 +2,7 @@
 import { checkLogin, loadHoldings } from '../client/account.js';
 import { signOutAndLeave } from './account_bar.js';
 import * as api from '../client/api.js';
+import { claimsOf } from '../client/claims.js';
 import { button, el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { mergedHoldings } from './holdings.js';
@@ -20,6 +21,12 @@ const removal = (onFailure) =>
     act: () => signOutAndLeave(onFailure),
     danger: true,
   });
+
+/** A login's booking that the server no longer lists has another address now, or was erased. A new one may not be listed yet. */
+function forgetUnlisted(/** @type {import('../client/account.js').Holdings[]} */ listed) {
+  const ids = listed.flatMap((own) => own.reservations.map((order) => order.reservationId));
+  store.forgetBookings((/** @type {any} */ b) => Boolean(claimsOf(b.token).sid) && !ids.includes(b.id) && Date.parse(b.at) < api.now() - 30_000);
+}
 
 /**
  * @param {HTMLElement} root
@@ -63,6 +70,7 @@ export async function mount(root, { id: token, signal, title }) {
     const partial = { text: t`This list may be incomplete.`, next: t`The server cannot list everything at the moment.` };
     try {
       const { events, incomplete } = await loadHoldings({ signal, tries: 2 });
+      if (!incomplete) forgetUnlisted(events);
       none.hidden = draw(events).length > 0 || incomplete;
       if (incomplete) box.show(partial, again);
       else box.clear();

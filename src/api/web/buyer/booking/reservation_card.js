@@ -131,7 +131,9 @@ export async function showReservation(root, { id, token, signal, title, actions,
     left.node.hidden = !kept;
     const rule = isDisputed()
       ? t`This payment is disputed with your bank, so the booking cannot be cancelled here.`
-      : cancelTerms(event, r.cancelUntil, api.now());
+      : r.method === 'box_office' && r.cancelUntil === 'never'
+        ? t`The organiser's staff made this booking. Ask them to change or cancel it.`
+        : cancelTerms(event, r.cancelUntil, api.now());
     setText(terms, rule);
     terms.hidden = stage !== 'CONFIRMED' || !rule;
     setText(replaced, r.replaces && ['PAYING', 'CONFIRMED'].includes(r.state) ? replacesText(r.replaces) : '');

@@ -15,7 +15,7 @@ import * as store from './store.js';
  */
 
 const tokensMax = 100;
-const indexLag = 10_000; // the server's list may not have a change yet that is younger
+const indexLag = 3_000; // the server's list may not have a change yet that is younger
 
 /**
  * @param {string} login
@@ -23,12 +23,22 @@ const indexLag = 10_000; // the server's list may not have a change yet that is 
  */
 export const signInUrl = (login, to) => `api/v1/logins/${encodeURIComponent(login)}/start?to=${encodeURIComponent(to)}`;
 
+/** @param {string} id of a login that is over */
+function forgetLogin(id) {
+  const visits = store.knownEvents().map((event) => ({ event, ...claimsOf(store.stepOf(event) === 'receipt' ? null : store.journey(event).token) }));
+  if (id === store.person()?.id) store.setPerson(null);
+  forget(({ sid }) => sid === id);
+  store.noteErasure();
+  for (const { event, sid, sub, tkt } of visits) if (sid === id && tkt) store.setInterrupted(event, sub);
+}
+
 /** @param {store.Person & {signedIn: boolean}} answer */
 function setLogin({ signedIn, ...person }) {
   const before = store.person();
-  if (signedIn ? before?.id === person.id : !before) return;
-  store.setPerson(signedIn ? person : null);
-  forget(({ sid, sub }) => (signedIn ? Boolean(sid) && sid !== person.id && sub !== person.userId : sid === before.id));
+  if (!signedIn) return before && forgetLogin(before.id);
+  if (before?.id === person.id) return;
+  store.setPerson(person);
+  forget(({ sid, sub }) => Boolean(sid) && sid !== person.id && sub !== person.userId);
   store.noteErasure();
 }
 
@@ -44,8 +54,7 @@ export const checkLogin = async (options) => setLogin((await api.call('GET', 'ap
  */
 export function dropLogin(token) {
   const id = token ? claimsOf(token).sid : store.person()?.id;
-  if (id && id === store.person()?.id) setLogin({ ...store.person(), signedIn: false });
-  else if (id) forget(({ sid }) => sid === id);
+  if (id) forgetLogin(id);
 }
 
 /**
@@ -99,16 +108,22 @@ export async function findBooking(id, signal) {
 export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identity) && event.featureLevel >= 6 && event.categories.length > 0;
 
 /**
+ * @param {string} event
+ * @param {Holdings['selection']} selection
+ */
+export function adoptSelection(event, selection) {
+  const { items, best } = selection ?? {};
+  const counts = best && (best.ticketTypes ?? { '': best.quantity });
+  store.update(event, { choice: items && { items, best: best && { ...best, counts } }, choiceSavedAt: 1 });
+}
+
+/**
  * @param {import('../items.js').Sale} event
  * @param {Holdings | undefined} own
  */
 function adoptHoldings(event, own) {
   const { choice, choiceSavedAt } = store.journey(event.id);
-  if (!choice || choiceSavedAt < api.now() - indexLag) {
-    const { items, best } = own?.selection ?? {};
-    const counts = best && (best.ticketTypes ?? { '': best.quantity });
-    if (items || choice) store.update(event.id, { choice: items && { items, best: best && { ...best, counts } }, choiceSavedAt: 1 });
-  }
+  if (choice ? choiceSavedAt < api.now() - indexLag : own?.selection) adoptSelection(event.id, own?.selection);
   if (!own) return;
   if (!tokenAt(event.id)) keepToken(own.token);
   if (own.waitingList.length) store.setListToken(event.id, own.token);
@@ -126,7 +141,7 @@ let lastSync;
 export async function syncEvent(event) {
   const key = [event.id, store.erasure()].join();
   if (!hasAccounts(event) || (!tokenAt(event.id) && store.person()?.login !== (event.login ?? ''))) return;
-  if (lastSync?.key !== key || lastSync.at < api.now() - 3 * indexLag) {
+  if (lastSync?.key !== key || lastSync.at < api.now() - 1_000) {
     const adopt = (/** @type {{events: Holdings[], incomplete: boolean}} */ { events, incomplete }) => {
       const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
       if ((own || !incomplete) && key === [event.id, store.erasure()].join()) adoptHoldings(event, own);

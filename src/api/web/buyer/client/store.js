@@ -142,7 +142,7 @@ export const setUser = (name) => write('user', name);
 
 /**
  * Who has signed in, with the organiser's login or a link by mail. The cookie that proves it is the browser's secret.
- * @typedef {{id: string, name: string, login?: string, userId?: string, email?: string}} Person
+ * @typedef {{id: string, name: string, login?: string, userId?: string, email?: string, expiresAt: string}} Person
  * @returns {Person | null}
  */
 export const person = () => read('person');
@@ -157,6 +157,10 @@ export const setGivenTokens = (/** @type {string[]} */ tokens) => write('tokens'
 
 /** Whether somebody may have joined that event's queue on this page, without a login. */
 export const hasVisitorKey = (/** @type {string} */ event) => Boolean(read(`visitor.${event}`));
+
+/** The user whose visit in this tab was cut off by the end of their login. It goes on when they sign in again. */
+export const interrupted = (/** @type {string} */ event) => read(`interrupted.${event}`, () => sessionStorage);
+export const setInterrupted = (/** @type {string} */ event, /** @type {string | null} */ user) => write(`interrupted.${event}`, user, () => sessionStorage);
 
 function eachStorage(call) {
   for (const storage of [() => localStorage, () => sessionStorage])

@@ -58,7 +58,7 @@ export const numbers = (first, last) => Array.from({ length: last - first + 1 },
 export function emailField(event, purpose) {
   if (!['optional', 'required'].includes(event.contact)) return null;
   const required = event.contact === 'required';
-  const input = el('input', { id: 'email', name: 'email', type: 'email', autocomplete: 'email', maxlength: 254, required, 'aria-describedby': 'email-help', value: store.email(event.id) });
+  const input = el('input', { id: 'email', name: 'email', type: 'email', autocomplete: 'email', maxlength: 254, required, 'aria-describedby': 'email-help', value: store.email(event.id) || (store.person()?.email ?? '') });
   input.addEventListener('input', () => store.setEmail(event.id, input.value));
   return {
     node: el(

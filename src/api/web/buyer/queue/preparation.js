@@ -41,6 +41,14 @@ export function preparation(event, signal) {
       box.show(problem);
     }
   });
+  // Or the next change here would overwrite what the person has chosen on another device meanwhile.
+  const catchUp = async () => {
+    const saved = () => JSON.stringify(store.journey(event.id).choice?.items?.map((/** @type {import('../items.js').Item} */ item) => [item.seat ?? item.area, item.quantity ?? 1]));
+    const before = saved();
+    if (node.open && !document.hidden) await syncEvent(event);
+    if (saved() !== before && store.journey(event.id).choiceSavedAt === 1) node.dispatchEvent(new Event('toggle'));
+  };
+  for (const name of ['focus', 'visibilitychange']) addEventListener(name, catchUp, { signal });
   node.open = Boolean(store.journey(event.id).preparing);
   return node;
 }

@@ -139,8 +139,12 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       : null,
     box.node,
     submit,
+    event.login && el('p', { class: 'muted small', text: t`If you are in line on another device, this leads to the same position.` }),
   );
   if (store.journey(id).over) box.show({ code: 'NOT_ADMITTED' });
+  const resumes = Boolean(who && event.login) && store.interrupted(id) === store.person().userId;
+  const ended = !who && store.interrupted(id) && el('p', { class: 'message', role: 'alert', text: t`Your sign-in has ended. Sign in again at once: your position is kept, and it may be your turn.` });
+  if (who) store.setInterrupted(id, null);
   const mine = store.ticketsAt(id);
   const isMost = event.limitPerUser > 0 && mine >= event.limitPerUser && !store.rebooking(id);
   const booked = mine
@@ -152,7 +156,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const elsewhere = el('p', { hidden: true });
   const signIn = el(
     'div',
-    { class: 'join' },
+    { class: 'to-login' },
     el('p', { class: 'muted small', text: t`Sign in to book. If you are in line already, you get your position back.` }),
     el('a', { class: 'button main', href: signInUrl(event.login, `/event/${encodeURIComponent(id)}`), text: t`Sign in` }),
   );
@@ -203,7 +207,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
       ),
-      el('section', { class: 'card' }, invitation, state, opens.node, booked, who ? form : event.login ? signIn : elsewhere, toSite),
+      el('section', { class: 'card' }, invitation, state, opens.node, booked, ended, who ? form : event.login ? signIn : elsewhere, toSite),
     ),
   );
 
@@ -243,7 +247,8 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     step(sells && hasLine ? 'line' : null);
     naming.hidden = isDirect;
     setText(invitation, hasLine ? t`Get in line` : t`Book`);
-    setText(elsewhere, hasLine ? t`Join this line on the organiser's own website.` : t`Book on the organiser's own website.`);
+    const moves = store.rebooking(id) && t`To move your booking, open this date from the organiser's own website, in this tab.`;
+    setText(elsewhere, moves || (hasLine ? t`Join this line on the organiser's own website.` : t`Book on the organiser's own website.`));
     setText(state, isDirect ? t`You can book right away.` : isFull ? worded(t`Everybody inside still has time to choose: you may have to wait a little.`) : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
     isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
@@ -257,7 +262,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     if (prepare && (who || !event.login) && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
-    if (comesToWait && !form.hidden && wasHidden && !document.prerendering) submit.click();
+    if ((comesToWait || resumes) && !form.hidden && wasHidden && !document.prerendering) submit.click();
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
     if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
     wantsToBook = false;

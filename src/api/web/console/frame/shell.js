@@ -130,6 +130,7 @@ export async function start(views, whileSignedIn) {
     showAccount();
     show(views);
     if (session() && !isLimited()) whileSignedIn(signedIn.signal);
+    else if (session()) api('GET', '/session').catch(() => {}); // nothing else may notice that it has ended
   }
   document.documentElement.lang = language;
   byId('menu').setAttribute('aria-label', t`Main menu`);

@@ -1,5 +1,5 @@
 // All customers who gave one e-mail address. Without accounts, a person is a new customer with each purchase.
-import { actionButton, actions, api, can, card, el, isLimited } from '../frame/index.js';
+import { actionButton, actions, api, can, card, el, isLimited, note } from '../frame/index.js';
 import { t } from './words.js';
 
 /** @typedef {{address: string, users: string[]}} Group */
@@ -48,12 +48,13 @@ async function exportGroup(/** @type {Group} */ { address, users }) {
  * @param {(group: Group) => Promise<void>} erase
  */
 export function groupCard({ address, users }, erase) {
+  if (!can('operator') || isLimited()) return note(t`${users.length} customers have the address ${address}`);
   return card(
     t`${users.length} customers have the address ${address}`,
     el('p', { text: t`They may be one person who bought several times, or people who share the address. These actions cover all of them, in every event.` }),
     actions(
-      can('operator') && !isLimited() && actionButton(t`Export all with this address`, () => wholeGroup(address).then(exportGroup)),
-      can('admin') && !isLimited() && actionButton(t`Erase all with this address`, () => wholeGroup(address).then(erase)),
+      actionButton(t`Export all with this address`, () => wholeGroup(address).then(exportGroup)),
+      can('admin') && actionButton(t`Erase all with this address`, () => wholeGroup(address).then(erase)),
     ),
   );
 }

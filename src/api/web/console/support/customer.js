@@ -15,6 +15,9 @@ import { t } from './words.js';
 const isErased = (/** @type {string} */ user) => /^erased-[a-z2-7]{26}$/.test(user);
 export const customerName = (/** @type {string} */ user) => (isErased(user) ? t`Erased customer` : user);
 
+/** @type {(event: CustomerEvent, id: string | undefined) => boolean} */
+const hasBooking = (event, id) => event.reservations.some((booking) => booking.reservationId === id);
+
 function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
   let lastDay = '';
   const lines = history.map((entry) => {
@@ -33,14 +36,17 @@ function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
  * @param {CustomerEvent} event
  * @param {boolean} canMail
  * @param {() => Promise<void>} reload
+ * @param {string | undefined} found
  */
-function eventCard(event, canMail, reload) {
+function eventCard(event, canMail, reload, found) {
   const title = event.deleted ? event.event : el('a', { href: href('/events/:event/live', { event: event.event }), text: event.eventName });
   const hasFailedRebooking = (/** @type {Booking} */ { reservationId }) =>
     event.history.filter((entry) => entry.reservationId === reservationId && entry.code.startsWith('reservation.rebook')).pop()?.code === 'reservation.rebooking_failed';
   const bookings = [...event.reservations]
     .reverse()
+    .sort((a, b) => Number(b.reservationId === found) - Number(a.reservationId === found))
     .map((booking) => bookingCard(booking, { eventId: event.deleted ? null : event.event, canMail, hasFailedRebooking: hasFailedRebooking(booking), reload }));
+  if (bookings.length > 1 && hasBooking(event, found)) bookings[0].prepend(note(t`This is the booking that you searched for.`));
   const when = event.deleted ? t`This event was deleted.` : moment(event.startsAt, event.timeZone);
   return card(
     '',
@@ -56,11 +62,11 @@ function eventCard(event, canMail, reload) {
 
 /**
  * @param {Customer} customer
- * @param {{reload: () => Promise<void>, erase: () => Promise<void>}} handlers
+ * @param {{found?: string, reload: () => Promise<void>, erase: () => Promise<void>}} context `found`: the booking that was searched for, which comes first
  * @param {HTMLElement[]} groupCards about others who have one of the customer's addresses
  * @returns {HTMLElement[]}
  */
-export function customerCards({ userId, reference, events, blocked }, { reload, erase }, groupCards) {
+export function customerCards({ userId, reference, events, blocked }, { found, reload, erase }, groupCards) {
   const contacts = new Set(events.flatMap((e) => e.history.flatMap((entry) => [entry.name, entry.email])).filter(Boolean));
   const exportAll = () => download('/customers/export', `${reference}.json`, { method: 'POST', body: { userId } });
   const [exportText, eraseText] = groupCards.length ? [t`Export only this customer`, t`Erase only this customer`] : [t`Export`, t`Erase`];
@@ -72,5 +78,6 @@ export function customerCards({ userId, reference, events, blocked }, { reload, 
     !isErased(userId) && mayExport && actions(actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
   );
   const ban = blocked ? [note(t`This customer is blocked until ${moment(blocked.until)}.`, 'warn')] : [];
-  return [header, ...ban, ...groupCards, ...events.map((event) => eventCard(event, !isErased(userId), reload))];
+  const ordered = [...events].sort((a, b) => Number(hasBooking(b, found)) - Number(hasBooking(a, found)));
+  return [header, ...ban, ...groupCards, ...ordered.map((event) => eventCard(event, !isErased(userId), reload, found))];
 }

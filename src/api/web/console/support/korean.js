@@ -144,4 +144,5 @@ export const korean = {
   'Ids and numbers must be complete, and a seat needs its event. People who only queued take longer to find.': 'ID와 번호는 전체를 입력해야 하고, 좌석은 이벤트를 함께 지정해야 합니다. 대기만 한 사람은 찾는 데 시간이 더 걸립니다.',
   'A name or e-mail address, or part of one; or a booking number, short code, user id, reservation id, order id, provider’s id or seat.': '이름이나 이메일 주소(일부만 입력해도 됩니다), 예매 번호, 단축 코드, 사용자 ID, 예매 ID, 주문 ID, 결제 대행사 ID, 좌석으로 찾을 수 있습니다.',
   'The booking’s link and tickets were replaced': '예약 링크와 티켓이 재발급됨',
+  'This is the booking that you searched for.': '검색한 예매입니다.',
 };

@@ -104,8 +104,11 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
    * @param {string} userId
    * @param {Search} search
    * @param {HTMLElement[]} notes of the search
+   * @param {Match[]} matches
    */
-  async function openCustomer(userId, { event, thorough }, notes) {
+  async function openCustomer(userId, { event, thorough }, notes, matches) {
+    const named = new Set(matches.flatMap((match) => match.reservationId ?? []));
+    const found = named.size === 1 ? [...named][0] : undefined;
     const own = showNext();
     let drawn = '';
     async function load(onlyIfChanged = false) {
@@ -116,7 +119,7 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
       if (own.aborted) return;
       const groups = shared.map((group) => groupCard(group, eraseAndFollow));
       const doubts = isComplete ? [] : [note(t`Other customers may have the same address. Search for it before you export or erase.`, 'warn')];
-      const cards = customerCards(customer, { reload, erase: () => eraseAndFollow({ users: [userId] }, shared) }, groups);
+      const cards = customerCards(customer, { found, reload, erase: () => eraseAndFollow({ users: [userId] }, shared) }, groups);
       results.replaceChildren(...notes, ...gapNotes(customer), ...doubts, ...cards);
       results.querySelector('h2').focus({ preventScroll: true });
     }
@@ -137,7 +140,7 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
     const customers = found.customers;
     if (!customers.length && !search.partial && !search.thorough) return find({ ...search, partial: true });
     const notes = gapNotes(found);
-    const open = (/** @type {string} */ user) => openCustomer(user, search, notes);
+    const open = (/** @type {string} */ user) => openCustomer(user, search, notes, customers.find((customer) => customer.userId === user).matches);
     if (customers.length === 1 && customers[0].userId && !search.partial) return open(customers[0].userId);
     say(t`Customers found: ${customers.length}`);
     const here = groupIn(customers, search.query.trim());
