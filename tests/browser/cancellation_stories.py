@@ -47,6 +47,7 @@ class Cancellation(PageTest):
         self.look("72-cancelled")
         self.browser.press("a", "See your booking")
         self.browser.wait_text("Refunded to your card: €25.00")
+        self.browser.press("main a", "My bookings")
         self.browser.press("a", "All events")
         self.browser.wait_text("Cancelled", ".events")
         self.assertNotIn("Continue choosing", self.browser.text())

@@ -74,7 +74,6 @@ class Tickets(PageTest):
         [link] = self.codes_on_screen("tickets-booked-dark")
         self.browser.dark(False)
         self.assertEqual(self.printed_codes("tickets-booked-print"), [link])
-        short_code = self.browser.text(".ticket code")
         self.browser.press("summary", "Send the mail again")
         self.browser.type("#mail-to", "ada@example.com")
         self.browser.press("button", "Send mail")
@@ -84,6 +83,9 @@ class Tickets(PageTest):
             self.stack.admin("POST", "/cluster/actions/renew-keys", {})
         self.browser.reload()
         self.browser.find(".view-tickets .qr")
+        replaced, [link] = link, self.codes_on_screen("tickets-replaced")
+        self.assertNotEqual(link, replaced)
+        short_code = self.browser.text(".ticket code")
 
         self.open_anew(link)
         self.browser.wait_text("This page is for door staff.")

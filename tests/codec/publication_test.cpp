@@ -112,7 +112,8 @@ std::vector<publication> one_of_each() {
           reservation_update{{7}, a_reservation(), "김"},
           a_catalogue(),
           ranking_update{{{"2027-01-15", 1ull << 40, at(5)}, {"2027-01-16", 1, at(6)}}},
-          tickets_drawn{{7}, {{12}, {0}, {11}}}};
+          tickets_drawn{{7}, {{12}, {0}, {11}}},
+          sign_outs_update{{{1ull << 63, at(7), 4'294'967'295}}}};
 }
 
 template <class Change>

@@ -104,9 +104,12 @@ void add_each(std::vector<sample>& to, const std::string& kind) {
     for (int i = 0; i < choice.field_count(); ++i) {
       Proto p;
       test::filler{i, negative}.fill(p);
-      if constexpr (std::is_same_v<Proto, proto::Message>)
+      if constexpr (std::is_same_v<Proto, proto::Message>) {
         if (p.has_ask_repeat()) // one key
           p.mutable_ask_repeat()->mutable_forms(1)->set_key(p.ask_repeat().forms(0).key());
+        if (p.has_send_tickets())
+          p.mutable_send_tickets()->set_reissue(static_cast<std::uint32_t>(domain::reissue_rule::never));
+      }
       if constexpr (std::is_same_v<Proto, proto::Publication>) {
         // what a bridge checks before it sets memory aside
         if (p.has_board_update()) {
@@ -114,9 +117,8 @@ void add_each(std::vector<sample>& to, const std::string& kind) {
           p.mutable_board_update()->set_gone_steps(0, 5);
           p.mutable_board_update()->set_gone_steps(1, 70'000);
         }
-        if (p.has_catalogue_update())
-          for (int b = 0; p.has_event_placed() && b < 2; ++b)
-            p.mutable_event_placed()->mutable_event()->mutable_blocks(b)->set_number(static_cast<std::uint32_t>(b) + 1);
+        for (int b = 0; p.has_event_placed() && b < 2; ++b)
+          p.mutable_event_placed()->mutable_event()->mutable_blocks(b)->set_number(static_cast<std::uint32_t>(b) + 1);
         if (p.has_block_update())
           p.mutable_block_update()->set_statuses("\1\2");
       }

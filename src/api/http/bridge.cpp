@@ -153,8 +153,7 @@ bool bridge::authorise(const call_ptr& c, domain::key_role needed) {
   // Requests keep coming until the catalogue is published, and for as long as it has no leader.
   if (auto& next = uses_reported_[key.name]; next <= clock().steady()) {
     next = clock().steady() + std::chrono::minutes{1};
-    requester_.propose(entity_ref::of_catalogue(), domain::note_key_use{key.name},
-                       [](const domain::reply&, log_index) {});
+    requester_.propose(entity_ref::of_catalogue(), domain::note_key_use{key.name}, nullptr);
   }
   return true;
 }

@@ -27,15 +27,18 @@ std::span<const std::string> ids_for(const std::map<partition_id, std::vector<st
 requester::requester(boost::asio::io_context& context, actors::router& routes, const limits& settings,
                      std::atomic<std::uint64_t>& in_flight)
     : context_{context}, routes_{routes}, settings_{settings}, in_flight_{in_flight}, port_{routes.add_port(*this)} {
-  settings_.in_flight_max = std::min<std::size_t>(settings_.in_flight_max, (1u << index_bits) - 1);
+  settings_.in_flight_max =
+      std::min<std::size_t>(settings_.in_flight_max, 1u << (index_bits - 1)); // the rest: uncounted ones
 }
 
 requester::waiting* requester::enter(const entity_ref& to, on_reply done) {
   if (in_flight_.load(std::memory_order_relaxed) >= settings_.in_flight_max) {
-    done(domain::refusal{errc::overloaded, "too many requests are under way", {}}, 0);
+    if (done)
+      done(domain::refusal{errc::overloaded, "too many requests are under way", {}}, 0);
     return nullptr;
   }
-  ++in_flight_;
+  if (done)
+    ++in_flight_;
   if (free_.empty()) {
     free_.push_back(static_cast<std::uint32_t>(requests_.size()));
     requests_.emplace_back();
@@ -70,6 +73,8 @@ void requester::finish(waiting& w, const domain::reply& reply, log_index version
   w.done = nullptr;
   w.body.clear();
   free_.push_back(index);
+  if (!done)
+    return;
   --in_flight_;
   done(reply, version);
 }

@@ -25,7 +25,7 @@ namespace sluice::rpc {
 /// have lost the request. A retry sends the same bytes, and entities answer a repeated command alike.
 class requester final : public actors::answer_port {
 public:
-  /// `version` is the log index that the answer reflects; 0 if no entity answered.
+  /// `version` is the log index that the answer reflects; 0 if no entity answered. Null: takes no slot in flight.
   using on_reply = std::function<void(const domain::reply& reply, log_index version)>;
 
   struct limits {

@@ -82,7 +82,7 @@ void buyer_service::ask_nodes(const rpc::buyer_query& query, rpc::buyer_records 
 }
 
 /// The answer of another node arrives on the thread of all connections.
-void buyer_service::replay(rpc::buyer_records found, on_found done) {
+void buyer_service::replay(rpc::buyer_records found, const on_found& done) {
   auto work = [found = std::move(found), done]() mutable {
     done({holdings_from(std::move(found.records)), found.is_incomplete});
   };

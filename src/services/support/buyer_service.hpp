@@ -23,7 +23,7 @@ private:
 
   /// One call for each node, not for each partition. Adds the answers to `found`.
   void ask_nodes(const rpc::buyer_query& query, rpc::buyer_records found, on_records done);
-  void replay(rpc::buyer_records found, on_found done);
+  void replay(rpc::buyer_records found, const on_found& done);
   rpc::buyer_records read_here(const rpc::buyer_query& query) const;
 
   indexing::follower& indexes_;

@@ -54,6 +54,7 @@ TEST_CASE_METHOD(door, "check-in: a ticket that the booking never had, or a bad 
 }
 
 TEST_CASE_METHOD(door, "reissue: old tickets admit nobody, and a check-in passes to the new one", "[tickets]") {
+  now.level = reissue_level;
   auto scan_new = [&](seat_index seat) {
     return get<scan_reply>(alice, check_in_ticket{first, {{1}, seat, 1}, "later", "north"}).why;
   };
@@ -69,6 +70,7 @@ TEST_CASE_METHOD(door, "reissue: old tickets admit nobody, and a check-in passes
 }
 
 TEST_CASE_METHOD(door, "reissue: it follows from a changed address, not from a first or the same one", "[tickets]") {
+  now.level = reissue_level;
   auto is_reissued = [&](const std::string& email, reissue_rule rule = reissue_rule::if_address_changes) {
     get<done>(alice, send_tickets{first, buyer_contact{email}, email, "clerk", rule});
     return all<tickets_requested>().back().is_reissue;

@@ -245,7 +245,7 @@ class Operator(ContractCase):
         made = self.node.admin("POST", "/keys", {"name": "box-office", "role": "viewer"})
         self.assertEqual(self.node.client(made["key"]).get("/admin/v1/cluster").status, 200)
         listed = self.node.admin("GET", "/keys")
-        self.assertIn({"name": "box-office", "role": "viewer"}, listed["keys"])
+        self.assertIn(("box-office", "viewer"), [(key["name"], key["role"]) for key in listed["keys"]])
         self.assertNotIn(made["key"], str(listed))
         self.node.admin("DELETE", "/keys/box-office")
         wait_for(lambda: self.node.client(made["key"]).get("/admin/v1/cluster").status == 401, 5, "the key is gone")

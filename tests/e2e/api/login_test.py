@@ -235,7 +235,7 @@ class OnOneNode(Case):
             return sorted(Person(self.site).holdings(token))
         wait_for(lambda: dates(series=["season"]) == ["date-1", "date-2"], 10, "both are listed", 0.5)
         self.assertEqual(dates(events=["date-1"]), ["date-1"])
-        self.node.admin("POST", f"/reservations/{booked['reservationId']}/mail", {"email": "right@example.org"})  # it went to the user id
+        self.node.admin("POST", f"/reservations/{booked['reservationId']}/mail", {"email": "fixed@example.org"})  # it went to the user id
         repeated = self.node.client(self.node.key).post("/admin/v1/events/date-2/reservations", sale, key="sale-of-day-2-0000").json
         self.assertEqual([self.node.client().get(f"/api/v1/reservations/{booked['reservationId']}/tickets", answer["ticketsUrl"].rpartition("/")[2]).status
                           for answer in (booked, repeated)], [401, 200])

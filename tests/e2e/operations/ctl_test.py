@@ -310,7 +310,7 @@ class NodeCommands(CtlCase):
         self.ctl("key", "create", "desk", "--role", "viewer", "-o", "desk.key")
         made = self.files / "desk.key"
         self.assertEqual(stat.S_IMODE(made.stat().st_mode), 0o600)
-        self.assertIn({"name": "desk", "role": "viewer"}, self.ctl_json("key", "list")[0]["keys"])
+        self.assertIn(("desk", "viewer", "admin"), [(k["name"], k["role"], k.get("createdBy")) for k in self.ctl_json("key", "list")[0]["keys"]])
         told = [(r["what"], r["subject"], r["detail"], r["by"]) for r in self.ctl_json("cluster", "audit")[0]["records"]]
         self.assertIn(("key added", "desk", "viewer", "admin"), told)
         self.apply("guarded")

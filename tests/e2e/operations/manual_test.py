@@ -3,12 +3,10 @@
 Every page of docs/tutorials and docs/how-to gets a test, which runs all its blocks in order (see pages.py). If they need something
 first, add a method named after the page, such as `waiting_lists`. It prepares that, and may run blocks itself in between.
 """
-import base64
 import http.server
 import json
 import re
 import shutil
-import subprocess
 import sys
 import threading
 import unittest
@@ -131,19 +129,10 @@ class Tutorials(readme_test.BesideToolsRun):
         self.page.run("Set up")
         public_key = shell.run("openssl genpkey -algorithm ED25519 -out portal.pem && openssl pkey -in portal.pem -pubout")[1]
         event = self.page.example("Set up", 1).replace("id: registration", "id: portal").replace("opensAt: 2030-08-12T10:00, ", "")
-        event = re.sub(r"(?m)^identityProvider:\n(  .*\n)+", lambda _: f"identityKey: {json.dumps(public_key)}\n", event)
+        event = re.sub(r"(?m)^identityProvider:.*\n", lambda _: f"identityKey: {json.dumps(public_key)}\n", event)
         (self.data / "registration.yaml").write_text(re.sub(r"(?m)^(raffle|preQueueSeconds):.*\n", "", event))
         status, output = shell.run("sluicectl event apply -f var/registration.yaml")
         self.assertEqual(status, "0", output)
-
-        def encoded(data):
-            return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
-        claims = encoded(b'{"alg":"EdDSA"}') + "." + encoded(b'{"sub":"ann","exp":4000000000}')
-        (shell.folder / "claims").write_text(claims)
-        signature = subprocess.check_output(["openssl", "pkeyutl", "-sign", "-rawin", "-inkey", "portal.pem", "-in", "claims"],
-                                            cwd=shell.folder)
-        self.page.run("Set up", {"ID_TOKEN": f"{claims}.{encoded(signature)}", "https://YOUR-NODE": f"http://127.0.0.1:{self.port}",
-                                 "registration": "portal"})
 
 
 class Accepting(http.server.BaseHTTPRequestHandler):
@@ -314,6 +303,10 @@ class HowTo(Case):
         paid = json.loads(self.sh("sluicectl --json reservation create concert --items A-5-1 --payment cash"))["reservationId"]
         self.page.run("Cash refunds", {"RESERVATION": paid})
 
+    def my_bookings(self):
+        self.node.put_event(definition("registration", identity="keyed"))
+        self.page.values["CALLER_KEY"] = api_key(self.sh("sluicectl key create portal --role caller"))
+
     def reports(self):
         self.book("B-A-1")
         self.node.put_event(definition("autumn", areas=[{"id": "maths-101", "category": "seat", "capacity": 9}]))
@@ -340,6 +333,11 @@ class HowTo(Case):
         self.page.run("Refund", {"RESERVATION": reservation})
         self.restore(backup)
         self.page.values |= {"KEY": api_key(self.sh("sluicectl key create shop --role caller")), "…": reservation}
+
+    def login(self):
+        self.node.stop()
+        self.node.options += ("--public-url", url_of(self.node), "--login", f"campus,issuer=http://localhost:{free_port()},client-id=sluice")
+        self.node.start()
 
     def gate(self):
         self.page.values |= {"3000": free_port(), "8000": free_port(), "--role gate": f"--role gate --nodes 127.0.0.1:{self.node.port}"}

@@ -13,9 +13,16 @@ void rebooking_checker::fail(const entry_stamp& at, event_number event, const re
   fail_at(run_, "rebookings", at, event, "the rebooking to " + to_text(id) + " " + what);
 }
 
+void rebooking_checker::on(const entry_stamp&, event_number, const domain::items_held& f) {
+  const auto* asked = asked_.hold(f.hold);
+  if (f.purpose == domain::hold_purpose::booking && asked != nullptr && asked->replaces && asked->replaces->by.empty())
+    booked_late_.insert(f.hold);
+}
+
 void rebooking_checker::on(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
   const auto* asked = asked_.hold(f.hold);
-  if (f.state != domain::reservation_state::confirmed || asked == nullptr || !asked->replaces)
+  if (f.state != domain::reservation_state::confirmed || asked == nullptr || !asked->replaces ||
+      booked_late_.contains(f.hold))
     return;
   auto has_cancelled_area = [&f](const naive_rules& rules) {
     return std::ranges::any_of(items_in(f.parts), [&rules](const item& i) {

@@ -5,6 +5,8 @@
 #include "sim/checkers/check_money.hpp"
 #include "sim/sales/sale_model.hpp"
 
+#include <set>
+
 namespace sluice::simulation {
 
 class rebooking_checker {
@@ -13,6 +15,7 @@ public:
                     const money_checker& money)
       : run_{run}, asked_{asked}, lines_{lines}, model_{model}, money_{money} {}
 
+  void on(const entry_stamp& at, event_number event, const domain::items_held& f);
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
@@ -42,6 +45,7 @@ private:
   const sale_model& model_;
   const money_checker& money_;
   std::map<reservation_id, saga> all_; // by the new booking
+  std::set<hold_id> booked_late_;      // a rebooking ends with its hold, so these replace nothing
 };
 
 } // namespace sluice::simulation
