@@ -21,7 +21,7 @@ def purchases_per_second(node):
     bench = node.bench("journey", "--free", "--connections", 256, "--warm-up", 2, "--seconds", SECONDS - 3, "--json", "-")
     out, errors = bench.communicate()
     assert bench.returncode == 0, errors
-    return json.loads(out)["perSecond"]
+    return json.loads(out)["figures"]["journeysPerSecond"]
 
 
 def measure(node, crowd, options):
@@ -32,6 +32,10 @@ def measure(node, crowd, options):
                               admission={"maxActiveUsers": options.people}))
     begin(f"book {options.people}")
     print(f"{options.people} people have booked in {json.loads(crowd.stdout.readline())['seconds']:.0f} s", flush=True)
+    before = node.cpu_seconds()
+    begin(f"visit {options.people * SECONDS // 60} {options.people / 60}")
+    crowd.stdout.readline()
+    print(f"a sign-in with its list of bookings takes {(node.cpu_seconds() - before) * 60_000 / options.people / SECONDS:.2f} ms of the node's CPU time")
     ratios = []
     for _ in range(options.rounds):
         alone = purchases_per_second(node)

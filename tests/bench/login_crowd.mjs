@@ -52,7 +52,7 @@ async function signIn(user) {
 async function book(user) {
   const { admissionToken } = await call('POST', '/events/term/queue', { ...(await signIn(user)), Prefer: 'wait=10' }, { claim: true });
   const items = ['a', 'b', 'c', 'd', 'e', 'f'].map((area) => ({ area, quantity: 1 }));
-  await call('POST', '/events/term/purchases', { Authorization: `Bearer ${admissionToken}`, 'Idempotency-Key': `purchase-of-${user}`, Prefer: 'wait=10' }, { items, payment: { method: 'free' } });
+  await call('POST', '/events/term/reservations', { Authorization: `Bearer ${admissionToken}`, 'Idempotency-Key': `purchase-of-${user}`, Prefer: 'wait=10' }, { items, payment: { method: 'free' } });
 }
 
 async function visit(user) {

@@ -7,6 +7,8 @@
 #include <map>
 #include <optional>
 
+#include <poll.h>
+
 namespace sluice::net {
 
 class curl_loop;
@@ -17,7 +19,7 @@ public:
   using time_point = std::chrono::steady_clock::time_point;
 
   struct socket_wait {
-    curl_waitfd socket;
+    pollfd socket;
     time_point deadline;
   };
 
@@ -45,27 +47,35 @@ private:
   std::uint64_t group_;
 };
 
-/// Only `wake` is thread-safe.
+/// Uses libcurl's socket interface, so a step does not work on transfers that only wait. Only `wake` is thread-safe.
 class curl_loop {
 public:
   explicit curl_loop(std::size_t connections_kept = 1);
-
-  ~curl_loop() { drop_all(); }
+  ~curl_loop();
+  curl_loop(const curl_loop&) = delete;
+  curl_loop& operator=(const curl_loop&) = delete;
 
   void start(std::unique_ptr<curl_task> task);
-  /// Waits up to `wait` for activity, then advances all tasks.
+  /// Waits up to `wait` for activity, then advances the tasks that are ready.
   void step(std::chrono::milliseconds wait);
   void cancel(std::uint64_t group);
   /// Removes all tasks without telling them.
   void drop_all();
 
-  void wake() { curl_multi_wakeup(multi_.get()); }
+  void wake() const;
 
   const std::map<CURL*, std::unique_ptr<curl_task>>& tasks() const { return tasks_; }
 
 private:
-  void remove(CURL* handle);
+  static int on_socket_change(CURL*, curl_socket_t socket, int what, void* self, void*);
+  static int on_timer_change(CURLM*, long milliseconds, void* self);
 
+  void remove(CURL* handle);
+  void advance_transfers();
+
+  int epoll_;                                  // negative if the process has no descriptor left; transfers then fail
+  int wake_;                                   // an eventfd
+  std::optional<curl_task::time_point> timer_; // libcurl's next timeout
   std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi_{nullptr, curl_multi_cleanup};
   std::map<CURL*, std::unique_ptr<curl_task>> tasks_;
 };

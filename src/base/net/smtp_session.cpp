@@ -85,8 +85,7 @@ public:
     if (socket_ == CURL_SOCKET_BAD)
       return std::nullopt;
     bool writes = transaction_ && !transaction_->output().empty();
-    return socket_wait{{socket_, static_cast<short>(CURL_WAIT_POLLIN | (writes ? CURL_WAIT_POLLOUT : 0)), 0},
-                       deadline_};
+    return socket_wait{{socket_, static_cast<short>(POLLIN | (writes ? POLLOUT : 0)), 0}, deadline_};
   }
 
   bool on_socket(curl_loop& loop) override {

@@ -4,7 +4,7 @@ namespace sluice::node {
 
 login_service::login_service(const config& settings) {
   constexpr std::size_t calls_max = 2'000;
-  constexpr std::size_t connections_kept = 64;
+  constexpr std::size_t connections_kept = 256;
   if (settings.logins.empty())
     return;
   http_.emplace(calls_max, connections_kept);
