@@ -140,6 +140,8 @@ constexpr std::uint32_t rebooking_level = 6;
 constexpr std::uint32_t login_level = 6;
 /// A booking's link and codes can be replaced, and so can the secret that signs them.
 constexpr std::uint32_t reissue_level = 6;
+/// Large catalogues, fractions of credits, weekly slots with dates, and buyer groups that have credits or that staff grant.
+constexpr std::uint32_t catalogue_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

@@ -28,4 +28,13 @@ TEST_CASE("claim groups: a claim matches as text, number, flag, list or path", "
   CHECK_FALSE(matches("", "4"));
 }
 
+TEST_CASE("claim groups: a group with several claims needs all of them", "[http][user_token]") {
+  const std::vector<domain::buyer_group_definition> groups{
+      {"g", {}, {}, {}, {}, {{"dept", {"CS", "EE"}}, {"year", {"4"}}}}, {"by-staff"}};
+  auto groups_of = [&](const char* claims) { return auth::groups_by_claims(*json::parse_json(claims), groups); };
+  CHECK(groups_of(R"({"dept":"EE","year":4})") == std::vector<std::string>{"g"});
+  CHECK(groups_of(R"({"dept":"EE","year":3})").empty());
+  CHECK(groups_of(R"({"year":4})").empty());
+}
+
 } // namespace claim_groups_test

@@ -416,6 +416,7 @@ class Walk(Running):
         self.send_example("/admin/v1/events/term/areas/a/cancel/preview", 200, key)
         self.send_example("/admin/v1/events/term/areas/a/cancel", 204, key)
         self.send_example("/admin/v1/events/term/messages", 409, key)
+        self.send_example("/admin/v1/events/term/group-grants", 204, key)
         self.send_example("/admin/v1/events/term/reservations", 201, key, items=[{"area": "b"}], reason="tutor")
         self.send_example("/admin/v1/events/term/reservations", 409, key, items=[{"area": "b"}])
         for path in ("reservations", "reports/sales?by=category,payment", "reports/refunds", "reports/attendees?limit=1", "reports/ledger"):

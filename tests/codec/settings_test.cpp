@@ -41,8 +41,8 @@ std::string schema_of(const setting<Owner>& s) {
       line += (line.ends_with('[') ? "\"" : ", \"") + std::string{word} + "\"";
     line += "]";
   } else {
-    line +=
-        "\"type\": \"integer\", \"minimum\": " + std::to_string(s.least) + ", \"maximum\": " + std::to_string(s.most);
+    line += s.credit_decimals != nullptr ? R"("type": "number")" : R"("type": "integer")";
+    line += ", \"minimum\": " + std::to_string(s.least) + ", \"maximum\": " + std::to_string(s.most);
   }
   // No "default": the same schema describes a change, where what is left out stays as it is.
   return line + ", \"description\": \"" + std::string{s.help} + "\"}";

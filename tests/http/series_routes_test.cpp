@@ -108,18 +108,18 @@ TEST_CASE("sale settings: a dry run warns about house seats that are held alread
   CHECK_THAT(plan("A-1-3"), !Contains("held or sold"));
 }
 
-TEST_CASE("sale settings: buyer groups keep their order, and stay once people have joined", "[http][series]") {
+TEST_CASE("sale settings: buyer groups can be reordered and removed after people have joined", "[http][series]") {
   test_node node;
   node.put_event("show", {}, R"("buyerGroups":[{"id":"a","codes":["A"]},{"id":"b","codes":["B"]}])");
   customer{node, "show", "ann"}.enter();
   node.put_event("show", {}, R"("buyerGroups":[{"id":"c","codes":["C"]},{"id":"b"},{"id":"a"}])");
   node.pass(200ms);
   auto file = node.admin("GET", "/events/show");
-  CHECK(file.text("/buyerGroups/0/id") + file.text("/buyerGroups/1/id") + file.text("/buyerGroups/2/id") == "abc");
+  CHECK(file.text("/buyerGroups/0/id") + file.text("/buyerGroups/1/id") + file.text("/buyerGroups/2/id") == "cba");
   auto renamed = file.body;
   renamed.replace(renamed.find(R"("id":"b")"), 8, R"("id":"x")");
-  CHECK_THAT(node.admin("POST", "/events/show/plan", renamed).text("/refusal/detail"), Contains("must keep \"b\""));
-  CHECK(node.send("PUT", "/admin/v1/events/show", renamed, test_node::admin_key).problem() == "409 EVENT_IN_SALE");
+  CHECK_THAT(node.admin("POST", "/events/show/plan", renamed).body, !Contains("refusal"));
+  CHECK(node.send("PUT", "/admin/v1/events/show", renamed, test_node::admin_key).status == 200);
 }
 
 } // namespace series_routes_test

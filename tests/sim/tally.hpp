@@ -254,6 +254,7 @@ enum class deed : std::uint8_t {
   reissued,
   signed_out,
   selection_saved,
+  group_granted,
   // only with disasters
   backup_restored,
   restored_to_time,
@@ -371,6 +372,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "reissued",
                                                                                           "signed_out",
                                                                                           "selection_saved",
+                                                                                          "group_granted",
                                                                                           "backup_restored",
                                                                                           "restored_to_time",
                                                                                           "backup_gap",

@@ -74,9 +74,9 @@ domain::event_definition from_json(const std::string& json, event_file::file_of 
 TEST_CASE_METHOD(event_files, "sale settings: a file is read as written", "[tools][sale_file]") {
   REQUIRE(mistakes(full).empty());
   auto d = definition(full);
-  CHECK(domain::groups_for_code(d, "CLUB-27") == 1);
+  CHECK(domain::buyer_groups_for(d, "CLUB-27") == std::vector{d.buyer_groups[0].id});
   CHECK(d.buyer_groups[1].values == std::vector<std::string>{"4", "senior"});
-  CHECK(domain::mask_of(d, d.areas[0].eligible) == 2);
+  CHECK(d.areas[0].eligible == std::vector{d.buyer_groups[1].id});
   auto price = [&d](std::size_t type, std::size_t category) {
     return domain::price_of(d.ticket_types[type], d.categories[category]).value_or(-1);
   };
@@ -106,6 +106,24 @@ TEST_CASE_METHOD(event_files, "sale settings: YAML, JSON and the log keep all of
   domain::event_definition logged;
   REQUIRE(wire::read(wire::write(d), logged));
   CHECK(logged == d);
+}
+
+TEST_CASE_METHOD(event_files, "sale settings: half credits, dates and claims survive every form",
+                 "[tools][sale_file]") {
+  auto file = with(full, "claim: year, values: [4, senior]", "claims: {year: 4, dept: [CS, EE]}, creditsPerUser: 19.5");
+  auto d = definition(with(file, "9:00-10:15", "9:00-10:15 until 2030-04-26"));
+  CHECK(std::tuple{d.credit_decimals, d.credits_per_user, d.areas[0].credits} == std::tuple{1U, 180U, 30U});
+  CHECK(d.buyer_groups[1].claims == std::vector<domain::claim_condition>{{"dept", {"CS", "EE"}}, {"year", {"4"}}});
+  CHECK(definition(ctl::write_yaml(d)) == d);
+  std::vector<json::document_error> errors;
+  CHECK(from_json(event_file::write_event_file(d), event_file::file_of::people, errors) == d);
+  std::string changed;
+  for (const auto& change : domain::difference(definition(full), d))
+    changed += change.pointer.substr(change.pointer.rfind('/')) + "=" + change.after + " ";
+  CHECK(changed == "/slots=Mon 09:00-10:15 until 2030-04-26, Wed 09:00-10:15 until 2030-04-26 /claim= /dept=CS, EE "
+                   "/year=4 /creditsPerUser=19.5 /values= ");
+  CHECK(domain::doubts_about_rule_change(d, definition(full), {1, {{"lab", 1}}}).empty());
+  CHECK_THAT(mistakes(with(file, "claims:", "claim: a, values: b, claims:")), Contains("cannot be combined"));
 }
 
 TEST_CASE_METHOD(event_files, "sale settings: a viewer's copy has no codes, and cannot be applied",
@@ -152,7 +170,7 @@ TEST_CASE_METHOD(event_files, "sale settings: a mistake has its line, cause and 
       {"quota: 50", "price: 100", "e.yaml:12 /ticketTypes/1/prices", "cannot be combined"},
       {", Circle: 9.00", "", "e.yaml:16 /categories/1/ticketTypes", "add a price"},
       {"groups: [labs]", "groups: [seminars]", "e.yaml:25 /areas/0/groups/0", "add it there"},
-      {"credits: 3", "credits: 1.5", "e.yaml:25 /areas/0/credits", "double"},
+      {"credits: 3", "credits: 1.125", "e.yaml:25 /areas/0/credits", "two decimals"},
       {"9:00-10:15", "1:00-2:15", "e.yaml:25 /areas/0/slots", "am or pm"},
       {"limitPerUser: 4", "limitPerUser: 0", "e.yaml:15 /categories/0/limitPerUser", "leave it out"},
       {"claim: year, ", "", "e.yaml:9 /buyerGroups/1/values", "need a `claim`"},

@@ -41,7 +41,7 @@ std::string areas_in(const std::string& csv, const area_rules& rules = {}) {
   const auto& d = made.definition;
   for (const auto& area : d.areas)
     text += area.id + " " + area.name + " " + std::to_string(area.capacity) + " at " +
-            std::to_string(d.categories.at(area.category).price) + area_rule_summary(area) + "\n";
+            std::to_string(d.categories.at(area.category).price) + area_rule_summary(d, area) + "\n";
   for (const auto& group : d.groups)
     text += "group " + group.name + " " + std::to_string(group.limit_per_user) + "\n";
   return text;
@@ -109,7 +109,7 @@ TEST_CASE("import-areas: an unclear line is an error with its number", "[tools][
   const std::pair<const char*, const char*> cases[] = {
       {"B,,3,", "has no capacity"},
       {"B,12/30,3,", "not a whole number"},
-      {"B,30,1.5,", "double all"},
+      {"B,30,1 to 4,", "--credits first"},
       {"B,30,3,월1-3", "class period"},
       {"B,30,3,MW 1:00-2:15", "am or pm"},
       {"a,31,3,", "repeats 'a' from line 2"},

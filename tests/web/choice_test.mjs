@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { entriesOf, sizeName, typesFor } from '../../src/api/web/buyer/purchase/catalogue.js';
 import { Choice } from '../../src/api/web/buyer/purchase/choice.js';
-import { brokenRule, overlap } from '../../src/api/web/buyer/purchase/rules.js';
+import { brokenRule, creditCap, creditsOf, overlap } from '../../src/api/web/buyer/purchase/rules.js';
 import { matcher, searchable } from '../../src/api/web/buyer/purchase/search.js';
 import { seeded } from './world.mjs';
 
@@ -53,6 +53,24 @@ test('eligibility is left to the node until the buyer groups are known', () => {
 test("the event's limit counts earlier bookings, but leaves a party's further order to the node", () => {
   const kind = (booked, chosen) => brokenRule(event, { booked: Array(booked).fill(seat('x')), chosen: Array(chosen).fill(seat('y')) }, seat('z'))?.rule.kind;
   assert.deepEqual([kind(2, 1), kind(2, 2), kind(4, 3), kind(4, 4)], [undefined, 'event', undefined, 'event']);
+});
+
+test('slots with dates overlap only on a day that both have', () => {
+  const [slot] = monday(540, 600);
+  const clashes = (a, b) => overlap({ ...slot, ...a }, { ...slot, ...b }) && overlap({ ...slot, ...b }, { ...slot, ...a });
+  assert.ok(clashes({ lastDate: '2030-03-04' }, { firstDate: '2030-03-04' }));
+  assert.ok(clashes({ lastDate: '2030-03-04' }, { date: '2030-02-25' }));
+  assert.ok(!clashes({ lastDate: '2030-03-10' }, { firstDate: '2030-03-05' }), 'the common days have no Monday');
+  assert.ok(!clashes({ firstDate: '2030-03-05' }, { date: '2030-03-04' }));
+  const night = { weekday: 6, from: 1380, until: 1440 + 570 };
+  assert.ok(clashes({ ...night, lastDate: '2030-03-03' }, { firstDate: '2030-03-04' }));
+  assert.ok(!clashes({ ...night, lastDate: '2030-03-02' }, { firstDate: '2030-03-04' }));
+});
+
+test('fractions of credits add up exactly, against the highest cap of the groups', () => {
+  const term = { creditsPerUser: 18, areas: [{ id: 'a', credits: 0.1 }], buyerGroups: [{ id: 'low', creditsPerUser: 15 }, { id: 'high', creditsPerUser: 19.5 }, { id: 'other' }] };
+  assert.equal(creditsOf(term, [{ area: 'a', quantity: 3 }]), 0.3);
+  assert.deepEqual([['other'], ['other', 'low'], ['low', 'high'], undefined].map((groups) => creditCap(term, groups)), [18, 15, 19.5, 0]);
 });
 
 test('slots overlap if they share a minute', () => {

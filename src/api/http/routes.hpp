@@ -27,6 +27,7 @@ std::vector<route> seat_routes();
 std::vector<route> box_office_routes();
 std::vector<route> table_routes();
 std::vector<route> message_routes();
+std::vector<route> group_routes();
 std::vector<route> report_routes();
 std::vector<route> analytics_routes();
 std::vector<route> customer_routes();

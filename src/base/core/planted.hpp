@@ -83,9 +83,11 @@ enum class planted : std::uint8_t {
   replaces_if_cancelled, // the old seats are returned although the new date is cancelled
   replaces_before_paid,  // the old seats are returned when the payment begins
   // logins and reissues
-  drops_sign_out_early, // a sign-out is forgotten while its login could still be used
-  reissue_readmits,     // a reissued ticket loses its check-in
-  mails_replaced_link,  // a record after a reissue has the old link
+  drops_sign_out_early,  // a sign-out is forgotten while its login could still be used
+  reissue_readmits,      // a reissued ticket loses its check-in
+  mails_replaced_link,   // a record after a reissue has the old link
+  ignores_group_credits, // the event's `creditsPerUser` applies to everybody
+  revoked_group_stays,   // a group that staff take back still counts
   // exchanges and waiting lists
   exchange_keeps_old,   // the old items of an exchange never go back on sale
   exchange_refunds_all, // an exchange refunds the whole price of the old items
@@ -245,6 +247,7 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(preview_takes_stock), SLUICE_PLANTED(ignores_preview), SLUICE_PLANTED(overrides_unasked),
     SLUICE_PLANTED(restocks_written_off), SLUICE_PLANTED(replaces_if_cancelled), SLUICE_PLANTED(replaces_before_paid),
     SLUICE_PLANTED(drops_sign_out_early), SLUICE_PLANTED(reissue_readmits), SLUICE_PLANTED(mails_replaced_link),
+    SLUICE_PLANTED(ignores_group_credits), SLUICE_PLANTED(revoked_group_stays),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),

@@ -81,6 +81,8 @@ void curl_loop::step(std::chrono::milliseconds wait) {
     }
   if (timer_)
     end_by(*timer_);
+  if (tasks_.size() > waiting.size())
+    end_by(next_sweep_);
   sockets.insert(sockets.end(), {{epoll_, POLLIN, 0}, {wake_, POLLIN, 0}});
   ::poll(sockets.data(), sockets.size(), static_cast<int>(wait.count()));
   if (eventfd_t ignored = 0; sockets.back().revents != 0)
@@ -90,6 +92,21 @@ void curl_loop::step(std::chrono::milliseconds wait) {
     if (auto [task, deadline] = waiting[i]; (sockets[i].revents != 0 || now >= deadline) && !task->on_socket(*this))
       remove(task->handle());
   advance_transfers();
+}
+
+/// After a host's address has failed, libcurl 7.88 can wait with neither a socket nor a timer before it tries the next one.
+void curl_loop::sweep() {
+  constexpr std::chrono::milliseconds interval{100};
+  auto now = std::chrono::steady_clock::now();
+  if (now < next_sweep_)
+    return;
+  next_sweep_ = now + interval;
+  int count = 0;
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored                                                                                         \
+    "-Wdeprecated-declarations" // nothing else advances all transfers and reports their sockets
+  curl_multi_socket_all(multi_.get(), &count);
+#pragma GCC diagnostic pop
 }
 
 void curl_loop::advance_transfers() {
@@ -107,6 +124,7 @@ void curl_loop::advance_transfers() {
     timer_.reset();
     curl_multi_socket_action(multi_.get(), CURL_SOCKET_TIMEOUT, 0, &count);
   }
+  sweep();
   while (const auto* message = curl_multi_info_read(multi_.get(), &count)) {
     auto* handle = message->easy_handle;
     if (!tasks_.at(handle)->on_transfer_end(*this, message->data.result))

@@ -72,10 +72,12 @@ private:
 
   void remove(CURL* handle);
   void advance_transfers();
+  void sweep();
 
   int epoll_;                                  // negative if the process has no descriptor left; transfers then fail
   int wake_;                                   // an eventfd
   std::optional<curl_task::time_point> timer_; // libcurl's next timeout
+  curl_task::time_point next_sweep_;
   std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi_{nullptr, curl_multi_cleanup};
   std::map<CURL*, std::unique_ptr<curl_task>> tasks_;
 };

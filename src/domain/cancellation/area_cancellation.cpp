@@ -37,12 +37,14 @@ bool area_cancellation::accept(event_context& ctx, const cancel_area& c, const i
 }
 
 std::string area_cancellation::why_not_reopen(const placed_event& placed, const define_event& c) const {
-  if (walk_)
+  if (walk_) {
+    auto wished = index_by_id(c.definition.areas);
     for (const auto& area : walk_->areas) {
       const auto& id = placed.blocks[area.block.value - 1].id;
-      if (const auto* wished = find_by_id(c.definition.areas, id); wished == nullptr || !wished->cancelled)
+      if (auto found = wished.find(id); found == wished.end() || !found->second->cancelled)
         return "area '" + id + "' is cancelled and its buyers are being refunded; give it `cancelled: true`";
     }
+  }
   return c.force ? std::string{} : reopened_area(placed.definition, c.definition);
 }
 

@@ -434,6 +434,7 @@ struct event_definition {
   tax_rule tax;
   std::string tax_name; // empty: VAT
   booking_fee fee;
+  std::uint32_t credit_decimals = 0; // see credits.hpp
 
   /// The organiser's site or identity provider says who a user is.
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
@@ -539,6 +540,7 @@ inline constexpr setting<event_definition> event_table[] = {
     number<&event_definition::credits_per_user>(
         first_sale_setting, "creditsPerUser", 0, 1'000'000,
         "maximum sum of the `credits` of the areas that one user has, held and booked together; 0 means no limit")
+        .in_credits(&event_definition::credit_decimals)
         .since(sale_settings_level)
         .omitted_by_default(),
     number<&event_definition::offer_seconds>(32, "offerSeconds", 10, 604'800,
@@ -577,7 +579,7 @@ void event_definition::fields(auto& m, auto& f) {
   f(80, m.buyer_groups)(81, m.ticket_types)(82, m.groups)(83, m.off_sale)(84, m.focal_point);
   f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
   f(240, m.shapes).unless(organiser_details{}, 241, m.seller).unless(tax_rule{}, 242, m.tax)(243, m.tax_name);
-  f.unless(booking_fee{}, 244, m.fee);
+  f.unless(booking_fee{}, 244, m.fee)(245, m.credit_decimals);
 }
 
 /// By lane, that of everybody without a code first.
@@ -607,7 +609,7 @@ std::string ticket_text(std::string_view section, std::string_view block, std::s
                         std::string_view number);
 
 constexpr std::size_t seats_max = 200'000;
-constexpr std::size_t blocks_max = 2'000;
+constexpr std::size_t blocks_max = 10'000;
 constexpr std::size_t block_seats_max = 20'000;
 /// Ids are remembered for as long as the event lives.
 constexpr std::size_t seats_ever = 1'000'000;

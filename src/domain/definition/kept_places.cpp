@@ -3,6 +3,7 @@
 #include "base/core/planted.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace sluice::domain {
 
@@ -27,12 +28,17 @@ std::optional<error> keep_sold_names(const placed_event& before, placed_event& m
     else if (was->name != area.name && !contains(area.sold_as, was->name))
       area.sold_as.push_back(was->name);
   }
+  std::multimap<std::string_view, const placed_block*> by_sold_name; // equal ones in the order of the blocks
+  for (const auto& area : made.blocks)
+    if (area.area && !area.retired)
+      for (const auto& name : area.sold_as)
+        by_sold_name.emplace(name, &area);
   for (const auto& area : made.blocks) {
     const auto* was = known(before, area.number);
     if (!area.area || area.retired || (was != nullptr && !was->retired && was->name == area.name))
       continue;
-    for (const auto& other : made.blocks)
-      if (other.area && other.number != area.number && !other.retired && contains(other.sold_as, area.name))
+    for (auto [at, end] = by_sold_name.equal_range(area.name); at != end; ++at)
+      if (const auto& other = *at->second; other.number != area.number)
         return error{errc::event_in_sale, "'" + area.id + "' cannot be called '" + area.name + "': places of '" +
                                               other.id + "' are held or sold under that name"};
   }

@@ -1,6 +1,7 @@
 #include "domain/definition/kept_seats.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/definition/lookups.hpp"
 
 #include <algorithm>
 #include <set>
@@ -372,11 +373,11 @@ std::string describe_conflicts(const placed_event& placed) {
     if (block.kept > 0)
       said.push_back(std::to_string(block.kept) + " places of '" + block.id +
                      "' stay with their owners beyond what the file has");
+  auto blocks = index_by_id(placed.blocks);
   for (const auto& area : placed.definition.areas)
-    for (const auto& block : placed.blocks)
-      if (block.area && !block.retired && block.id == area.id && block.capacity < area.capacity)
-        said.push_back("'" + area.id + "' sells " + std::to_string(area.capacity - block.capacity) +
-                       " places fewer, as it may be the same room");
+    if (auto found = blocks.find(area.id); found != blocks.end() && found->second->capacity < area.capacity)
+      said.push_back("'" + area.id + "' sells " + std::to_string(area.capacity - found->second->capacity) +
+                     " places fewer, as it may be the same room");
   std::string text;
   for (const auto& sentence : said)
     text += (text.empty() ? "" : "; ") + sentence;

@@ -29,7 +29,8 @@ bool uses_routed_holds(const event_definition& d) {
   auto group_has_rules = [](const area_group_definition& g) { return g.limit_per_user != 0; };
   return !d.ticket_types.empty() || d.credits_per_user != 0 || has_waiting_lists(d) || has_tax_or_fee(d) ||
          std::ranges::any_of(d.categories, category_has_rules) || std::ranges::any_of(d.areas, area_has_rules) ||
-         std::ranges::any_of(d.groups, group_has_rules);
+         std::ranges::any_of(d.groups, group_has_rules) ||
+         std::ranges::any_of(d.buyer_groups, [](const auto& group) { return group.credits_per_user != 0; });
 }
 
 std::uint32_t sale_settings_level_of(const event_definition& d) {
@@ -73,28 +74,27 @@ std::int64_t with_fee(const event_definition& d, std::int64_t price) {
   return price > 0 ? price + d.fee.amount : 0;
 }
 
-buyer_group_mask mask_of(const event_definition& d, std::span<const std::string> groups) {
-  buyer_group_mask mask = 0;
-  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
-    if (std::ranges::find(groups, d.buyer_groups[i].id) != groups.end())
-      mask |= 1U << i;
-  return mask;
+bool needs_catalogue_level(const event_definition& d) {
+  constexpr std::size_t earlier_blocks_max = 2'000; // also of groups of areas
+  constexpr std::size_t earlier_buyer_groups_max = 32;
+  auto blocks = d.areas.size();
+  for (const auto& section : d.sections)
+    blocks += section.blocks.size();
+  auto is_new_group = [](const buyer_group_definition& g) { return !g.claims.empty() || g.credits_per_user != 0; };
+  auto is_new_area = [](const area_definition& a) { return std::ranges::any_of(a.slots, &time_slot::has_date_range); };
+  return blocks > earlier_blocks_max || d.groups.size() > earlier_blocks_max ||
+         d.buyer_groups.size() > earlier_buyer_groups_max || d.credit_decimals != 0 ||
+         std::ranges::any_of(d.buyer_groups, is_new_group) || std::ranges::any_of(d.areas, is_new_area);
 }
 
-std::vector<std::string> buyer_group_ids(const event_definition& d, buyer_group_mask mask) {
+std::vector<std::string> buyer_groups_for(const event_definition& d, std::string_view code,
+                                          std::span<const std::string> named) {
   std::vector<std::string> ids;
-  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
-    if ((mask >> i & 1U) != 0)
-      ids.push_back(d.buyer_groups[i].id);
+  for (const auto& group : d.buyer_groups)
+    if (std::ranges::find(named, group.id) != named.end() ||
+        (!code.empty() && std::find(group.codes.begin(), group.codes.end(), code) != group.codes.end()))
+      ids.push_back(group.id);
   return ids;
-}
-
-buyer_group_mask groups_for_code(const event_definition& d, std::string_view code) {
-  buyer_group_mask mask = 0;
-  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), buyer_groups_max); ++i)
-    if (const auto& codes = d.buyer_groups[i].codes; std::find(codes.begin(), codes.end(), code) != codes.end())
-      mask |= 1U << i;
-  return mask;
 }
 
 std::optional<std::int64_t> price_of(const ticket_type_definition& type, const category_definition& category) {

@@ -5,6 +5,7 @@
 #include "domain/definition/event_definition.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -18,6 +19,15 @@ template <class Item>
 const Item* find_by_id(const std::vector<Item>& items, std::string_view id) {
   auto found = std::find_if(items.begin(), items.end(), [id](const Item& item) { return item.id == id; });
   return found == items.end() ? nullptr : &*found;
+}
+
+/// By id. The items must outlive it.
+template <class Item>
+std::map<std::string_view, const Item*> index_by_id(const std::vector<Item>& items) {
+  std::map<std::string_view, const Item*> index;
+  for (const auto& item : items)
+    index.emplace(item.id, &item);
+  return index;
 }
 
 /// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists, a cancelled area,
@@ -41,14 +51,12 @@ price_breakdown breakdown_in(const event_definition& definition, const category_
 /// What a buyer pays for a ticket that has this price in the event file.
 std::int64_t with_fee(const event_definition& definition, std::int64_t price);
 
-/// The bits of these buyer groups. Unknown ids are ignored.
-buyer_group_mask mask_of(const event_definition& definition, std::span<const std::string> groups);
+/// Whether it exceeds the bounds of earlier levels, or has a setting that needs `catalogue_level`.
+bool needs_catalogue_level(const event_definition& definition);
 
-/// The ids of the buyer groups in the mask, in file order.
-std::vector<std::string> buyer_group_ids(const event_definition& definition, buyer_group_mask mask);
-
-/// The buyer groups that an access code, in capitals, makes its holder a member of.
-buyer_group_mask groups_for_code(const event_definition& definition, std::string_view code);
+/// The ids of the buyer groups that are `named`, or that have this access code, which is in capitals. In file order.
+std::vector<std::string> buyer_groups_for(const event_definition& definition, std::string_view code,
+                                          std::span<const std::string> named = {});
 
 /// What the type costs in the category. Empty if the type is not sold there. A category in which no type is sold is sold
 /// without a type, at its own price.

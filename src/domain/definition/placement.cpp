@@ -205,12 +205,14 @@ bool is_at(const listed_seat& listed, const placed_block& block, const placed_se
 
 /// Some area has fewer places, another name, or is gone; or it had been so when its places were somebody's.
 bool takes_places(const placed_event& before, const event_definition& next) {
+  auto areas = index_by_id(next.areas);
   return std::any_of(before.blocks.begin(), before.blocks.end(), [&](const placed_block& block) {
     bool is_odd = block.kept > 0 || !block.sold_as.empty();
     if (!block.area || block.retired)
       return is_odd;
-    auto found = std::find_if(next.areas.begin(), next.areas.end(), [&](const auto& a) { return a.id == block.id; });
-    return is_odd || found == next.areas.end() || found->capacity < block.capacity || found->name != block.name;
+    auto found = areas.find(block.id);
+    return is_odd || found == areas.end() || found->second->capacity < block.capacity ||
+           found->second->name != block.name;
   });
 }
 

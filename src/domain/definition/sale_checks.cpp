@@ -12,6 +12,9 @@ namespace {
 
 constexpr std::uint32_t rule_limit_max = 10'000;
 constexpr std::size_t claim_values_max = 1'000;
+constexpr std::uint32_t days_max = 2'932'896; // 9999-12-31
+constexpr std::size_t claims_max = 8;
+constexpr std::uint32_t credits_per_user_max = 1'000'000;
 
 /// The ids of one list of the event, to which other settings refer.
 class known_ids {
@@ -52,6 +55,7 @@ public:
     check_list(d_.ticket_types, "/ticketTypes", ticket_types_max);
     check_list(d_.groups, "/groups", area_groups_max);
     check_list(d_.off_sale, "/offSale", off_sale_groups_max);
+    c_.range("/creditsPerUser", d_.credit_decimals, 0, credit_decimals_max);
     check_buyer_groups();
     for (std::size_t i = 0; i < d_.ticket_types.size(); ++i)
       check_ticket_type(d_.ticket_types[i], pointer_to("/ticketTypes", i));
@@ -90,6 +94,8 @@ private:
       codes += group.codes.size();
       for (const auto& code : group.codes)
         c_.text(here + "/codes", code, 64, false);
+      c_.range(here + "/creditsPerUser", group.credits_per_user, 0, credits_per_user_max);
+      check_claims(group, here);
       c_.text(here + "/claim", group.claim, 200);
       for (const auto& value : group.values)
         c_.text(here + "/values", value, 200, false);
@@ -102,6 +108,24 @@ private:
     }
     if (codes > codes_max)
       c_.fail("/buyerGroups", "have more than " + std::to_string(codes_max) + " access codes");
+  }
+
+  void check_claims(const buyer_group_definition& group, const std::string& here) {
+    if (group.claims.empty())
+      return;
+    if (!group.claim.empty())
+      c_.fail(here + "/claims", "cannot be combined with `claim`: move that claim and its values here");
+    else if (d_.identity != identity_mode::signed_)
+      c_.fail(here + "/claims", "need `identity: signed`, since claims come from the signed token; or use `codes`");
+    if (group.claims.size() > claims_max)
+      c_.fail(here + "/claims", "must have at most " + std::to_string(claims_max) + " entries");
+    for (const auto& [claim, values] : group.claims) {
+      c_.text(here + "/claims", claim, 200, false);
+      for (const auto& value : values)
+        c_.text(here + "/claims", value, 200, false);
+      if (values.empty() || values.size() > claim_values_max)
+        c_.fail(here + "/claims", "must each list 1 to 1000 values, such as {department: [CS, EE], year: 4}");
+    }
   }
 
   void check_ticket_type(const ticket_type_definition& type, const std::string& here) {
@@ -130,7 +154,8 @@ private:
 
   void check_area(const area_definition& area, const std::string& here) {
     c_.range(here + "/limitPerUser", area.limit_per_user, 0, rule_limit_max);
-    c_.range(here + "/credits", area.credits, 0, 10'000);
+    c_.range(here + "/credits",
+             (area.credits + credit_units(d_.credit_decimals) - 1ULL) / credit_units(d_.credit_decimals), 0, 10'000);
     c_.text(here + "/description", area.description, 2'000);
     buyer_groups_.check_all(here + "/eligible", area.eligible, c_);
     groups_.check_all(here + "/groups", area.groups, c_);
@@ -142,6 +167,11 @@ private:
       if (slot.minutes == 0 || slot.minutes > time_slot::day_minutes ||
           (!slot.dated && slot.start >= time_slot::week_minutes))
         c_.fail(here + "/slots", "must each last between a minute and a day");
+      else if (auto [first, last] = slot.starts();
+               first > last ||
+               (slot.has_date_range() && (slot.dated || std::max(slot.first_day, slot.last_day) > days_max)))
+        c_.fail(here + "/slots",
+                "can have a range of dates only if they are weekly, and it must include their weekday");
   }
 
   void check_seats() {
@@ -175,8 +205,8 @@ void keep_buyer_group_order(const event_definition& before, event_definition& af
                    [&](const auto& a, const auto& b) { return position(a) < position(b); });
 }
 
-std::string buyer_group_conflict(const event_definition& before, const event_definition& after) {
-  for (std::size_t i = 0; i < before.buyer_groups.size(); ++i)
+std::string buyer_group_conflict(const event_definition& before, const event_definition& after, std::uint32_t level) {
+  for (std::size_t i = 0; level < catalogue_level && i < before.buyer_groups.size(); ++i)
     if (i >= after.buyer_groups.size() || after.buyer_groups[i].id != before.buyer_groups[i].id)
       return "/buyerGroups must keep \"" + before.buyer_groups[i].id +
              "\" once people have joined: remove its codes and claim instead, so that it gets no new members";

@@ -20,11 +20,11 @@ void add_doubts_about_sale_settings(const event_definition& definition, std::vec
 /// The part of `difference` that is about these settings: adds each one that is set, by pointer.
 void flatten_sale_settings(const event_definition& definition, std::map<std::string, std::string>& flat);
 
-/// Puts the buyer groups that `before` has too into its order, and new ones behind them, so that each keeps its bit.
+/// Puts the buyer groups that `before` has too into its order, and new ones behind them.
 void keep_buyer_group_order(const event_definition& before, event_definition& after);
 
-/// Why `after` would give the groups of buyers who have joined another meaning. Empty if it would not.
-std::string buyer_group_conflict(const event_definition& before, const event_definition& after);
+/// Below `catalogue_level`, an edit can only append buyer groups once somebody has joined. Empty if `after` is allowed.
+std::string buyer_group_conflict(const event_definition& before, const event_definition& after, std::uint32_t level);
 
 /// Places that are held or sold.
 struct taken_places {

@@ -36,7 +36,12 @@ void flatten_rules(const auto& item, const std::string& here, flat_settings& fla
   put_if_true(flat, here + "/waitingList", item.waiting_list);
 }
 
-void flatten_buyer_group(const buyer_group_definition& group, flat_settings& flat) {
+void put_credits(const event_definition& d, flat_settings& flat, const std::string& pointer, std::uint32_t credits) {
+  if (credits != 0)
+    flat[pointer] = credits_text(credits, d.credit_decimals);
+}
+
+void flatten_buyer_group(const event_definition& d, const buyer_group_definition& group, flat_settings& flat) {
   auto here = "/buyerGroups/" + group.id;
   flat[here + "/name"] = group.name;
   if (!group.codes.empty())
@@ -44,6 +49,9 @@ void flatten_buyer_group(const buyer_group_definition& group, flat_settings& fla
         std::to_string(group.codes.size()) + " (" + hex_of(sha256(comma_list(group.codes))).substr(0, 8) + ")";
   put_if_set(flat, here + "/claim", group.claim);
   put_if_set(flat, here + "/values", comma_list(group.values));
+  for (const auto& [claim, values] : group.claims)
+    put_if_set(flat, here + "/claims/" + claim, comma_list(values));
+  put_credits(d, flat, here + "/creditsPerUser", group.credits_per_user);
 }
 
 void flatten_ticket_types(const event_definition& d, flat_settings& flat) {
@@ -63,7 +71,7 @@ void flatten_ticket_types(const event_definition& d, flat_settings& flat) {
   put_if_set(flat, "/ticketTypes", comma_list(order));
 }
 
-void flatten_area(const area_definition& area, flat_settings& flat) {
+void flatten_area(const event_definition& d, const area_definition& area, flat_settings& flat) {
   auto here = "/areas/" + area.id;
   flatten_rules(area, here, flat);
   std::vector<std::string> slots;
@@ -72,7 +80,7 @@ void flatten_area(const area_definition& area, flat_settings& flat) {
     slots.push_back(text_of(slot));
   put_if_set(flat, here + "/slots", comma_list(slots));
   put_if_set(flat, here + "/groups", comma_list(area.groups));
-  put_if_set(flat, here + "/credits", area.credits);
+  put_credits(d, flat, here + "/credits", area.credits);
   put_if_set(flat, here + "/description", area.description);
   put_if_true(flat, here + "/cancelled", area.cancelled);
 }
@@ -94,7 +102,7 @@ void flatten_sale_settings(const event_definition& d, flat_settings& flat) {
   if (d.focal_point)
     flat["/focalPoint"] = std::to_string(d.focal_point->x) + ", " + std::to_string(d.focal_point->y);
   for (const auto& group : d.buyer_groups)
-    flatten_buyer_group(group, flat);
+    flatten_buyer_group(d, group, flat);
   flatten_ticket_types(d, flat);
   for (const auto& group : d.groups) {
     flat["/groups/" + group.id + "/name"] = group.name;
@@ -109,7 +117,7 @@ void flatten_sale_settings(const event_definition& d, flat_settings& flat) {
       flat[here + "/ticketTypes"] = "[" + comma_list(category.ticket_types) + "]";
   }
   for (const auto& area : d.areas)
-    flatten_area(area, flat);
+    flatten_area(d, area, flat);
   for (const auto& section : d.sections)
     for (const auto& block : section.blocks)
       for (const auto& row : block.rows)

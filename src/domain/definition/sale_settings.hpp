@@ -12,26 +12,42 @@
 
 namespace sluice::domain {
 
-constexpr std::size_t buyer_groups_max = 32;
+constexpr std::size_t buyer_groups_max = 2'000;
 constexpr std::size_t ticket_types_max = 32;
-constexpr std::size_t area_groups_max = 2'000;
+constexpr std::size_t area_groups_max = 10'000;
 constexpr std::size_t groups_per_area_max = 16;
 constexpr std::size_t slots_per_area_max = 64;
 constexpr std::size_t off_sale_groups_max = 100;
 constexpr std::size_t series_dates_max = 400;
 
-/// Bit `i` stands for the event's buyer group `i`. Once somebody has joined, an edit can only append groups.
-using buyer_group_mask = std::uint32_t;
+/// A signed identity meets it if it has one of `values` in `claim`.
+struct claim_condition {
+  std::string claim;
+  std::vector<std::string> values = {}; // a number or boolean claim is compared as its JSON text
 
-/// Buyers who gave one of `codes` when they joined, or whose signed identity has one of `values` in `claim`.
+  static void fields(auto& m, auto& f) { f(1, m.claim)(2, m.values); }
+
+  friend bool operator==(const claim_condition&, const claim_condition&) = default;
+};
+
+/// Buyers who gave one of `codes` when they joined, whose signed identity meets all `conditions()`, or whom staff have added.
 struct buyer_group_definition {
   std::string id;
   std::string name = {};
   std::vector<std::string> codes = {}; // in capitals
   std::string claim = {};
-  std::vector<std::string> values = {}; // a number or boolean claim is compared as its JSON text
+  std::vector<std::string> values = {};
+  // Since `catalogue_level`.
+  std::vector<claim_condition> claims = {}; // instead of `claim` and `values`
+  std::uint32_t credits_per_user = 0;       // instead of the event's; 0: none of its own
 
-  static void fields(auto& m, auto& f) { f(1, m.id)(2, m.name)(3, m.codes)(4, m.claim)(5, m.values); }
+  std::vector<claim_condition> conditions() const {
+    return claim.empty() ? claims : std::vector<claim_condition>{{claim, values}};
+  }
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.id)(2, m.name)(3, m.codes)(4, m.claim)(5, m.values)(240, m.claims)(241, m.credits_per_user);
+  }
 
   friend bool operator==(const buyer_group_definition&, const buyer_group_definition&) = default;
 };

@@ -73,18 +73,25 @@ void doubt_ticket_types(const event_definition& d, std::vector<definition_error>
 
 void doubt_rules(const event_definition& d, std::vector<definition_error>& doubts) {
   for (std::size_t i = 0; i < d.buyer_groups.size(); ++i)
-    if (const auto& group = d.buyer_groups[i]; group.codes.empty() && group.claim.empty())
+    if (const auto& group = d.buyer_groups[i]; group.codes.empty() && group.conditions().empty())
       add_doubt(doubts, pointer_to("/buyerGroups", i),
-                "('" + group.id + "') gets no members: give it `codes`, or a `claim` with `values`");
+                "('" + group.id +
+                    "') gets no members unless staff add them: give it `codes`, or a `claim` with `values`");
+  std::set<std::string_view> used;
+  for (const auto& area : d.areas)
+    used.insert(area.groups.begin(), area.groups.end());
   for (std::size_t i = 0; i < d.groups.size(); ++i)
-    if (std::ranges::none_of(d.areas, [&](const auto& a) { return std::ranges::count(a.groups, d.groups[i].id) > 0; }))
+    if (!used.contains(d.groups[i].id))
       add_doubt(doubts, pointer_to("/groups", i), "has no areas: add `groups: [" + d.groups[i].id + "]` to them");
   if (d.credits_per_user == 0)
     return;
   if (std::ranges::all_of(d.areas, [](const auto& area) { return area.credits == 0; }))
     add_doubt(doubts, "/creditsPerUser", "does nothing, since no area has `credits`");
+  auto most = d.credits_per_user;
+  for (const auto& group : d.buyer_groups)
+    most = std::max(most, group.credits_per_user);
   for (std::size_t i = 0; i < d.areas.size(); ++i)
-    if (d.areas[i].credits > d.credits_per_user)
+    if (d.areas[i].credits > most)
       add_doubt(doubts, pointer_to("/areas", i) + "/credits", "is above creditsPerUser, so nobody can take this area");
 }
 
@@ -104,7 +111,7 @@ public:
       : before_{before}, after_{after}, taken_{taken} {}
 
   std::vector<definition_error> run() {
-    if (is_lowered(before_.credits_per_user, after_.credits_per_user))
+    if (is_lowered(hundredths(before_, before_.credits_per_user), hundredths(after_, after_.credits_per_user)))
       stricter("/creditsPerUser");
     for (std::size_t i = 0; i < after_.categories.size(); ++i)
       if (const auto* was = find_by_id(before_.categories, after_.categories[i].id))
@@ -123,6 +130,16 @@ private:
     const area_definition* was;
     const area_definition* is;
   };
+
+  static std::uint32_t hundredths(const event_definition& d, std::uint32_t credits) {
+    return credits * (credit_units(credit_decimals_max) / credit_units(d.credit_decimals));
+  }
+
+  template <class Item>
+  static const Item* found_in(const std::map<std::string_view, const Item*>& index, const std::string& id) {
+    auto found = index.find(id);
+    return found == index.end() ? nullptr : found->second;
+  }
 
   void stricter(std::string pointer) {
     add_doubt(doubts_, std::move(pointer),
@@ -147,7 +164,7 @@ private:
   }
 
   void compare_area(const area_definition& area, const std::string& here) {
-    const auto* was = find_by_id(before_.areas, area.id);
+    const auto* was = found_in(areas_before_, area.id);
     auto count = taken_.by_area.find(area.id);
     if (was == nullptr || count == taken_.by_area.end() || count->second == 0)
       return;
@@ -158,32 +175,40 @@ private:
     if (area.cancelled)
       return;
     compare_rules(*was, area, here);
-    if (area.credits > was->credits && after_.credits_per_user != 0)
+    if (hundredths(after_, area.credits) > hundredths(before_, was->credits) && after_.credits_per_user != 0)
       stricter(here + "/credits");
-    for (const auto& other : taken_areas_)
+    bool is_moved = area.slots != was->slots;
+    for (const auto& other : is_moved ? taken_areas_ : moved_areas_)
       if (const auto* slot = first_clash(area.slots, other.is->slots);
           slot != nullptr && first_clash(was->slots, other.was->slots) == nullptr)
         add_doubt(doubts_, here + "/slots",
                   "make '" + area.id + "' clash with '" + other.is->id + "' on " + text_of(*slot) +
                       ": buyers who have both keep both, so tell them");
     taken_areas_.push_back({was, &area});
+    if (is_moved)
+      moved_areas_.push_back({was, &area});
+    for (const auto& group : area.groups)
+      members_[group].push_back({was, &area});
   }
 
   void compare_group(const area_group_definition& group, const std::string& here) {
-    const auto* was = find_by_id(before_.groups, group.id);
+    const auto* was = found_in(groups_before_, group.id);
     bool is_lower = is_lowered(was != nullptr ? was->limit_per_user : 0, group.limit_per_user);
     auto is_affected = [&](const taken_area& area) {
-      return std::ranges::count(area.is->groups, group.id) > 0 &&
-             (is_lower || std::ranges::count(area.was->groups, group.id) == 0);
+      return is_lower || std::ranges::count(area.was->groups, group.id) == 0;
     };
-    if (group.limit_per_user != 0 && std::ranges::any_of(taken_areas_, is_affected))
+    if (group.limit_per_user != 0 && std::ranges::any_of(members_[group.id], is_affected))
       stricter(here + "/limitPerUser");
   }
 
   const event_definition& before_;
   const event_definition& after_;
   const taken_places& taken_;
+  std::map<std::string_view, const area_definition*> areas_before_ = index_by_id(before_.areas);
+  std::map<std::string_view, const area_group_definition*> groups_before_ = index_by_id(before_.groups);
   std::vector<taken_area> taken_areas_;
+  std::vector<taken_area> moved_areas_;                    // of those, the ones with other slots
+  std::map<std::string, std::vector<taken_area>> members_; // likewise, by their new groups
   std::vector<definition_error> doubts_;
 };
 

@@ -2,6 +2,8 @@
 // `sluicectl`, openapi.json and the table in docs/reference/event-file.md all follow from it.
 #pragma once
 
+#include "domain/definition/credits.hpp"
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -30,6 +32,7 @@ struct setting {
   std::uint32_t level = 1; // see feature_level.hpp
   std::uint32_t newer_from = 0;
   bool omits_usual = false;
+  std::uint32_t Owner::*credit_decimals = nullptr; // set if the value is in the units of credits.hpp
 
   /// Programs understand values from `from` up only since this feature level. A setting that older ones do not know at all
   /// has to mean today's behaviour by default.
@@ -47,6 +50,12 @@ struct setting {
     return row;
   }
 
+  constexpr setting in_credits(std::uint32_t Owner::*decimals) const {
+    auto row = *this;
+    row.credit_decimals = decimals;
+    return row;
+  }
+
   std::uint32_t level_for(std::uint32_t value) const { return value != usual() && value >= newer_from ? level : 1; }
 
   bool is_flag() const { return words.data() == flag_words; }
@@ -60,7 +69,9 @@ struct setting {
 
   std::string range() const { return range_text(least, most, words); }
 
-  std::string text_in(const Owner& o) const { return text(get(o)); }
+  std::string text_in(const Owner& o) const {
+    return credit_decimals != nullptr ? credits_text(get(o), o.*credit_decimals) : text(get(o));
+  }
 
   /// As people write it: in any case, and flags also as yes, no, on or off.
   std::optional<std::uint32_t> value_of(std::string_view word) const {

@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t slot_text_bytes_max = 4'096;
 constexpr std::uint32_t noon = 12 * 60;
 constexpr std::string_view slot_example = "write it like Mon 09:00-10:30 or 2030-03-04 13:00-15:00";
+constexpr std::string_view range_example = "write it like Mon 09:00-10:30 from 2030-03-04 until 2030-04-26";
 
 /// From Monday on, and longest first. S is left out, since it stands for Saturday or Sunday.
 constexpr std::array<std::array<std::string_view, 12>, 7> weekday_names{{
@@ -65,7 +66,7 @@ public:
 
   result<std::vector<time_slot>> run() {
     while (problem_.empty() && skip_separators())
-      if (!read_date() && !read_weekdays())
+      if (!read_date_range() && !read_date() && !read_weekdays())
         read_times();
     if (slots_.empty() || !has_times_)
       fail("has no time of day: " + std::string{slot_example});
@@ -119,7 +120,8 @@ private:
     dates_.clear();
   }
 
-  bool read_date() {
+  /// Days since 1970, or 0 after a mistake. Empty: no date is next.
+  std::optional<std::uint32_t> take_date() {
     auto before = rest_;
     auto [first, first_digits] = take_number();
     auto mark = rest_.substr(0, 1);
@@ -128,7 +130,7 @@ private:
     auto [last, last_digits] = is_marked && month_digits > 0 && take(mark) ? take_number() : decltype(take_number()){};
     if (last_digits == 0 || rest_.starts_with(':')) {
       rest_ = before;
-      return false;
+      return std::nullopt;
     }
     bool is_day_first = mark == "." && last_digits == 4;
     std::chrono::year_month_day date{std::chrono::year{static_cast<int>(is_day_first ? last : first) % 10'000},
@@ -138,10 +140,45 @@ private:
       fail("has a date whose day and month could be swapped: write it like 2030-03-04");
     else if (!date.ok() || date.year() < std::chrono::year{1970})
       fail("has a date that does not exist: correct it");
-    else {
-      begin_days();
-      dates_.push_back(static_cast<std::uint32_t>(std::chrono::sys_days{date}.time_since_epoch().count()));
+    return problem_.empty() ? static_cast<std::uint32_t>(std::chrono::sys_days{date}.time_since_epoch().count()) : 0;
+  }
+
+  /// "from DATE", "until DATE" or both, for the times since the previous range.
+  bool read_date_range() {
+    auto take_bound = [this](std::string_view word) -> std::optional<std::uint32_t> {
+      skip(" ");
+      if (!take_whole_word(word))
+        return std::nullopt;
+      skip(" ");
+      auto day = take_date();
+      if (!day)
+        fail("needs a date after `" + std::string{word} + "`: " + std::string{range_example});
+      return day.value_or(0);
+    };
+    auto first = take_bound("from");
+    auto last = take_bound("until");
+    if (!first && !last)
+      return false;
+    if (!has_times_ || ranged_ == slots_.size())
+      fail("has a range of dates that follows no time: " + std::string{range_example});
+    for (; ranged_ < slots_.size(); ++ranged_) {
+      auto& slot = slots_[ranged_];
+      slot.first_day = first.value_or(0);
+      slot.last_day = last.value_or(0);
+      if (slot.dated)
+        fail("has a range of dates for a single date: " + std::string{range_example});
+      else if (auto [earliest, latest] = slot.starts(); earliest > latest)
+        fail("has no " + day_text(slot) + " in its range of dates: correct the dates or the weekday");
     }
+    return true;
+  }
+
+  bool read_date() {
+    auto day = take_date();
+    if (!day)
+      return false;
+    begin_days();
+    dates_.push_back(*day);
     if (rest_.starts_with('t') && has_digit_at(1))
       rest_.remove_prefix(1);
     return true;
@@ -292,6 +329,7 @@ private:
   std::vector<std::uint32_t> dates_;    // days since 1970
   bool has_times_ = false;              // for these days
   std::vector<time_slot> slots_;
+  std::size_t ranged_ = 0; // slots before the latest range of dates
   std::string problem_;
 };
 

@@ -14,7 +14,7 @@ namespace {
 
 /// How `next` would harm those who have joined; empty: not at all.
 std::string harm_to_queue(const event_definition& d, const event_definition& next,
-                          const definition_review::sources& from) {
+                          const definition_review::sources& from, std::uint32_t level) {
   bool has_joins = from.room.book().last().value > 0;
   if (has_joins && !keeps_places_apart(d.identity, next.identity))
     return "/identity cannot change from " + std::string{word_of(d.identity)} + " to " +
@@ -27,7 +27,7 @@ std::string harm_to_queue(const event_definition& d, const event_definition& nex
         lane < d.lanes.size() && (lane >= next.lanes.size() || next.lanes[lane].id != d.lanes[lane].id))
       return "/lanes/" + std::to_string(lane) + " must stay \"" + d.lanes[lane].id +
              "\" while people wait in it: new lanes go behind, and its codes can change";
-  return has_joins ? buyer_group_conflict(d, next) : std::string{};
+  return has_joins ? buyer_group_conflict(d, next, level) : std::string{};
 }
 
 } // namespace
@@ -48,7 +48,8 @@ bool definition_review::accept(event_context& ctx, const sources& from, const de
       ctx.respond(event_reply{ctx.number(), current->revision, false});
       return false;
     }
-    auto why = protects_owners ? harm_to_queue(current->definition, c.definition, from) : std::string{};
+    auto why =
+        protects_owners ? harm_to_queue(current->definition, c.definition, from, ctx.now().level) : std::string{};
     if (why.empty())
       why = from.cancelled_areas.why_not_reopen(*current, c);
     if (!why.empty()) {

@@ -81,9 +81,10 @@ std::vector<block_number> cancelled_areas(const placed_event& placed) {
 }
 
 std::string reopened_area(const event_definition& before, const event_definition& next) {
+  auto wished = index_by_id(next.areas);
   for (const auto& area : before.areas)
-    if (const auto* wished = area.cancelled ? find_by_id(next.areas, area.id) : nullptr;
-        wished != nullptr && !wished->cancelled)
+    if (auto found = area.cancelled ? wished.find(area.id) : wished.end();
+        found != wished.end() && !found->second->cancelled)
       return "area '" + area.id + "' is cancelled; give it `cancelled: true`, or force the file to sell it again";
   return {};
 }

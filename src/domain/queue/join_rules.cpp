@@ -85,15 +85,13 @@ std::optional<refusal> why_not_rejoin(const waiting_room& room, ticket_number t,
 std::optional<std::uint32_t> lane_to_join(const event_definition& d, const waiting_room& room, const join& c,
                                           ticket_number live) {
   auto lane = lane_for(d, c.access_code);
-  if (lane || groups_for_code(d, c.access_code) == 0)
+  if (lane || buyer_groups_for(d, c.access_code).empty())
     return lane;
   return live ? room.apart().lane_of(live) : 0; // the code of a buyer group need not open a lane
 }
 
 std::vector<std::string> groups_granted_by(const event_definition& d, const join& c) {
-  if (d.buyer_groups.empty())
-    return {};
-  return buyer_group_ids(d, mask_of(d, c.groups) | (c.access_code.empty() ? 0 : groups_for_code(d, c.access_code)));
+  return buyer_groups_for(d, c.access_code, c.groups);
 }
 
 std::vector<std::string> groups_without_codes(const event_definition& d) {

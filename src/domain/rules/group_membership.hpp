@@ -1,32 +1,36 @@
-// The buyer groups that a user's joins have granted.
+// The buyer groups that a user has, from their joins and from staff.
 #pragma once
 
+#include "domain/rules/group_grant.hpp"
 #include "domain/rules/route_messages.hpp"
 
-#include <algorithm>
 #include <string>
 #include <vector>
 
 namespace sluice::domain {
 
+struct session_context;
+
 class group_membership {
 public:
-  const std::vector<std::string>& names() const { return names_; }
+  static constexpr std::size_t grants_max = 100;
 
-  void on(const groups_granted& t) {
-    for (const auto& group : t.revoked)
-      std::erase(names_, group);
-    for (const auto& group : t.groups)
-      if (std::find(names_.begin(), names_.end(), group) == names_.end())
-        names_.push_back(group);
-  }
+  bool empty() const { return joined_.empty() && granted_.empty(); }
 
-  static void fields(auto& m, auto& f) { f(100, m.names_); }
+  std::vector<std::string> names() const;
+
+  void on(const groups_granted& t);
+  void on(const session_context& ctx, const set_group_grant& c);
+
+  static void fields(auto& m, auto& f) { f(100, m.joined_); }
+
+  static void grant_fields(auto& m, auto& f) { f(244, m.granted_); }
 
   bool operator==(const group_membership&) const = default;
 
 private:
-  std::vector<std::string> names_;
+  std::vector<std::string> joined_;
+  std::vector<std::string> granted_; // by staff; a new queue entry does not revoke these
 };
 
 } // namespace sluice::domain

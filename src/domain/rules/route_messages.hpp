@@ -91,6 +91,7 @@ struct hold_spec {
   std::optional<booking_terms> booking = std::nullopt; // with the purpose `booking`
   std::vector<priced_part> replaces = {}; // that the buyer returns once it is booked; they count against no limit
   needed_overrides needs = {};            // set from the replies
+  std::optional<std::vector<std::string>> groups = std::nullopt; // the buyer's, as the rules were checked
 
   /// Seats and places wanted.
   std::uint64_t count() const;

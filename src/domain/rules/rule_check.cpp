@@ -1,5 +1,8 @@
 #include "domain/rules/rule_check.hpp"
 
+#include "base/core/planted.hpp"
+#include "domain/definition/credits.hpp"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -123,11 +126,12 @@ private:
   std::optional<refusal> check_credits() const {
     broken_rule rule{rule_kind::credits};
     auto credits = [](const ruled_item& item) { return item.area != nullptr ? item.count * item.area->credits : 0; };
-    if (rules_.credits == 0 || !exceeds(rules_.credits, credits, rule))
+    auto cap = is_planted(planted::ignores_group_credits) ? rules_.credits : rules_.credits_for(groups_);
+    if (cap == 0 || !exceeds(cap, credits, rule))
       return std::nullopt;
     rule.conflicts_with.reset(); // all items add up, and none is more to blame than another
-    return refused_by(errc::credits_exceeded, "at most " + std::to_string(rules_.credits) + " credits per user",
-                      std::move(rule));
+    return refused_by(errc::credits_exceeded,
+                      "at most " + credits_text(cap, rules_.credit_decimals) + " credits per user", std::move(rule));
   }
 
   /// Whether the buyer's sum of `weight` grows, and ends above the limit. If so, fills in `rule`.

@@ -4,8 +4,6 @@
 #include "domain/publications.hpp"
 
 #include <algorithm>
-#include <map>
-#include <string_view>
 
 namespace sluice::domain {
 
@@ -15,10 +13,13 @@ const std::string& name_or_id(const auto& item) {
   return item.name.empty() ? item.id : item.name;
 }
 
+const scope_rules* find_scope(const std::vector<scope_rules>& ascending, const std::string& id) {
+  auto found = std::ranges::lower_bound(ascending, id, {}, &scope_rules::id);
+  return found != ascending.end() && found->id == id ? &*found : nullptr;
+}
+
 void add_category_rules(const placed_event& placed, rule_set& rules) {
-  std::map<std::string_view, const category_definition*> defined;
-  for (const auto& category : placed.definition.categories)
-    defined.emplace(category.id, &category);
+  auto defined = index_by_id(placed.definition.categories);
   for (const auto& id : placed.categories) {
     auto& added = rules.categories.emplace_back(scope_rules{id, id});
     if (auto found = defined.find(id); found != defined.end())
@@ -27,9 +28,7 @@ void add_category_rules(const placed_event& placed, rule_set& rules) {
 }
 
 void add_area_rules(const placed_event& placed, rule_set& rules) {
-  std::map<std::string_view, const area_definition*> defined;
-  for (const auto& area : placed.definition.areas)
-    defined.emplace(area.id, &area);
+  auto defined = index_by_id(placed.definition.areas);
   for (const auto& block : placed.blocks) {
     auto found = defined.find(block.id);
     if (!block.area || found == defined.end())
@@ -55,9 +54,15 @@ const scope_rules* rule_set::category(std::uint32_t number) const {
 }
 
 const scope_rules* rule_set::group(const std::string& id) const {
-  auto found = std::lower_bound(groups.begin(), groups.end(), id,
-                                [](const scope_rules& g, const std::string& wanted) { return g.id < wanted; });
-  return found != groups.end() && found->id == id ? &*found : nullptr;
+  return find_scope(groups, id);
+}
+
+std::uint32_t rule_set::credits_for(const std::vector<std::string>& buyer_groups) const {
+  std::uint32_t highest = 0;
+  for (const auto& id : buyer_groups)
+    if (const auto* own = find_scope(buyer_credits, id))
+      highest = std::max(highest, own->limit);
+  return highest != 0 ? highest : credits;
 }
 
 const type_rules* rule_set::type(const std::string& id) const {
@@ -72,13 +77,17 @@ rule_set rules_of(const placed_event& placed) {
   for (const auto& group : d.groups)
     if (group.limit_per_user > 0)
       rules.groups.push_back({group.id, name_or_id(group), group.limit_per_user});
-  std::sort(rules.groups.begin(), rules.groups.end(),
-            [](const scope_rules& a, const scope_rules& b) { return a.id < b.id; });
+  std::ranges::sort(rules.groups, {}, &scope_rules::id);
+  for (const auto& group : d.buyer_groups)
+    if (group.credits_per_user > 0)
+      rules.buyer_credits.push_back({group.id, name_or_id(group), group.credits_per_user});
+  std::ranges::sort(rules.buyer_credits, {}, &scope_rules::id);
   for (const auto& type : d.ticket_types)
     rules.types.push_back({type.id, name_or_id(type), type.quota, type.eligible});
   add_category_rules(placed, rules);
   add_area_rules(placed, rules);
   rules.credits = d.credits_per_user;
+  rules.credit_decimals = d.credit_decimals;
   return rules;
 }
 

@@ -59,6 +59,12 @@ struct rule_set {
   std::vector<scope_rules> groups = {};     // ascending by id
   std::vector<type_rules> types = {};       // in file order
   std::uint32_t credits = 0;                // per buyer; 0: no cap
+  // Since `catalogue_level`.
+  std::vector<scope_rules> buyer_credits = {}; // the buyer groups that have a cap of their own, ascending by id
+  std::uint32_t credit_decimals = 0;
+
+  /// The highest cap that one of these buyer groups has, or else `credits`.
+  std::uint32_t credits_for(const std::vector<std::string>& buyer_groups) const;
 
   /// Each of these is null if the definition does not have it.
   const area_rules* area(block_number block) const;
@@ -66,7 +72,9 @@ struct rule_set {
   const scope_rules* group(const std::string& id) const;
   const type_rules* type(const std::string& id) const;
 
-  static void fields(auto& m, auto& f) { f(1, m.areas)(2, m.categories)(3, m.groups)(4, m.types)(5, m.credits); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.areas)(2, m.categories)(3, m.groups)(4, m.types)(5, m.credits)(240, m.buyer_credits)(241, m.credit_decimals);
+  }
 
   friend bool operator==(const rule_set&, const rule_set&) = default;
 };

@@ -58,6 +58,8 @@ void hold_placer::route(pending_hold&& hold) const {
     else
       t.pending.push_back(id);
   t.groups = groups_.names();
+  if (ctx_.now.level >= catalogue_level) // they can change before the hold is recorded
+    hold.spec.groups = t.groups;
   t.total = hold.total;
   t.is_shared = !limit_.shares().holds.empty();
   ctx_.tell_event(std::move(t));
@@ -118,7 +120,7 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
 }
 
 void hold_placer::record(const hold_spec& spec, const session_hold& h) const {
-  ctx_.record(items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, groups_.names(),
+  ctx_.record(items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, spec.groups.value_or(groups_.names()),
                          spec.terms.ignores_limits || spec.needs.which.limits, spec.replaces});
 }
 

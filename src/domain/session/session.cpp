@@ -128,6 +128,7 @@ private:
   void on(const open_visit& t) { state_.visit.open(t, ctx_.now.level); }
   void on(const member_counted& t) { state_.visit.on(t); }
   void on(const groups_granted& t) { state_.groups.on(t); }
+  void on(const set_group_grant& c) { state_.groups.on(ctx_, c); }
   void on(const share_changed& t) { state_.limit.on(t); }
   void on(const one_of<count_member, share_excess, check_served> auto& t) { state_.limit.on(ctx_, buyer_, t); }
   void on(const one_of<request_hold, extend_hold, release_hold, part_lapsed> auto& m) { holds().on(m); }

@@ -38,7 +38,7 @@ struct session_state {
 
   bool empty() const {
     return !visit && holds.empty() && reservations.empty() && keys.empty() && limit.shares().empty() &&
-           groups.names().empty() && contact.empty() && refusals.empty() && !standing.is_active() && selections.empty();
+           groups.empty() && contact.empty() && refusals.empty() && !standing.is_active() && selections.empty();
   }
 
   /// In the order of the field numbers.
@@ -60,6 +60,7 @@ struct session_state {
     standing_reporter::fields(m.standing, f);
     announcement_inbox::fields(m.announcements, f);
     f.unless(selection_limit{}, 243, m.selections);
+    group_membership::grant_fields(m.groups, f);
   }
 
   bool operator==(const session_state&) const = default;

@@ -53,6 +53,8 @@ std::optional<std::uint32_t> read_setting(json::object_reader& r, const domain::
       r.fail(row.name, "must be true or false; list what is sold in `areas`, and its prices in `ticketTypes`");
     else if (found != nullptr && !value && found->is != kind::null)
       r.fail(row.name, "must be true or false");
+  } else if (row.credit_decimals != nullptr) {
+    value = read_credits(r, row.name);
   } else if (row.words.empty()) {
     r.read(row.name, value, 0, u32_max);
   } else if (const auto* found = r.take(row.name); found != nullptr && found->is != kind::null) {
@@ -162,6 +164,8 @@ public:
     read_sale_lists(r, d_, prices_, from_, errors_, doubts_);
     prices_.add_doubts(doubts_);
     read_settings(r);
+    d_.credit_decimals = domain::credit_decimals_max;
+    domain::reduce_credit_decimals(d_);
     refuse_unexpanded(r);
     r.finish();
     return std::move(d_);

@@ -133,6 +133,19 @@ void read_type_prices(json::object_reader& r, const json::document& entry, domai
       type.prices.push_back({field.name, prices.read(each, *listed, field.name)});
 }
 
+void read_claims(json::object_reader& r, domain::buyer_group_definition& group,
+                 std::vector<json::document_error>& errors) {
+  const auto* listed = r.take("claims");
+  if (listed == nullptr || listed->is == json::document::kind::null)
+    return;
+  if (listed->fields.empty())
+    return r.fail("claims", "must give the values of at least one claim, such as {department: [CS, EE], year: 4}");
+  json::object_reader each{*listed, r.pointer_to("claims"), errors};
+  for (const auto& field : listed->fields)
+    group.claims.push_back({field.name, read_words(each, field.name)});
+  std::ranges::sort(group.claims, {}, &domain::claim_condition::claim); // the order of keys means nothing
+}
+
 void read_series_link(json::object_reader& r, domain::series_link& series, std::vector<json::document_error>& errors) {
   const auto* written = r.take("series", json::document::kind::object);
   if (written == nullptr)
@@ -143,6 +156,16 @@ void read_series_link(json::object_reader& r, domain::series_link& series, std::
 }
 
 } // namespace
+
+std::optional<std::uint32_t> read_credits(json::object_reader& r, std::string_view name) {
+  const auto* value = r.take(name);
+  if (value == nullptr || value->is == json::document::kind::null)
+    return std::nullopt;
+  auto credits = domain::credits_from(scalar_text(*value));
+  if (!credits)
+    r.fail(name, "must be a number with at most two decimals, such as 3 or 1.5");
+  return credits;
+}
 
 void read_category_rules(json::object_reader& r, domain::category_definition& category) {
   read_user_limit(r, category.limit_per_user);
@@ -162,10 +185,7 @@ void read_area_rules(json::object_reader& r, domain::area_definition& area) {
   read_text(r, "description", area.description);
   std::ranges::replace(area.description, '\n', ' '); // YAML's block texts end with one
   area.description = trimmed(area.description);
-  if (const auto* credits = r.take("credits"); credits != nullptr && credits->is == json::document::kind::real)
-    r.fail("credits", "must be a whole number: for half credits, double all `credits` and `creditsPerUser`");
-  else
-    r.read("credits", area.credits, 0, count_max);
+  area.credits = read_credits(r, "credits").value_or(0);
   for (const auto& item : items_of(r.take("slots"))) {
     auto slots = domain::slots_from(scalar_text(item));
     if (!slots)
@@ -183,6 +203,8 @@ void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_
                    group.codes = hidden_codes;
                  read_text(entry, "claim", group.claim);
                  group.values = read_words(entry, "values");
+                 read_claims(entry, group, errors);
+                 group.credits_per_user = read_credits(entry, "creditsPerUser").value_or(0);
                });
   read_entries(r, "ticketTypes", d.ticket_types, errors,
                [&](json::object_reader& entry, const json::document& written, domain::ticket_type_definition& type) {

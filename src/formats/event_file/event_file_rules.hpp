@@ -9,6 +9,9 @@ namespace sluice::event_file {
 /// Stands for the access codes of a buyer group in a file that a node wrote for a viewer.
 inline const std::vector<std::string> hidden_codes{""};
 
+/// With `credit_decimals_max`. Empty: absent, or a mistake.
+std::optional<std::uint32_t> read_credits(json::object_reader& r, std::string_view name);
+
 void read_category_rules(json::object_reader& r, domain::category_definition& category);
 void read_area_rules(json::object_reader& r, domain::area_definition& area);
 

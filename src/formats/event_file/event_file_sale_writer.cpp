@@ -70,6 +70,11 @@ void write_texts(json::json_writer& w, std::string_view name, std::span<const st
   w.end_array();
 }
 
+void write_credits(json::json_writer& w, std::string_view name, std::uint32_t credits, std::uint32_t decimals) {
+  if (credits != 0)
+    w.key(name).raw(domain::credits_text(credits, decimals));
+}
+
 void write_category_rules(json::json_writer& w, const domain::category_definition& category) {
   write_buyer_rules(w, category);
   write_texts(w, "ticketTypes", category.ticket_types);
@@ -78,11 +83,10 @@ void write_category_rules(json::json_writer& w, const domain::category_definitio
   write_tax(w, category.tax);
 }
 
-void write_area_rules(json::json_writer& w, const domain::area_definition& area) {
+void write_area_rules(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area) {
   write_buyer_rules(w, area);
   write_texts(w, "groups", area.groups);
-  if (area.credits != 0)
-    w.field("credits", area.credits);
+  write_credits(w, "credits", area.credits, d.credit_decimals);
   if (area.cancelled)
     w.field("cancelled", true);
   if (!area.description.empty())
@@ -132,6 +136,13 @@ void write_sale_lists(json::json_writer& w, const domain::event_definition& d, a
     if (!group.claim.empty())
       w.field("claim", group.claim);
     write_texts(w, "values", group.values);
+    if (!group.claims.empty()) {
+      w.key("claims").begin_object();
+      for (const auto& [claim, values] : group.claims)
+        write_texts(w, claim, values);
+      w.end_object();
+    }
+    write_credits(w, "creditsPerUser", group.credits_per_user, d.credit_decimals);
   });
   write_entries(w, "ticketTypes", d.ticket_types, [&w](const auto& type) { write_ticket_type(w, type); });
   write_area_groups(w, d);

@@ -12,9 +12,11 @@ namespace sluice::event_file {
 
 // Each writes fields of an object that is open.
 void write_texts(json::json_writer& w, std::string_view name, std::span<const std::string> texts);
+/// Nothing if `credits` is 0.
+void write_credits(json::json_writer& w, std::string_view name, std::uint32_t credits, std::uint32_t decimals);
 void write_category_rules(json::json_writer& w, const domain::category_definition& category);
 /// All but `slots`, which files and the public API write differently.
-void write_area_rules(json::json_writer& w, const domain::area_definition& area);
+void write_area_rules(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area);
 void write_area_slots(json::json_writer& w, const domain::area_definition& area);
 void write_area_groups(json::json_writer& w, const domain::event_definition& d);
 void write_series_link(json::json_writer& w, const domain::event_definition& d);

@@ -21,7 +21,7 @@ void write_settings(json::json_writer& w, const Owner& o, std::span<const domain
     if (row.is_flag())
       w.field(row.name, row.get(o) != 0);
     else if (row.words.empty())
-      w.field(row.name, row.get(o));
+      w.key(row.name).raw(row.text_in(o));
     else
       w.field(row.name, row.text_in(o));
   }
@@ -93,7 +93,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   for (const auto& area : d.areas) {
     w.begin_object().field("id", area.id).field("name", area.name);
     w.field("category", category(area.category)).field("capacity", area.capacity);
-    write_area_rules(w, area);
+    write_area_rules(w, d, area);
     write_area_slots(w, area);
     w.end_object();
   }

@@ -46,8 +46,10 @@ bool has_claim_value(const json::document& claims, std::string_view claim, const
 std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups) {
   std::vector<std::string> ids;
+  auto is_met = [&claims](const domain::claim_condition& c) { return has_claim_value(claims, c.claim, c.values); };
   for (const auto& group : groups)
-    if (has_claim_value(claims, group.claim, group.values))
+    if (group.claims.empty() ? has_claim_value(claims, group.claim, group.values)
+                             : std::ranges::all_of(group.claims, is_met))
       ids.push_back(group.id);
   return ids;
 }

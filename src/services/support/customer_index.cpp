@@ -165,6 +165,7 @@ bool customer_index::wants(std::uint32_t wire_number) const {
   case domain::items_exchanged::wire_number:
   case domain::waiting_entry_moved::wire_number:
   case domain::contact_noted::wire_number:
+  case domain::group_grant_changed::wire_number:
   case domain::tickets_requested::wire_number:
     return true;
   default:

@@ -329,6 +329,12 @@ void customer_history::tell(const domain::contact_noted& m) {
   added.name = m.name;
 }
 
+void customer_history::tell(const domain::group_grant_changed& m) {
+  auto& added = add(m.is_granted ? "group.granted" : "group.revoked");
+  added.groups = {m.group};
+  added.by = m.by;
+}
+
 void customer_history::tell(const domain::user_rescheduled& m) {
   add("event.rescheduled").until = m.change.starts_at;
 }

@@ -94,6 +94,7 @@ private:
   void tell(const domain::ticket_scanned& m);
   void tell(const domain::tickets_requested& m);
   void tell(const domain::contact_noted& m);
+  void tell(const domain::group_grant_changed& m);
   void tell(const domain::user_rescheduled& m);
 
   std::string user_;

@@ -300,7 +300,8 @@ void sale_clients::use_ticket() {
   case 0:
     return to_session(send_tickets{r.reservation, buyer_contact{"a@example.com"}, new_key()});
   case 1:
-    return to_session(set_offer_contact{{"a@example.com"}});
+    return dice_.below(2) == 0 ? to_session(set_offer_contact{{"a@example.com"}})
+                               : to_session(set_group_grant{dice_.name("g", 2), dice_.below(2) == 0});
   case 2:
     return to_session(undo_check_in{r.reservation, key, dice_.name("scan", 2), "door"});
   default:

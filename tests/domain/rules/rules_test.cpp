@@ -79,6 +79,46 @@ TEST_CASE("rules: credits add up, and slots must not overlap", "[domain][rules]"
   CHECK(clash.rule == broken_rule{rule_kind::slot, {}, "Mon 10:00-11:00", {}, area_item(3), area_item(maths)});
 }
 
+TEST_CASE("rules: the most generous cap of a buyer's groups replaces the event's", "[domain][rules]") {
+  ruled_sale g;
+  g.now.level = catalogue_level;
+  g.file.credit_decimals = 1;
+  g.file.credits_per_user = 30;
+  g.file.buyer_groups = {{"probation", "", {"LOW"}, {}, {}, {}, 15}, {"honours", "", {}, {}, {}, {}, 45}};
+  g.area_at(maths).credits = g.area_at(lab).credits = g.area_at(art).credits = 15;
+  g.apply();
+  g.enter("ann");
+  CHECK(g.is_refused("ann", {one(maths), one(lab), one(art)}).detail == "at most 3 credits per user");
+  g.enter(join{"bob", false, {}, "LOW"});
+  CHECK(g.is_refused("bob", {one(maths), one(lab)}).detail == "at most 1.5 credits per user");
+  g.get<done>(g.session_of("bob"), set_group_grant{"honours", true});
+  g.holds("bob", {one(maths), one(lab), one(art)});
+}
+
+TEST_CASE("rules: a grant precedes the first join, and lasts until it is revoked", "[domain][rules]") {
+  ruled_sale g;
+  g.now.level = catalogue_level;
+  g.file.buyer_groups = {{"permitted"}, {"other"}};
+  g.area_at(maths).eligible = {"permitted"};
+  g.apply();
+  for (int repeats = 0; repeats < 2; ++repeats)
+    g.get<done>(g.session_of("ann"), set_group_grant{"permitted", true, "office"});
+  CHECK(std::ranges::count_if(g.facts, [](const fact& f) { return std::holds_alternative<group_grant_changed>(f); }) ==
+        1);
+  g.enter("ann");
+  g.leave("ann");
+  g.file.buyer_groups = {{"new"}, {"permitted"}}; // groups may change although people have joined
+  g.apply();
+  g.enter("ann");
+  auto revoked =
+      g.run_together(g.session_of("ann"), {g.wish("ann", {one(maths)}), set_group_grant{"permitted", false}});
+  CHECK(granted(revoked) == 1);
+  auto held = std::ranges::find_if(g.facts, [](const fact& f) { return std::holds_alternative<items_held>(f); });
+  REQUIRE(held != g.facts.end());
+  CHECK(std::get<items_held>(*held).groups == std::vector<std::string>{"permitted"});
+  CHECK(g.is_refused("ann", {one(maths)}).why == errc::not_eligible);
+}
+
 TEST_CASE("rules: a hold of several items is all or nothing, and names the area that is full", "[domain][rules]") {
   ruled_sale g;
   g.area_at(lab).capacity = 1;

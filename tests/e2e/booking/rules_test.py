@@ -4,7 +4,7 @@ import json
 import subprocess
 import time
 
-from harness import Case, Customer, definition, main
+from harness import Case, Customer, definition, main, wait_for
 from readers import facts
 
 
@@ -63,6 +63,29 @@ class Rules(Case):
         self.assertEqual([f["data"]["buyerGroups"] for f in facts(self.node, type="hold.itemized")], [["year4"], []])
         self.assertEqual(facts(self.node, type="rules.defined")[0]["data"]["ticketTypes"][1], {"id": "grant", "quota": 2})
         self.assertEqual(self.assert_adds_up(self.node, "term")["rulesBroken"], 0)
+
+    def test_a_grant_gives_one_student_more_credits_also_after_a_crash(self):
+        self.node = self.make_node(name="grants").start()
+        self.addCleanup(self.node.end)
+        halves = [{"id": f"c{n}", "category": "seat", "capacity": 9, "credits": 1.5, "slots": [f"Mon 09:00-10:00 {dates}"]}
+                  for n, dates in enumerate(["until 2030-04-26", "from 2030-04-27"])]
+        self.node.put_event(definition("term", price=0, creditsPerUser=2.5, buyerGroups=[{"id": "overload", "creditsPerUser": 3}], areas=halves))
+        self.ctl("group", "grant", "term", "overload", "ann", "bob")
+        self.ctl("group", "revoke", "term", "overload", "bob")
+        self.assertIn("buyerGroups", self.node.ctl("group", "grant", "term", "overlaod", "ann").stderr)
+        self.node.kill()
+        self.node.start()
+        both = {"items": [{"area": "c0"}, {"area": "c1"}]}
+        self.assertEqual(Customer(self.node, "term", "ann").enter().try_hold(both).status, 201)
+        refused = self.assert_problem(Customer(self.node, "term", "bob").enter().try_hold(both), 422, "CREDITS_EXCEEDED")
+        self.assertEqual(refused["rule"]["limit"], 2.5)
+        self.assertEqual(self.assert_adds_up(self.node, "term")["rulesBroken"], 0)
+        self.assertIn("overload: ann", self.ctl("audit", "term"))
+        viewer = self.node.client(self.node.admin("POST", "/keys", {"name": "looker", "role": "viewer"})["key"])
+        records = viewer.get("/admin/v1/events/term/audit").json["records"]
+        self.assertEqual([r["detail"] for r in records if r["what"].startswith("group ")], ["overload"] * 3)
+        wait_for(lambda: "was removed from the buyer group overload" in self.node.ctl("customer", "history", "bob").stdout, 10, "the history has it")
+        self.assertEqual([f["data"]["userId"] for f in facts(self.node, type="group.granted")], ["ann", "bob"])
 
 
 if __name__ == "__main__":

@@ -238,6 +238,7 @@ class HowTo(Case):
 
     def ticket_types_and_rules(self):
         self.apply_concert(ticketTypes=[{"id": "adult", "name": "Adult"}])
+        self.node.put_event(definition("registration", buyerGroups=[{"id": "overload"}]))
         self.page.values["RESERVATION"] = self.book("A-1-1", "A-1-2", {"area": "floor"}).reservation_id
 
     def tickets(self):

@@ -8,10 +8,11 @@ namespace sluice::simulation {
 
 using domain::hold_purpose;
 
-group_ids item_checker::most_groups(event_number event, const std::string& user) const {
+group_ids item_checker::most_groups(const entry_stamp& at, event_number event, const std::string& user) const {
   group_ids groups;
   for (const auto& group : simulated_buyer_groups())
-    if (asked_.showed(event, user, group.id) || asked_.showed(event, user, group.codes.front()))
+    if (asked_.showed(event, user, group.id) || asked_.showed(event, user, group.codes.front()) ||
+        model_.may_have_grant(at, event, user, group.id))
       groups.push_back(group.id);
   return groups;
 }
@@ -113,11 +114,12 @@ void item_checker::check_default_types(const entry_stamp& at, event_number event
 
 void item_checker::check_rules(const entry_stamp& at, event_number event, const acquisition& a,
                                const naive_rules& rules) {
-  auto groups = most_groups(event, a.user);
+  auto groups = most_groups(at, event, a.user);
   if (a.groups && !std::ranges::all_of(*a.groups, [&groups](const auto& id) { return is_admissible({id}, groups); }))
     return fail_at(run_, "rules", at, event, a.user + " is in a buyer group without its code or claim");
   auto has = beyond(model_.items_of_user(event, a.user), a.replaces);
-  auto broken = rules.broken(has, a.took, merged(a.gave, a.replaces), a.groups.value_or(groups));
+  auto broken = rules.broken(has, a.took, merged(a.gave, a.replaces), a.groups.value_or(groups),
+                             a.groups ? known_groups::exactly : known_groups::at_most);
   if (!broken.empty())
     return fail_at(run_, "rules", at, event,
                    "hold " + to_text(a.hold) + " of " + a.user + " should have been refused with " +
@@ -167,7 +169,9 @@ void item_checker::check_refusal(const entry_stamp& at, const entity_ref& to,
     i.category = i.area ? block.category : block.seats.at(i.seat).category;
   }
   auto all = merged(beyond(model_.items_of_user(to.event, to.user), gave), took);
-  bool is_true = rules.front().broken(all, took, gave, model_.least_groups(to.event, to.user)).contains(r.why);
+  bool is_true = rules.front()
+                     .broken(all, took, gave, model_.least_groups(to.event, to.user), known_groups::at_least)
+                     .contains(r.why);
   if (const auto* type = with_id(rules.front().definition().ticket_types, r.rule->id);
       r.why == errc::ticket_type_sold_out)
     is_true = type != nullptr && type->quota && model_.count_of_type(to.event, type->id) + took.size() > *type->quota;

@@ -200,7 +200,7 @@ void seating_checker::check_none_found(const entry_stamp& at, const entity_ref& 
       bool is_limited =
           !types.empty() && std::ranges::all_of(types, [](const auto* t) { return t->quota.has_value(); });
       if (found.size() == wish.quantity && !is_limited && (wish.category.empty() || wish.category == category.id) &&
-          rules.broken(merged(has, found), found, {}, groups).empty())
+          rules.broken(merged(has, found), found, {}, groups, known_groups::at_least).empty())
         return fail_at(run_, "seating", at, to.event,
                        to.user + " is refused with " + std::string{code_of(why)} + ", although seat " +
                            rules.id_of(seat) + " and others fit");

@@ -184,7 +184,8 @@ bool waiting_list_checker::may_be_refused(event_number event, const entry& e, co
   auto types = rules.types_for(category, groups);
   std::erase_if(types, [&e](const auto* t) { return !e.wish.ticket_type.empty() && t->id != e.wish.ticket_type; });
   auto all = merged(model_.items_of_user(event, e.user), took);
-  return all.size() > rules.definition().limit_per_user || !rules.broken(all, took, {}, groups).empty() ||
+  return all.size() > rules.definition().limit_per_user ||
+         !rules.broken(all, took, {}, groups, known_groups::at_least).empty() ||
          (!types.empty() && std::ranges::all_of(types, [](const auto* t) { return t->quota.has_value(); }));
 }
 

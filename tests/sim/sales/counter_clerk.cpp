@@ -44,6 +44,7 @@ void counter_clerk::act(const domain::placed_event& plan) {
     set_places_off_sale(plan);
   } else if (choice < 20) {
     settle();
+    change_grants(plan);
   } else if (choice < 38 || known == nullptr) {
     book(plan, nullptr);
   } else if (choice < 62) {
@@ -145,6 +146,15 @@ void counter_clerk::settle() {
         send(session, domain::resolve_refund{id, owed.number, false, "paid", clerk, ++keys_made_},
              [](const outcome&) {});
   }
+}
+
+void counter_clerk::change_grants(const domain::placed_event& plan) {
+  if (run_.level() < domain::catalogue_level)
+    return;
+  for (const auto& group : plan.definition.buyer_groups)
+    for (int i = 0; i < 3; ++i)
+      send(entity_ref::of_session(plan.number, "user" + std::to_string(dice_.between(1, run_.settings.users))),
+           domain::set_group_grant{group.id, dice_.coin(), clerk}, [](const outcome&) {});
 }
 
 void counter_clerk::set_places_off_sale(const domain::placed_event& plan) {

@@ -26,6 +26,7 @@ private:
   void exchange(const known_booking& known);
   void refund(const known_booking& known);
   void settle();
+  void change_grants(const domain::placed_event& plan);
   void set_places_off_sale(const domain::placed_event& plan);
 
   template <class Command>

@@ -1,22 +1,27 @@
 #include "sim/sales/naive_rules.hpp"
 
+#include <limits>
+
 namespace sluice::simulation {
 
 namespace {
 
-/// Minute by minute. Simulated slots are short.
+/// In the weeks around the simulated dates. Simulated slots are short.
+std::set<std::uint32_t> minutes_of(const domain::time_slot& slot) {
+  constexpr std::uint32_t day = 24 * 60;
+  constexpr std::uint32_t first_monday = 4; // of 1970
+  std::set<std::uint32_t> minutes;
+  for (std::uint32_t week = 2'998; week < 3'006; ++week) {
+    auto start = slot.dated ? slot.start : (first_monday + 7 * week) * day + slot.start;
+    if (start / day >= slot.first_day && (slot.last_day == 0 || start / day <= slot.last_day))
+      for (std::uint32_t i = 0; i < slot.minutes; ++i)
+        minutes.insert(start + i);
+  }
+  return minutes;
+}
+
 bool share_a_minute(const domain::time_slot& a, const domain::time_slot& b) {
-  constexpr std::uint32_t week = 7 * 24 * 60;
-  constexpr std::uint32_t thursday = 3 * 24 * 60; // of 1970-01-01
-  bool are_dated = a.dated && b.dated;
-  auto minute = [&](const domain::time_slot& s, std::uint32_t i) {
-    return are_dated ? s.start + i : (s.start + i + (s.dated ? thursday : 0)) % week;
-  };
-  for (std::uint32_t i = 0; i < a.minutes; ++i)
-    for (std::uint32_t k = 0; k < b.minutes; ++k)
-      if (minute(a, i) == minute(b, k))
-        return true;
-  return false;
+  return std::ranges::any_of(minutes_of(a), [other = minutes_of(b)](auto minute) { return other.contains(minute); });
 }
 
 } // namespace
@@ -92,8 +97,19 @@ bool naive_rules::clashes(const item& taken, const items& all) const {
   return false;
 }
 
-std::set<errc> naive_rules::broken(const items& all, const items& took, const items& gave,
-                                   const group_ids& groups) const {
+std::uint32_t naive_rules::credit_cap(const group_ids& groups, known_groups known) const {
+  constexpr auto none = std::numeric_limits<std::uint32_t>::max();
+  std::set<std::uint32_t> caps;
+  for (const auto& group : d_.buyer_groups)
+    if (group.credits_per_user != 0 && (known != known_groups::exactly || is_admissible({group.id}, groups)))
+      caps.insert(group.credits_per_user);
+  if (caps.empty() || known != known_groups::exactly)
+    caps.insert(d_.credits_per_user == 0 ? none : d_.credits_per_user);
+  return known == known_groups::at_least ? *caps.begin() : *caps.rbegin();
+}
+
+std::set<errc> naive_rules::broken(const items& all, const items& took, const items& gave, const group_ids& groups,
+                                   known_groups known) const {
   std::set<errc> found;
   auto check = [&](errc why, std::uint32_t limit, auto weight) {
     auto sum = [&](const items& list) {
@@ -115,7 +131,7 @@ std::set<errc> naive_rules::broken(const items& all, const items& took, const it
   for (const auto& limited : d_.groups)
     check(errc::limit_per_user, limited.limit_per_user,
           [&](const item&, area_pointer a) { return a != nullptr && std::ranges::count(a->groups, limited.id) > 0; });
-  check(errc::credits_exceeded, d_.credits_per_user,
+  check(errc::credits_exceeded, credit_cap(groups, known),
         [](const item&, area_pointer a) { return a == nullptr ? 0 : a->credits; });
   for (const auto& i : took) {
     const auto* area = area_of(i);

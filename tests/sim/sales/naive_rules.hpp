@@ -20,6 +20,9 @@ const Element* with_id(const std::vector<Element>& all, const std::string& id) {
   return found == all.end() ? nullptr : &*found;
 }
 
+/// How a list relates to the buyer's groups. A further group can raise or lower the cap on credits.
+enum class known_groups : std::uint8_t { exactly, at_least, at_most };
+
 bool is_admissible(const group_ids& eligible, const group_ids& groups);
 
 /// A view of one definition. `names` only translates block numbers and seat indexes, and may be older.
@@ -49,9 +52,12 @@ public:
 
   /// The refusals that fit a buyer who takes `took`, gives `gave`, and then has `all`. Without the event's own limit, and
   /// without quotas. A limit is broken only by what adds to it.
-  std::set<errc> broken(const items& all, const items& took, const items& gave, const group_ids& groups) const;
+  std::set<errc> broken(const items& all, const items& took, const items& gave, const group_ids& groups,
+                        known_groups known) const;
 
 private:
+  /// The lowest possible one for `at_least`, and the highest for `at_most`.
+  std::uint32_t credit_cap(const group_ids& groups, known_groups known) const;
   /// Whose limit it counts against: a seat stays in the category in which it was sold.
   const domain::category_definition* category_of(const item& i) const;
   bool clashes(const item& taken, const items& all) const;

@@ -5,6 +5,8 @@
 
 namespace sluice::simulation {
 
+constexpr std::uint32_t a_monday = 4 * domain::time_slot::day_minutes + 3'000 * domain::time_slot::week_minutes;
+
 const std::vector<domain::buyer_group_definition>& simulated_buyer_groups() {
   static const std::vector<domain::buyer_group_definition> groups{{"members", "Members", {"CLUB"}},
                                                                   {"year4", "Fourth year", {"SENIOR"}}};
@@ -58,6 +60,26 @@ void sale_definitions::vary(domain::event_definition& d, std::uint64_t odds) {
   }
   if (run_.level() >= domain::billing_level && billing_.below(odds) == 0)
     draw_billing(d);
+  if (run_.level() >= domain::catalogue_level && billing_.below(odds) == 0)
+    draw_catalogue(d);
+}
+
+void sale_definitions::draw_catalogue(domain::event_definition& d) {
+  d.credit_decimals = static_cast<std::uint32_t>(billing_.below(2));
+  for (auto& group : d.buyer_groups)
+    group.credits_per_user = billing_.coin() ? static_cast<std::uint32_t>(billing_.between(1, 7)) : 0;
+  // Around the dates of `draw_timetable`. Each range has every weekday.
+  auto some_day = [this](std::int64_t from, std::int64_t to) {
+    return billing_.coin()
+               ? static_cast<std::uint32_t>(a_monday / domain::time_slot::day_minutes + billing_.between(from, to))
+               : 0;
+  };
+  for (auto& area : d.areas)
+    for (auto& slot : area.slots)
+      if (!slot.dated) {
+        slot.first_day = some_day(6, 15);
+        slot.last_day = slot.first_day == 0 ? some_day(5, 14) : 0;
+      }
 }
 
 void sale_definitions::draw_billing(domain::event_definition& d) {
@@ -141,7 +163,6 @@ void sale_definitions::draw_limits(domain::event_definition& d) {
 /// Around the midnight at which the week ends.
 void sale_definitions::draw_timetable(domain::event_definition& d) {
   using domain::time_slot;
-  constexpr std::uint32_t a_monday = 4 * time_slot::day_minutes + 3'000 * time_slot::week_minutes;
   d.credits_per_user = dice_.coin() ? between(2, 6) : 0;
   for (auto& area : d.areas) {
     area.credits = between(0, 3);

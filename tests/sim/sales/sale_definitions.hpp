@@ -30,6 +30,7 @@ private:
   void draw_eligibility(domain::event_definition& d);
   void draw_waiting_lists(domain::event_definition& d);
   void draw_seats(domain::event_definition& d);
+  void draw_catalogue(domain::event_definition& d);
   void draw_billing(domain::event_definition& d);
   void move_event(domain::event_definition& d);
   std::vector<std::string> some_groups(const domain::event_definition& d);

@@ -34,6 +34,13 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::use
     buyers[member].was_in_party = buyers[f.user].was_in_party = true;
 }
 
+void sale_model::on(const entry_stamp& at, event_number event, const domain::group_grant_changed& f) {
+  auto& b = sales_[event].buyers[f.user];
+  b.grants[f.group] = f.is_granted ? std::nullopt : std::optional{at.index};
+  b.changed_at = at.index;
+  run_.counts[deed::group_granted] += f.is_granted ? 1 : 0;
+}
+
 void sale_model::on(const entry_stamp& at, event_number event, const domain::stock_moved& f) {
   auto& s = sales_[event];
   s.stock_moved_at = at.index;
@@ -235,7 +242,18 @@ items sale_model::items_of_hold(const hold_id& hold) const {
 }
 
 group_ids sale_model::least_groups(event_number event, const std::string& user) const {
-  return buyer_of(event, user).groups;
+  auto groups = buyer_of(event, user).groups;
+  for (const auto& [group, revoked_at] : buyer_of(event, user).grants)
+    if (!revoked_at)
+      groups.push_back(group);
+  return groups;
+}
+
+bool sale_model::may_have_grant(const entry_stamp& at, event_number event, const std::string& user,
+                                const std::string& group) const {
+  const auto& b = buyer_of(event, user);
+  auto found = b.grants.find(group);
+  return found != b.grants.end() && found->second.value_or(at.index) == at.index;
 }
 
 bool sale_model::was_in_party(event_number event, const std::string& user) const {

@@ -44,6 +44,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::event_changed& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void on(const entry_stamp& at, event_number event, const domain::user_joined& f);
+  void on(const entry_stamp& at, event_number event, const domain::group_grant_changed& f);
   void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::items_held& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
@@ -76,6 +77,9 @@ public:
   items items_of_hold(const hold_id& hold) const;
   /// The user is certainly in these; a later join with a live queue entry may have added more.
   group_ids least_groups(event_number event, const std::string& user) const;
+  /// Whether staff had granted it at any point of this entry.
+  bool may_have_grant(const entry_stamp& at, event_number event, const std::string& user,
+                      const std::string& group) const;
   bool was_in_party(event_number event, const std::string& user) const;
 
 private:
@@ -90,6 +94,7 @@ private:
     bool was_in_party = false;
     log_index changed_at = 0;
     log_index assigned_at = 0;
+    std::map<std::string, std::optional<log_index>> grants; // by group: when it was revoked
   };
 
   struct sale {

@@ -60,6 +60,8 @@ constexpr code_words history_sentences[] = {
     {"checkin.admitted", "checked in: {items}"},
     {"checkin.undone", "a check-in was undone: {items}"},
     {"contact.noted", "contact details were saved: {contact}"},
+    {"group.granted", "was added to the buyer group {group}"},
+    {"group.revoked", "was removed from the buyer group {group}"},
     {"waitlist.joined", "joined the waiting list for {list}"},
     {"waitlist.skipped", "was passed over on the waiting list for {list}"},
     {"waitlist.offered", "was offered {items} until {until}"},
@@ -106,6 +108,8 @@ std::string history_value(const json::document& entry, std::string_view name, co
     return money(number_in(entry, name), text_in(entry, "currency"));
   if (name == "list")
     return entry.find("waitingList") != nullptr ? text_in(*entry.find("waitingList"), "name") : "";
+  if (name == "group")
+    return list_in(entry, "buyerGroups").empty() ? "" : list_in(entry, "buyerGroups").front().text;
   if (name == "contact") {
     auto person = text_in(entry, "name");
     auto email = text_in(entry, "email");

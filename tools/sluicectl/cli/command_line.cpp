@@ -8,6 +8,7 @@
 #include "sluicectl/bookings/booking_command.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/erase_commands.hpp"
+#include "sluicectl/bookings/group_commands.hpp"
 #include "sluicectl/bookings/message_command.hpp"
 #include "sluicectl/bookings/refund_options.hpp"
 #include "sluicectl/bookings/report_command.hpp"
@@ -184,6 +185,40 @@ void add_seat_import_options(CLI::App* plan, arguments& a) {
       ->group(""); // hidden: only released scripts use it
 }
 
+void add_area_format_options(CLI::App* plan, area_format_options& format) {
+  auto* catalogue = plan->add_flag("--catalogue", format.is_catalogue,
+                                   "Read a course catalogue: also professors, rooms, departments, dates and cancelled "
+                                   "sections; eligibility is shown as text");
+  plan->add_option("--periods", format.periods_file, "Table of class periods, with lines such as 1,09:00,09:50")
+      ->needs(catalogue)
+      ->type_name("FILE");
+  plan->add_flag("--skip-unclear-times", format.skips_unclear_times,
+                 "Show times that cannot be read in the description; they clash with nothing")
+      ->needs(catalogue);
+  plan->add_option("--section-in-code", format.section_in_code,
+                   "The code ends with the section: its last N characters, or what follows this separator")
+      ->type_name("N|SEPARATOR");
+  plan->add_option("--credits", format.credits, "Which number counts in credits such as '1 to 4' or '4/3'")
+      ->check(CLI::IsMember({"first", "last"}))
+      ->type_name("WORD");
+  plan->add_option("--default-capacity", format.default_capacity, "Capacity of areas that have none")
+      ->check(CLI::Range(0U, 10'000'000U))
+      ->type_name("N");
+  plan->add_option("--date-order", format.date_order, "Order of month, day and year in dates such as 3/4/2030")
+      ->check(CLI::IsMember({"mdy", "dmy"}))
+      ->type_name("WORD");
+  plan->add_flag("--unpaired", format.is_unpaired,
+                 "Give every day of a line all its times (default: the n-th days get the n-th time)");
+  auto add_list = [plan](const char* option, std::vector<std::string>& values, const char* form, const char* what) {
+    plan->add_option(option, values, what)->allow_extra_args(false)->type_name(form);
+  };
+  add_list("--term", format.terms, "NAME=FIRST..LAST",
+           "Dates of a term or part of term: 'A=2030-03-04..2030-04-26'; repeatable");
+  add_list("--only", format.only, "HEADING=VALUE", "Import only the lines with this value: 'Term=Fall'; repeatable");
+  add_list("--replace", format.replacements, "ROLE:OLD=NEW",
+           "Read a cell with this text as another: 'days:S=Sat', 'status:X=cancelled'; repeatable");
+}
+
 void add_area_import_options(CLI::App* plan, arguments& a) {
   auto& rules = a.plan.rules;
   plan->add_option("--limit-per-user", rules.limit_per_user,
@@ -196,6 +231,7 @@ void add_area_import_options(CLI::App* plan, arguments& a) {
       ->check(CLI::Range(0U, 10'000U))
       ->type_name("N");
   plan->add_flag("--waiting-list", rules.waiting_list, "Give every area a waiting list, unless the table says no");
+  add_area_format_options(plan, rules.format);
 }
 
 void add_import(CLI::App& event, arguments& a, const std::string& word, const std::string& what,
@@ -746,6 +782,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   add_report_command(app, a.common, a.run, is_id);
   add_ticket_commands(app, a.common, a.run, is_id);
   add_message_command(app, a.common, a.run, is_id);
+  add_group_commands(app, a.common, a.run, is_id);
   add_customer_commands(app, a.common, a.run, is_id, is_text);
   add_erase_commands(app, a.common, a.run, is_id, is_text);
   add_seat_commands(app, a.common, a.run, is_id);

@@ -1,6 +1,7 @@
 #include "sluicectl/events/earlier_event.hpp"
 
 #include "base/core/text/percent_encoding.hpp"
+#include "domain/definition/credits.hpp"
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
@@ -75,9 +76,12 @@ domain::event_definition with_settings_of(const domain::event_definition& earlie
       keep_category(earlier, d, area.category);
     return d;
   }
+  domain::set_credit_decimals(d, domain::credit_decimals_max);
+  domain::set_credit_decimals(imported, domain::credit_decimals_max);
   d.areas = std::move(imported.areas);
   d.groups = std::move(imported.groups);
   d.buyer_groups = std::move(imported.buyer_groups);
+  domain::reduce_credit_decimals(d);
   for (auto& section : d.sections)
     for (auto& block : section.blocks)
       for (auto& row : block.rows)

@@ -4,6 +4,7 @@
 #include "sluicectl/cli/output.hpp"
 
 #include <array>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -36,13 +37,15 @@ std::string ticket_type_line(const domain::event_definition& d, const domain::ti
          (type.quota ? "; at most " + grouped(*type.quota) + " in all" : "") + only_for(type.eligible);
 }
 
-std::string buyer_group_line(const domain::buyer_group_definition& group) {
+std::string buyer_group_line(const domain::event_definition& d, const domain::buyer_group_definition& group) {
   std::string members;
   if (!group.codes.empty())
     members = std::to_string(group.codes.size()) + (group.codes.size() == 1 ? " access code" : " access codes");
-  if (!group.claim.empty())
-    members += (members.empty() ? "the claim " : ", or the claim ") + group.claim + " with " + short_list(group.values);
-  return "buyer group " + group.name + ": " + (members.empty() ? "no members" : members);
+  for (const char* link = members.empty() ? "" : ", or "; const auto& [claim, values] : group.conditions())
+    members += std::exchange(link, " and ") + ("the claim " + claim + " with " + short_list(values));
+  auto credits = domain::credits_text(group.credits_per_user, d.credit_decimals);
+  return "buyer group " + group.name + ": " + (members.empty() ? "no members" : members) +
+         (group.credits_per_user != 0 ? "; at most " + credits + " credits" : "");
 }
 
 void add_seat_lines(const domain::event_definition& d, std::vector<std::string>& lines) {
@@ -69,8 +72,11 @@ std::vector<std::string> rule_summary(const domain::event_definition& d) {
   lines.reserve(d.ticket_types.size() + d.buyer_groups.size());
   for (const auto& type : d.ticket_types)
     lines.push_back(ticket_type_line(d, type));
-  for (const auto& group : d.buyer_groups)
-    lines.push_back(buyer_group_line(group));
+  constexpr std::size_t groups_shown = 32;
+  for (std::size_t i = 0; i < std::min(d.buyer_groups.size(), groups_shown); ++i)
+    lines.push_back(buyer_group_line(d, d.buyer_groups[i]));
+  if (d.buyer_groups.size() > groups_shown)
+    lines.push_back("and " + std::to_string(d.buyer_groups.size() - groups_shown) + " more buyer groups");
   for (const auto& category : d.categories)
     if (auto rules = buyer_rules(category); !rules.empty())
       lines.push_back("category " + category.name + ":" + rules.substr(1));
@@ -81,8 +87,8 @@ std::vector<std::string> rule_summary(const domain::event_definition& d) {
   if (!groups.empty())
     lines.push_back("limits per user in groups of areas: " + short_list(groups));
   if (d.credits_per_user != 0)
-    lines.push_back("a user can have at most " + std::to_string(d.credits_per_user) + " credits and " +
-                    std::to_string(d.limit_per_user) + " places");
+    lines.push_back("a user can have at most " + domain::credits_text(d.credits_per_user, d.credit_decimals) +
+                    " credits and " + std::to_string(d.limit_per_user) + " places");
   if (domain::has_waiting_lists(d))
     lines.push_back("an offer from a waiting list stands for " + grouped(d.offer_seconds) + " s");
   add_seat_lines(d, lines);
@@ -94,13 +100,14 @@ std::vector<std::string> rule_summary(const domain::event_definition& d) {
   return lines;
 }
 
-std::string area_rule_summary(const domain::area_definition& area) {
+std::string area_rule_summary(const domain::event_definition& d, const domain::area_definition& area) {
   std::vector<std::string> slots;
   slots.reserve(area.slots.size());
   for (const auto& slot : area.slots)
     slots.push_back(text_of(slot));
   return (area.cancelled ? "; cancelled" : "") + (slots.empty() ? std::string{} : "; " + short_list(slots)) +
-         (area.credits != 0 ? "; credits: " + std::to_string(area.credits) : "") + buyer_rules(area);
+         (area.credits != 0 ? "; credits: " + domain::credits_text(area.credits, d.credit_decimals) : "") +
+         buyer_rules(area);
 }
 
 } // namespace sluice::ctl

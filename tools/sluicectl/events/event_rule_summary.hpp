@@ -12,6 +12,6 @@ namespace sluice::ctl {
 std::vector<std::string> rule_summary(const domain::event_definition& definition);
 
 /// An area's credits, times and rules, each after "; ". Empty if it has none.
-std::string area_rule_summary(const domain::area_definition& area);
+std::string area_rule_summary(const domain::event_definition& d, const domain::area_definition& area);
 
 } // namespace sluice::ctl

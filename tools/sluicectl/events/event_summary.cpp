@@ -103,7 +103,7 @@ std::string summary_of(const domain::event_definition& d) {
   for (const auto& area : d.areas) {
     places.at(area.category) += area.capacity;
     parts.push_back((area.name.empty() ? area.id : area.name) + ": " + count_text(area.capacity, " place", " places") +
-                    area_rule_summary(area));
+                    area_rule_summary(d, area));
   }
   for (std::size_t i = 0; i < d.categories.size() && i < parts_shown; ++i)
     line(d.categories[i].name + ", " + money(d.categories[i].price, d.currency) +

@@ -37,6 +37,8 @@ std::string scalar(const std::string& text) {
 /// A value in YAML's flow style, on one line.
 std::string flow(const json::document& value) {
   using value_kind = json::document::kind;
+  if (value.is == value_kind::real)
+    return value.text;
   if (value.is != value_kind::array && value.is != value_kind::object)
     return value.is == value_kind::string ? scalar(value.text) : json::canonical_json(value);
   std::string text;
@@ -234,9 +236,9 @@ private:
     if (!d_.areas.empty())
       line(0, "areas:");
     for (const auto& area : d_.areas) {
-      auto rules = flow_entries([&area](auto& w) {
+      auto rules = flow_entries([&](auto& w) {
         event_file::write_area_slots(w, area);
-        event_file::write_area_rules(w, area);
+        event_file::write_area_rules(w, d_, area);
       });
       line(1, "- {id: " + scalar(area.id) + name_beside(area.id, area.name) + ", category: " + category(area.category) +
                   ", capacity: " + std::to_string(area.capacity) + after_commas(rules) + "}");

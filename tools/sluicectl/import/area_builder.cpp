@@ -1,5 +1,6 @@
 #include "sluicectl/import/area_builder.hpp"
 
+#include "domain/definition/credits.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "sluicectl/import/ids.hpp"
@@ -67,12 +68,15 @@ public:
   imported_event run() {
     d_ = described_event(options_, {});
     d_.buyer_groups = earlier_.buyer_groups;
-    d_.identity = earlier_.identity; // its claims are valid only with these
+    d_.credit_decimals = earlier_.credit_decimals;
+    domain::set_credit_decimals(d_, domain::credit_decimals_max); // the unit of the list
+    d_.identity = earlier_.identity;                              // its claims are valid only with these
     d_.identity_key = earlier_.identity_key;
     d_.provider = earlier_.provider;
     assign_all_ids();
     for (const auto& listed : list_.areas)
       add_area(listed);
+    domain::reduce_credit_decimals(d_);
     for (const auto& [name, price] : options_.prices)
       if (std::ranges::none_of(d_.categories, [&n = name](const auto& c) { return c.name == n || c.id == n; }))
         made_.errors.push_back(
@@ -172,7 +176,7 @@ private:
     area.description = listed.description;
     area.waiting_list =
         listed.waiting_list.value_or(rules_.waiting_list || (before != nullptr && before->waiting_list));
-    area.cancelled = before != nullptr && before->cancelled;
+    area.cancelled = listed.cancelled || (before != nullptr && before->cancelled);
     made_.kept_seats += before != nullptr ? 1 : 0;
     d_.areas.push_back(std::move(area));
   }

@@ -15,6 +15,7 @@ struct area_rules {
   std::optional<std::uint32_t> limit_per_user;
   std::optional<std::uint32_t> group_limit; // for each group that the table names; 0: none
   bool waiting_list = false;
+  area_format_options format = {}; // for reading the table
 };
 
 /// Deterministic. Areas and groups that `earlier` has too keep their ids. Its buyer groups are all kept, and the table's

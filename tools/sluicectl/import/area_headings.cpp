@@ -1,11 +1,13 @@
 #include "sluicectl/import/area_headings.hpp"
 
+#include "base/core/text/edited_text.hpp"
 #include "base/core/text/near_word.hpp"
 #include "sluicectl/import/headings.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace sluice::ctl {
 
@@ -21,7 +23,7 @@ struct area_heading_names {
 };
 
 /// In the order of `area_column`. A price is recognised as in seat lists.
-constexpr std::array<area_heading_names, 17> area_headings{{
+constexpr std::array<area_heading_names, 27> area_headings{{
     {"code",
      "code coursecode courseid classcode modulecode productcode itemcode crn sku kurscode kursnummer kursnr lvnr "
      "artikelnummer artikelnr 학수번호 과목코드 교과목코드 교과목번호 과목번호 강좌번호 상품코드 코드",
@@ -51,6 +53,40 @@ constexpr std::array<area_heading_names, 17> area_headings{{
     {"limit", "limitperuser limitperperson limitpercustomer maxperuser maxperperson maxpercustomer 구매제한", ""},
     {"waitingList", "waitinglist waitlist warteliste 대기명단", ""},
     {"description", "description beschreibung 설명", ""},
+    {"course", "", ""},
+    {"type", "", ""},
+    {"professor", "", ""},
+    {"room", "", ""},
+    {"department", "", ""},
+    {"audience", "", ""},
+    {"status", "", ""},
+    {"term", "", ""},
+    {"firstDay", "", ""},
+    {"lastDay", "", ""},
+}};
+
+/// Further headings with --catalogue. Without it their columns stay unread, so a table imports as it always has.
+constexpr std::array<area_heading_names, 16> catalogue_headings{{
+    {"code", "학정번호 강좌코드 학수번호분반 과목번호분반", "sectionname sectionid"},
+    {"name", "longtitle", "shorttitle"},
+    {"section", "sectioncode 분반번호", ""},
+    {"capacity", "maximumenrollment maximumenrolment sectioncapacity 수강제한 배정인원", ""},
+    {"credits", "이수학점 학점수", "minimumcredits mincredits 시간학점 학점시간"},
+    {"times", "요일교시 요일및교시 요일및강의시간 강의요일교시 수업교시 강의실강의시간", "period periods 교시"},
+    {"days", "daysofweek dayofweek 강의요일 수업요일", ""},
+    {"type", "component scheduletype sectiontype instructionalmethod", "type activity"},
+    {"professor",
+     "professor professors instructor instructors lecturer lecturers teacher dozent dozentin 교수 교수명 담당교수 "
+     "담당교수명 교강사 교강사명",
+     "faculty staff 강사 강사명 메인교수명"},
+    {"room", "room rooms classroom buildingandroom raum 강의실 강의실명", "location roomnumber ort 장소"},
+    {"department", "department dept fachbereich institut 개설학과 개설학과명 개설학과전공 주관학과 주관학과명",
+     "school 학과 학과명"},
+    {"status", "sectionstatus classstatus coursestatus 개설상태 폐강구분", "status 상태"},
+    {"status", cancelled_headings, ""},
+    {"term", "partofterm termpart", "term semester session 학기"},
+    {"firstDay", "startdate firstday sectionstartdate meetingstartdate 시작일 시작일자 개강일", ""},
+    {"lastDay", "enddate lastday sectionenddate meetingenddate 종료일 종료일자 종강일", ""},
 }};
 
 /// These head a column of codes beside one of names, and otherwise one of names.
@@ -60,18 +96,25 @@ constexpr std::string_view code_or_name_headings =
 using area_candidates = std::map<area_column, std::vector<std::size_t>>;
 
 /// The role of a heading, and whether it names it exactly.
-std::optional<std::pair<area_column, bool>> role_of_heading(const std::string& heading, const std::string& currency) {
+std::optional<std::pair<area_column, bool>> role_of_heading(const std::string& heading, const std::string& currency,
+                                                            bool is_catalogue) {
   auto key = heading_key(heading);
+  for (const auto& names : catalogue_headings)
+    if (is_catalogue && (is_listed(key, names.exact) || is_listed(key, names.vague)))
+      if (auto role = area_column_named(names.role))
+        return std::pair{*role, is_listed(key, names.exact)};
   for (std::size_t role = 0; role < area_headings.size(); ++role)
     if (const auto& names = area_headings.at(role); is_listed(key, names.exact) || is_listed(key, names.vague))
-      return std::pair{static_cast<area_column>(role), is_listed(key, names.exact)};
+      return std::pair{is_catalogue && names.role == "eligible" ? area_column::audience
+                                                                : static_cast<area_column>(role),
+                       is_listed(key, names.exact)};
   if (auto price = read_price_heading(heading, currency); price.names_price)
     return std::pair{area_column::price, !price.is_qualified && price.other_currency.empty()};
   return std::nullopt;
 }
 
 area_candidates area_candidates_in(const table_row& row, const area_column_choices& choices,
-                                   const std::string& currency) {
+                                   const std::string& currency, bool is_catalogue) {
   area_candidates exact;
   area_candidates vague;
   std::vector<std::size_t> code_or_name;
@@ -89,7 +132,7 @@ area_candidates area_candidates_in(const table_row& row, const area_column_choic
       continue;
     if (is_listed(heading_key(heading), code_or_name_headings))
       code_or_name.push_back(i);
-    else if (auto role = role_of_heading(heading, currency); role && !choices.contains(role->first))
+    else if (auto role = role_of_heading(heading, currency, is_catalogue); role && !choices.contains(role->first))
       (role->second ? exact : vague)[role->first].push_back(i);
   }
   if (auto role = exact.contains(area_column::name) ? area_column::code : area_column::name;
@@ -99,16 +142,40 @@ area_candidates area_candidates_in(const table_row& row, const area_column_choic
   return exact;
 }
 
-void settle_area_columns(area_header& header, const area_column_choices& choices, const std::string& currency) {
-  assign_columns(header, area_candidates_in(header.row, choices, currency), choices);
+/// The columns that a choice such as "Subject+Number" names. Empty if one of them is missing.
+std::vector<std::size_t> columns_chosen_by(std::string_view choice, const table_row& row) {
+  for (std::size_t end = choice.size(); end != std::string_view::npos && end > 0; end = choice.rfind('+', end - 1))
+    for (std::size_t i = 0; i < row.cells.size(); ++i)
+      if (is_chosen_column(trimmed(choice.substr(0, end)), row.cells[i], i)) {
+        auto columns =
+            end < choice.size() ? columns_chosen_by(choice.substr(end + 1), row) : std::vector<std::size_t>{};
+        if (end < choice.size() && columns.empty())
+          return {};
+        columns.insert(columns.begin(), i);
+        return columns;
+      }
+  return {};
+}
+
+/// Joined columns, and the column that names the course, also keep the roles that their headings have.
+void assign_area_columns(area_header& header, area_column_choices choices, const std::string& currency,
+                         bool is_catalogue) {
+  for (auto& [role, choice] : choices)
+    if (auto columns = columns_chosen_by(choice, header.row);
+        columns.size() > 1 || (role == area_column::course && !columns.empty())) {
+      header.columns[role] = columns.front();
+      header.joined[role].assign(columns.begin() + 1, columns.end());
+      choice.clear();
+    }
+  assign_columns(header, area_candidates_in(header.row, choices, currency, is_catalogue), choices);
+}
+
+void check_area_columns(area_header& header) {
   auto has = [&header](area_column role) { return header.columns.contains(role); };
-  if (!has(area_column::code) && !has(area_column::name))
+  if (!has(area_column::code) && !has(area_column::name) && !has(area_column::course))
     header.errors.emplace_back(
         "has no column for the code or the name: name one \"Code\" or \"Name\", or choose it with "
         "--column code=HEADING");
-  if (!has(area_column::capacity))
-    header.errors.emplace_back("has no column for the capacity: name one \"Capacity\" or \"Stock\", or choose it with "
-                               "--column capacity=HEADING");
   if (has(area_column::start) != has(area_column::end) || (has(area_column::start) && has(area_column::times)))
     header.errors.emplace_back("needs either one column for the times, or one each for start and end: choose them with "
                                "--column start=HEADING, or ignore one with --column start=");
@@ -129,22 +196,41 @@ void settle_area_prices(area_header& header, const std::string& currency) {
 /// Headings such as "Course" and "Seats" can mean several things, so the user sees how each was taken.
 void note_area_columns(area_header& header) {
   std::string read;
-  std::vector<std::size_t> unread;
-  for (std::size_t i = 0; i < header.row.cells.size(); ++i) {
-    auto column = std::ranges::find_if(header.columns, [i](const auto& entry) { return entry.second == i; });
-    if (column != header.columns.end())
-      read.append(read.empty() ? "" : ", ")
-          .append(name_of(column->first))
-          .append("='")
-          .append(header.row.cells[i])
-          .append("'");
-    else if (!header.row.cells[i].empty())
-      unread.push_back(i);
+  std::vector<std::pair<std::size_t, area_column>> in_order;
+  std::set<std::size_t> used;
+  for (const auto& [role, column] : header.columns)
+    in_order.emplace_back(column, role);
+  std::ranges::sort(in_order);
+  for (auto [column, role] : in_order) {
+    read.append(read.empty() ? "" : ", ").append(name_of(role)).append("='").append(header.row.cells[column]);
+    used.insert(column);
+    if (auto joined = header.joined.find(role); joined != header.joined.end())
+      for (auto further : joined->second) {
+        read.append("+").append(header.row.cells[further]);
+        used.insert(further);
+      }
+    read.append("'");
   }
+  std::vector<std::size_t> unread;
+  for (std::size_t i = 0; i < header.row.cells.size(); ++i)
+    if (!used.contains(i) && !header.row.cells[i].empty())
+      unread.push_back(i);
   header.notes.push_back("columns: " + read);
   if (!unread.empty())
     header.notes.push_back("these columns were not read: " + quoted_headings(header.row, unread) +
                            "; --column ROLE=HEADING reads one");
+}
+
+void note_catalogue_columns(area_header& header, const std::string& currency) {
+  std::vector<std::size_t> columns;
+  for (std::size_t i = 0; i < header.row.cells.size(); ++i)
+    if (const auto& heading = header.row.cells[i];
+        !role_of_heading(heading, currency, false) && role_of_heading(heading, currency, true) &&
+        std::ranges::none_of(header.columns, [i](const auto& entry) { return entry.second == i; }))
+      columns.push_back(i);
+  if (!columns.empty())
+    header.notes.push_back("if this is a course catalogue, --catalogue also reads " +
+                           quoted_headings(header.row, columns));
 }
 
 } // namespace
@@ -167,7 +253,8 @@ std::string area_column_names() {
   return names;
 }
 
-area_header find_area_header(std::string_view text, const area_column_choices& choices, const std::string& currency) {
+area_header find_area_header(std::string_view text, const area_column_choices& choices, const std::string& currency,
+                             bool is_catalogue) {
   area_header header;
   header.row.line = 1;
   std::size_t most_roles = 0;
@@ -175,16 +262,19 @@ area_header find_area_header(std::string_view text, const area_column_choices& c
     table_reader reader{text, separator};
     auto row = reader.next();
     for (std::size_t i = 0; row && i < area_title_rows_max; ++i, row = reader.next())
-      if (auto roles = area_candidates_in(*row, choices, currency).size(); roles > most_roles) {
+      if (auto roles = area_candidates_in(*row, choices, currency, is_catalogue).size(); roles > most_roles) {
         most_roles = roles;
         header.separator = separator;
         header.row = std::move(*row);
       }
   }
-  settle_area_columns(header, choices, currency);
+  assign_area_columns(header, choices, currency, is_catalogue);
+  check_area_columns(header);
   settle_area_prices(header, currency);
   if (header.errors.empty())
     note_area_columns(header);
+  if (!is_catalogue)
+    note_catalogue_columns(header, currency);
   return header;
 }
 

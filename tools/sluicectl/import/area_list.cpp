@@ -3,11 +3,19 @@
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
 #include "domain/definition/event_definition.hpp"
-#include "domain/definition/slot_text.hpp"
 #include "domain/money.hpp"
+#include "sluicectl/import/courses/area_cells.hpp"
+#include "sluicectl/import/courses/area_notes.hpp"
+#include "sluicectl/import/courses/course_cells.hpp"
+#include "sluicectl/import/courses/section_details.hpp"
+#include "sluicectl/import/courses/section_status.hpp"
+#include "sluicectl/import/courses/section_times.hpp"
+#include "sluicectl/import/headings.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
+#include <array>
+#include <tuple>
 #include <utility>
 
 namespace sluice::ctl {
@@ -15,23 +23,7 @@ namespace sluice::ctl {
 namespace {
 
 constexpr std::size_t area_errors_max = 100;
-constexpr std::string_view untimed_words =
-    "online async asynchronous arranged arr byarrangement nv 온라인 사이버 별도공지";
-constexpr std::string_view everybody_words = "all any everyone everybody open alle 전체 전학년 제한없음";
-
-/// The cells of one line that are not empty, by role.
-using area_cells = std::map<area_column, std::string>;
-
-const std::string& cell_of(const area_cells& cells, area_column role) {
-  static const std::string none;
-  auto found = cells.find(role);
-  return found == cells.end() ? none : found->second;
-}
-
-bool is_about_time(area_column role) {
-  return role == area_column::times || role == area_column::days || role == area_column::start ||
-         role == area_column::end;
-}
+constexpr std::size_t errors_per_option_max = 3;
 
 /// Whether a spreadsheet has made a number or a date of a code. "MAR 101" and "01-100-02" are codes; "1-Mar" and "Mar-01" are not.
 bool is_converted(const std::string& text) {
@@ -42,17 +34,6 @@ bool is_converted(const std::string& text) {
   };
   return has_exponent(text) ||
          (is_date(text) && text.find_first_of("-./") != std::string::npos && std::ranges::all_of(words, is_date_part));
-}
-
-/// "1,200", "30명" or "3 credits". Empty for anything else, such as "12/30" or "1.5".
-std::optional<std::int64_t> count_in_cell(std::string_view text) {
-  auto digits_end = text.find_last_of("0123456789") + 1;
-  auto unit = match_key(text.substr(digits_end));
-  auto number = text.substr(0, digits_end);
-  if (number.empty() || !is_digits(number.substr(0, 1)) ||
-      !(unit.empty() || is_listed(unit, "credits credit cr ects cp seats places pcs stk 학점 명 개 석")))
-    return std::nullopt;
-  return domain::amount_from(number, "KRW"); // any currency without decimals reads a whole number
 }
 
 std::vector<std::string> names_in_cell(std::string_view text) {
@@ -66,38 +47,44 @@ std::vector<std::string> names_in_cell(std::string_view text) {
   return names;
 }
 
-/// Removes what stands in brackets after a time, which is usually the room. Returns the first such remark.
-std::string drop_remarks(std::string& times) {
-  std::string first;
-  for (auto open = times.find_first_of("(["); open != std::string::npos; open = times.find_first_of("([", open + 1)) {
-    auto close = times.find_first_of(")]", open);
-    if (close == std::string::npos || !domain::slots_from(std::string_view{times}.substr(0, open)))
-      continue;
-    auto remark = times.substr(open, close + 1 - open);
-    if (remark.find(':') != std::string::npos || domain::slots_from(remark + " 09:00-10:00"))
-      continue; // more times or days
-    times.replace(open, remark.size(), " ");
-    if (first.empty())
-      first = std::move(remark);
+/// The course and the section in a code such as "CS101-A". The section is empty if the code has none.
+std::pair<std::string, std::string> split_code(const std::string& code, const area_format& format) {
+  const auto& separator = format.options.section_in_code;
+  if (auto length = format.section_length; length > 0) {
+    if (code.size() <= length || !is_ascii(code.substr(code.size() - length)))
+      return {code, {}};
+    return {trimmed(code.substr(0, code.size() - length), " -_./"),
+            trimmed(code.substr(code.size() - length), " -_./")};
   }
-  return first;
+  auto at = code.rfind(separator);
+  if (at == std::string::npos || at == 0)
+    return {code, {}};
+  return {trimmed(code.substr(0, at)), trimmed(code.substr(at + separator.size()))};
+}
+
+std::size_t area_cell_bytes_max(area_column role, bool is_catalogue) {
+  if (role == area_column::description)
+    return is_catalogue ? std::string::npos : 2'000; // a catalogue's texts are cut
+  return is_about_meeting(role) || role == area_column::audience ? 2'000 : 190;
 }
 
 class area_reader {
 public:
   area_reader(std::string_view text, const std::string& currency, const area_column_choices& columns,
-              std::string_view values)
-      : text_{text}, values_{values}, currency_{currency}, header_{find_area_header(text, columns, currency)} {}
+              std::string_view values, const area_format& format)
+      : text_{text}, values_{values}, currency_{currency}, format_{format}, header_{find_area_header(
+                                                                                text, columns, currency,
+                                                                                format.options.is_catalogue)} {}
 
   area_list run() {
     line_ = header_.row.line;
-    for (const auto& why : header_.errors)
-      fail(why);
+    made_.notes = header_.notes;
+    check_header();
     if (!made_.errors.empty())
       return std::move(made_);
-    made_.notes = header_.notes;
-    made_.is_timetable = std::ranges::any_of(
-        header_.columns, [](const auto& c) { return c.first == area_column::credits || is_about_time(c.first); });
+    made_.is_timetable = format_.options.is_catalogue || std::ranges::any_of(header_.columns, [](const auto& c) {
+                           return c.first == area_column::credits || is_about_time(c.first);
+                         });
     table_reader rows{text_, header_.separator};
     table_reader values{values_, header_.separator};
     for (auto row = rows.next();
@@ -109,26 +96,84 @@ public:
         read_row(*row, unformatted);
     }
     finish();
+    if (made_.errors.empty())
+      add_notes();
+    for (const auto& [option, count] : errors_by_option_)
+      if (count > errors_per_option_max)
+        made_.notes.push_back("further mistakes that name " + option + ": " +
+                              std::to_string(count - errors_per_option_max));
     return std::move(made_);
   }
 
 private:
-  void fail(std::string why) { made_.errors.push_back({errc::bad_value, {}, std::move(why), line_}); }
+  /// One missing option can fail thousands of lines, which would hide the other options that the file needs.
+  /// Unclear times are all listed, since each has a cause of its own.
+  void fail(std::string why) {
+    if (auto at = why.rfind(" --");
+        at != std::string::npos && line_ != header_.row.line && why.find("--skip-unclear-times") == std::string::npos)
+      if (++errors_by_option_[why.substr(at + 1, why.find(' ', at + 1) - at - 1)] > errors_per_option_max)
+        return;
+    made_.errors.push_back({errc::bad_value, {}, std::move(why), line_});
+  }
 
   void fail_cell(area_column role, const std::string& text, const std::string& why) {
     fail("has '" + text + "' as its " + std::string{name_of(role)} + ", which " + why);
+  }
+
+  std::string heading_of(area_column role) const {
+    auto column = header_.columns.find(role);
+    return column == header_.columns.end() ? std::string{} : header_.row.cells[column->second];
+  }
+
+  void check_header() {
+    for (const auto& why : header_.errors)
+      fail(why);
+    if (!header_.columns.contains(area_column::capacity) && !format_.options.default_capacity)
+      fail("has no column for the capacity: name one \"Capacity\" or \"Stock\", choose it with --column "
+           "capacity=HEADING, or set --default-capacity");
+    if (!format_.options.section_in_code.empty() && !header_.columns.contains(area_column::code))
+      fail("has no column for the code, which --section-in-code needs: choose it with --column code=HEADING");
+    if (!format_.terms.empty() && !header_.columns.contains(area_column::term))
+      fail("has no column for the term, which --term needs: choose it with --column term=HEADING");
+    for (const auto& [heading, wanted] : format_.only) {
+      std::size_t column = 0;
+      while (column < header_.row.cells.size() && !is_chosen_column(heading, header_.row.cells[column], column))
+        ++column;
+      if (column == header_.row.cells.size())
+        fail("has no column '" + heading + "', which --only names: give a heading of this line");
+      filters_.emplace_back(column, &wanted);
+    }
   }
 
   void finish() {
     if (made_.areas.size() > domain::blocks_max)
       fail("brings the table to more than " + std::to_string(domain::blocks_max) +
            " areas, the most that an event can have: split it");
+    line_ = header_.row.line;
     if (made_.areas.empty() && made_.errors.empty())
-      fail("has headings, but nothing below them");
+      fail(left_out_ > 0 ? "has no line that matches --only" : "has headings, but nothing below them");
+    if (auto why = times_.term_error(heading_of(area_column::term)); !why.empty())
+      fail(std::move(why));
+    for (std::size_t i = 0; i < made_.areas.size(); ++i)
+      made_.areas[i].description = details_[i].text(heading_of(area_column::audience), made_.areas[i].description);
+  }
+
+  void add_notes() {
+    for (const auto& notes : {times_.notes(), status_.notes(), notes_about(made_, header_)})
+      made_.notes.insert(made_.notes.end(), notes.begin(), notes.end());
+    if (left_out_ > 0)
+      made_.notes.push_back("lines that --only left out: " + std::to_string(left_out_));
+    if (defaulted_ > 0)
+      made_.notes.push_back("areas that got --default-capacity: " + std::to_string(defaulted_));
+    if (first_merged_line_ != 0 && format_.options.is_catalogue)
+      made_.notes.push_back(
+          "lines that repeat a section, such as line " + std::to_string(first_merged_line_) +
+          ", were read as further meetings; if they are other sections, give --column section=HEADING");
     auto untimed = std::ranges::count_if(made_.areas, [](const listed_area& a) { return a.slots.empty(); });
-    if (untimed > 0 && made_.errors.empty() &&
-        std::ranges::any_of(header_.columns, [](const auto& c) { return is_about_time(c.first); }))
+    if (untimed > 0 && std::ranges::any_of(header_.columns, [](const auto& c) { return is_about_time(c.first); }))
       made_.notes.push_back("areas without times, which clash with nothing: " + std::to_string(untimed));
+    else if (untimed > 0 && format_.options.is_catalogue)
+      made_.notes.emplace_back("no column has times, so nothing clashes; --column times=HEADING reads one");
   }
 
   void read_row(const table_row& row, const std::optional<table_row>& unformatted) {
@@ -136,32 +181,50 @@ private:
       return fail("has an opening quote without a closing quote");
     if (row.is_too_wide || row.cells.size() > header_.row.cells.size())
       return fail("has more cells than the header: put texts with a comma in quotes, or save with semicolons");
-    area_cells cells;
-    for (const auto& [role, column] : header_.columns) {
-      bool is_price = role == area_column::price;
-      auto cell = is_price && unformatted && !is_date(row.cell(column)) ? unformatted->cell(column) : row.cell(column);
-      if (!cell.empty())
-        cells[role] = is_price || is_about_time(role) ? composed(cell) : plain_cell(composed(cell));
-    }
-    if (!is_usable(row, cells))
+    auto cells = cells_in(row, unformatted, header_, format_);
+    if (!is_wanted(row, cells) || !is_usable(row, cells))
       return;
-    bool has_only_times = std::ranges::all_of(cells, [](const auto& c) { return is_about_time(c.first); });
-    if (has_only_times && !cells.empty() && current_ < made_.areas.size())
-      return add_slots(made_.areas[current_], cells);
+    bool has_only_times = std::ranges::all_of(cells, [](const auto& c) { return is_about_meeting(c.first); });
+    bool is_continuation = has_only_times && !cells.empty() && current_ < made_.areas.size();
+    if (!has_identity(cells))
+      inherit_dates(cells);
+    if (is_continuation)
+      return add_meetings(cells);
     inherit(cells);
-    if (!cells.contains(area_column::code) && !cells.contains(area_column::name))
+    if (!has_identity(cells))
       return fail("has no code or name: fill it in, or delete the line");
     auto area = named_area(cells);
+    area.cancelled = status_.is_cancelled(row, cells);
     auto [known, is_new] = seen_.try_emplace(match_key(area.key), made_.areas.size(), cells);
     current_ = known->second.first;
-    if (is_new)
+    if (is_new) {
       made_.areas.push_back(with_details(std::move(area), cells));
-    else if (!repeats_for_more_times(cells, known->second.second))
-      return fail(
-          "repeats '" + area.key + "' from line " + std::to_string(made_.areas[current_].line) +
-          ": delete one, or name the column that tells them apart with --column section=HEADING or code=HEADING");
-    add_slots(made_.areas[current_], cells);
+      details_.emplace_back();
+    } else if (area.cancelled != made_.areas[current_].cancelled ||
+               !repeats_for_more_times(cells, known->second.second)) {
+      return fail("repeats '" + area.key + "' from line " + std::to_string(made_.areas[current_].line) +
+                  ": delete one, name the column that tells them apart with --column section=HEADING or "
+                  "code=HEADING, or import one term with --only HEADING=VALUE");
+    } else if (first_merged_line_ == 0) {
+      first_merged_line_ = line_;
+    }
+    add_meetings(cells);
     above_ = std::move(cells);
+  }
+
+  static bool has_identity(const area_cells& cells) {
+    return cells.contains(area_column::code) || cells.contains(area_column::name) ||
+           cells.contains(area_column::course);
+  }
+
+  /// Applies --only. A line that continues the one above shares its fate.
+  bool is_wanted(const table_row& row, const area_cells& cells) {
+    if (has_identity(cells) || std::ranges::any_of(filters_, [&](const auto& f) { return !row.cell(f.first).empty(); }))
+      is_above_wanted_ = std::ranges::all_of(filters_, [&row](const auto& filter) {
+        return std::ranges::count(*filter.second, match_key(plain_cell(row.cell(filter.first)))) > 0;
+      });
+    left_out_ += is_above_wanted_ ? 0 : 1;
+    return is_above_wanted_;
   }
 
   bool is_usable(const table_row& row, const area_cells& cells) {
@@ -172,9 +235,9 @@ private:
         fail("is a total ('" + *label + "'): delete the line");
     for (const auto& [role, text] : cells) {
       bool is_key = role == area_column::code || role == area_column::section || role == area_column::size;
-      if (auto odd = control_in(text))
+      if (auto odd = control_in(without_line_breaks(text)))
         fail("has a " + std::string{name_of(role)} + " that " + complaint_about(*odd) + ": type it again");
-      else if (text.size() > (role == area_column::description || is_about_time(role) ? 2'000 : 190))
+      else if (text.size() > area_cell_bytes_max(role, format_.options.is_catalogue))
         fail("has too long a text as its " + std::string{name_of(role)} + ": shorten it");
       else if (is_key && is_converted(text))
         fail_cell(role, text, "the spreadsheet has probably converted: format the column as text and type it again");
@@ -189,32 +252,56 @@ private:
     using enum area_column;
     auto is_same = [&](area_column role) { return !cells.contains(role) || cells.at(role) == cell_of(above_, role); };
     bool has_own_code = cells.contains(size) && header_.columns.contains(name); // each size can have one
-    if (!(cells.contains(section) || cells.contains(size)) || !is_same(name) || !(is_same(code) || has_own_code))
+    if (!(cells.contains(section) || cells.contains(size)) || !is_same(name) || !is_same(course) ||
+        !(is_same(code) || has_own_code))
       return;
-    for (auto role : {code, name, credits, category, price})
+    for (auto role : {code, name, credits, category, price, course, department})
       if (!cells.contains(role) && above_.contains(role))
         cells[role] = above_.at(role);
   }
 
-  /// Timetables often have one line for each meeting of a course.
-  static bool repeats_for_more_times(const area_cells& cells, const area_cells& first) {
+  /// A line without a code or name continues the one above, and has its dates unless it gives its own.
+  void inherit_dates(area_cells& cells) const {
+    constexpr std::array roles{area_column::term, area_column::first_day, area_column::last_day};
+    if (std::ranges::any_of(roles, [&cells](area_column role) { return cells.contains(role); }))
+      return;
+    for (auto role : roles)
+      if (above_.contains(role))
+        cells[role] = above_.at(role);
+  }
+
+  /// Timetables often have one line for each meeting of a course. In a catalogue, two of them may be alike.
+  bool repeats_for_more_times(const area_cells& cells, const area_cells& first) const {
     auto differs = [&first](const auto& cell) { return cell.second != cell_of(first, cell.first); };
-    return std::ranges::any_of(cells, differs) &&
-           std::ranges::all_of(cells, [&](const auto& cell) { return is_about_time(cell.first) || !differs(cell); });
+    return (format_.options.is_catalogue || std::ranges::any_of(cells, differs)) &&
+           std::ranges::all_of(cells, [&](const auto& cell) { return is_about_meeting(cell.first) || !differs(cell); });
   }
 
   listed_area named_area(const area_cells& cells) const {
-    const auto& code = cell_of(cells, area_column::code);
+    const auto& course = cell_of(cells, area_column::course);
+    const auto& code = cells.contains(area_column::code) ? cells.at(area_column::code) : course;
     const auto& name = cell_of(cells, area_column::name);
     listed_area area;
     area.line = line_;
     area.key = code.empty() ? name : code;
     area.name = name.empty() ? code : name;
     std::string variants;
+    if (!format_.options.section_in_code.empty())
+      std::tie(area.family, variants) = split_code(area.key, format_);
+    bool has_section_in_code = !variants.empty();
+    if (!course.empty())
+      area.family = course;
+    if (!area.family.empty())
+      area.family_name = area.name;
     for (auto role : {area_column::section, area_column::size}) {
       const auto& variant = cell_of(cells, role);
       if (variant.empty() || variant == "-")
         continue;
+      if (has_section_in_code && role == area_column::section) {
+        if (match_key(variant) != match_key(variants))
+          variants.append(", ").append(trimmed(variant, " ()"));
+        continue;
+      }
       if (area.family.empty()) { // each size can have a code of its own
         area.family = role == area_column::size ? area.name : area.key;
         area.family_name = area.name;
@@ -230,16 +317,15 @@ private:
 
   listed_area with_details(listed_area area, const area_cells& cells) {
     using enum area_column;
-    if (!cells.contains(capacity))
-      fail("has no capacity: fill it in, or write 0 to list the area without selling it");
-    area.capacity = read_count(cells, capacity, 10'000'000, "");
-    area.credits = read_count(cells, credits, 100, "; for half credits, double all of them");
-    area.limit = read_count(cells, limit, 10'000, "");
+    area.capacity = read_capacity(cells, area.cancelled);
+    area.credits = read_credits(cell_of(cells, credits));
+    area.limit = read_count(cells, limit, 10'000);
+    area.type = cell_of(cells, type);
     area.price = read_area_price(cell_of(cells, price));
     area.category = cell_of(cells, category);
     area.description = cell_of(cells, description);
     area.groups = names_in_cell(cell_of(cells, groups));
-    if (!is_listed(match_key(cell_of(cells, eligible)), everybody_words))
+    if (!says_everybody(cell_of(cells, eligible)))
       area.eligible = names_in_cell(cell_of(cells, eligible));
     if (const auto& text = cell_of(cells, waiting_list); !text.empty()) {
       area.waiting_list = flag_in_cell(text);
@@ -250,14 +336,33 @@ private:
     return area;
   }
 
-  std::uint32_t read_count(const area_cells& cells, area_column role, std::int64_t most, const char* hint) {
+  std::uint32_t read_capacity(const area_cells& cells, bool is_cancelled) {
+    if (cells.contains(area_column::capacity))
+      return read_count(cells, area_column::capacity, 10'000'000);
+    if (format_.options.default_capacity)
+      ++defaulted_;
+    else if (!is_cancelled)
+      fail("has no capacity: fill it in, write 0 to list the area without selling it, or set --default-capacity");
+    return format_.options.default_capacity.value_or(0);
+  }
+
+  std::uint32_t read_credits(const std::string& text) {
+    if (text.empty() || text == "-")
+      return 0;
+    auto credits = credits_in_cell(text, format_.options.credits);
+    if (!credits)
+      fail_cell(area_column::credits, text, credits.why().detail);
+    return credits ? *credits : 0;
+  }
+
+  std::uint32_t read_count(const area_cells& cells, area_column role, std::int64_t most) {
     const auto& text = cell_of(cells, role);
     if (text.empty() || (text == "-" && role != area_column::capacity))
       return 0;
     auto count = count_in_cell(text);
     if (count && *count <= most)
       return static_cast<std::uint32_t>(*count);
-    fail_cell(role, text, "is not a whole number from 0 to " + std::to_string(most) + ": correct it" + hint);
+    fail_cell(role, text, "is not a whole number from 0 to " + std::to_string(most) + ": correct it");
     return 0;
   }
 
@@ -277,44 +382,49 @@ private:
     return price ? std::optional{price->amount} : std::nullopt;
   }
 
-  void add_slots(listed_area& area, const area_cells& cells) {
-    std::string text;
-    for (auto role : {area_column::days, area_column::times, area_column::start, area_column::end})
-      if (const auto& cell = cell_of(cells, role); !cell.empty() && (cell.starts_with('#') || !is_placeholder(cell)) &&
-                                                   !is_listed(match_key(cell), untimed_words))
-        text.append(text.empty() ? "" : role == area_column::end ? "-" : " ").append(cell);
-    if (text.empty())
-      return;
-    auto plain = text;
-    if (auto remark = drop_remarks(plain); !remark.empty() && !std::exchange(has_remarks_, true))
-      made_.notes.push_back("remarks after times were ignored, such as " + remark + " in line " +
-                            std::to_string(line_));
-    auto slots = domain::slots_from(plain);
-    if (!slots)
-      return fail_cell(area_column::times, text, slots.why().detail);
-    for (const auto& slot : *slots)
-      if (area.slots.size() <= domain::slots_per_area_max && std::ranges::count(area.slots, slot) == 0)
-        area.slots.push_back(slot);
+  /// Adds the line's times, rooms and professors to the current area.
+  void add_meetings(const area_cells& cells) {
+    auto& details = details_[current_];
+    details.add(cells);
+    auto found = times_.read(cells, line_);
+    if (!found)
+      return fail(found.why().detail);
+    auto& slots = made_.areas[current_].slots;
+    for (const auto& slot : found->slots)
+      if (slots.size() <= domain::slots_per_area_max && std::ranges::count(slots, slot) == 0)
+        slots.push_back(slot);
+    if (format_.options.is_catalogue)
+      for (const auto& remark : found->remarks)
+        details.add_room(remark);
   }
 
   std::string_view text_;
   std::string_view values_;
   const std::string& currency_;
+  const area_format& format_;
   area_header header_;
+  section_times times_{format_};
+  section_status status_{header_, format_.options.is_catalogue};
+  std::vector<std::pair<std::size_t, const std::vector<std::string>*>> filters_; // a column and its wanted values
   area_list made_;
+  std::vector<section_details> details_; // of each area
+  std::map<std::string, std::size_t> errors_by_option_;
   int line_ = 0;
   std::size_t current_ = 0; // the area of the line above
   area_cells above_;
   std::map<std::string, std::pair<std::size_t, area_cells>> seen_; // each area's index and first line, by key
   bool has_rounded_ = false;
-  bool has_remarks_ = false;
+  bool is_above_wanted_ = true;
+  std::size_t left_out_ = 0;
+  std::size_t defaulted_ = 0;
+  int first_merged_line_ = 0;
 };
 
 } // namespace
 
 area_list read_area_list(std::string_view text, const std::string& currency, const area_column_choices& columns,
-                         std::string_view values) {
-  return area_reader{text, currency, columns, values}.run();
+                         std::string_view values, const area_format& format) {
+  return area_reader{text, currency, columns, values, format}.run();
 }
 
 } // namespace sluice::ctl

@@ -4,6 +4,7 @@
 #include "base/json/document.hpp"
 #include "domain/definition/time_slot.hpp"
 #include "sluicectl/import/area_headings.hpp"
+#include "sluicectl/import/courses/area_format.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -21,10 +22,12 @@ struct listed_area {
   std::string family; // the course or product of which it is a section or size; empty: it stands alone
   std::string family_name;
   std::uint32_t capacity = 0;
-  std::uint32_t credits = 0;
-  std::uint32_t limit = 0; // per user; 0: the table gives none
+  std::uint32_t credits = 0; // hundredths
+  std::uint32_t limit = 0;   // per user; 0: the table gives none
   std::optional<std::int64_t> price;
   std::optional<bool> waiting_list;
+  bool cancelled = false;
+  std::string type; // of the section, such as a lecture or a lab
   std::string category;
   std::string description;
   std::vector<domain::time_slot> slots;
@@ -42,6 +45,6 @@ struct area_list {
 /// Every line becomes an area, further times of one, or an error with its line number. `text` is CSV in UTF-8. For a
 /// workbook, `values` is the same table without number formats, from which the prices are read.
 area_list read_area_list(std::string_view text, const std::string& currency, const area_column_choices& columns = {},
-                         std::string_view values = {});
+                         std::string_view values = {}, const area_format& format = {});
 
 } // namespace sluice::ctl

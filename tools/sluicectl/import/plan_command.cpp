@@ -254,12 +254,13 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
       (has_seats ? " seats in " + count(d.sections.size(), "section") : " places in " + count(d.areas.size(), "area")) +
       (c.output == "-" ? "" : ", written to " + c.output));
   if (!has_seats)
-    tell("first area: " + d.areas.front().id + ", " + d.areas.front().name + area_rule_summary(d.areas.front()));
+    tell("first area: " + d.areas.front().id + ", " + d.areas.front().name + area_rule_summary(d, d.areas.front()));
   else
     tell(stage + (c.picture.empty() ? "; --picture FILE.svg draws the hall" : "; check it in " + c.picture));
   for (const auto& line : rule_summary(d))
     tell(line);
-  if (std::ranges::any_of(d.buyer_groups, [](const auto& group) { return group.codes.empty() && group.claim.empty(); }))
+  if (std::ranges::any_of(d.buyer_groups,
+                          [](const auto& group) { return group.codes.empty() && group.conditions().empty(); }))
     tell("give each buyer group `codes`, or a `claim` with `values`, in this file or in one that includes it");
   tell("prices: " + prices + (d.currency == import_options{}.currency ? " (--currency names another currency)" : ""));
   if (made.numbered_categories > 0)
@@ -324,7 +325,7 @@ import_source read_seat_source(const plan_command& c) {
 
 import_source read_area_source(const plan_command& c) {
   auto list = read_area_file(c.plan, c.encoding, c.options.currency,
-                             columns_from(c.columns, area_column_named, area_column_names()));
+                             columns_from(c.columns, area_column_named, area_column_names()), c.rules.format);
   import_source source{{}, list.notes, list.errors, {}};
   source.build = [&c, list = std::move(list)](const auto& earlier) {
     return built_import{build_areas(list, c.options, c.rules, earlier)};

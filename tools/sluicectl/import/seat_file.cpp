@@ -73,9 +73,18 @@ seating read_seat_file(const std::string& path, const std::string& encoding, con
 }
 
 area_list read_area_file(const std::string& path, const std::string& encoding, const std::string& currency,
-                         const area_column_choices& columns) {
+                         const area_column_choices& columns, const area_format_options& options) {
+  auto format = area_format_from(options);
+  if (!format)
+    throw failure{exit_code::usage, format.why().detail};
+  if (!options.periods_file.empty()) {
+    auto periods = read_class_periods(read_table_file(options.periods_file, "").text);
+    if (!periods)
+      throw failure{exit_code::refused, options.periods_file + ": " + periods.why().detail};
+    format->periods = std::move(*periods);
+  }
   auto file = read_table_file(path, encoding);
-  auto list = read_area_list(file.text, currency, columns, file.values);
+  auto list = read_area_list(file.text, currency, columns, file.values, *format);
   if (!file.note.empty())
     list.notes.push_back(file.note);
   return list;

@@ -10,7 +10,8 @@ namespace sluice::ctl {
 
 /// `encoding`: of a CSV file; empty: detect it. Throws if the file cannot be read as a table.
 seating read_seat_file(const std::string& path, const std::string& encoding, const seat_list_options& options);
+/// Also reads the table of class periods that the options name.
 area_list read_area_file(const std::string& path, const std::string& encoding, const std::string& currency,
-                         const area_column_choices& columns);
+                         const area_column_choices& columns, const area_format_options& options);
 
 } // namespace sluice::ctl

@@ -2,7 +2,26 @@
 
 #include "base/core/text/edited_text.hpp"
 
+#include <algorithm>
+
 namespace sluice::ctl {
+
+std::string without_line_breaks(std::string_view cell) {
+  auto text = trimmed(cell, " \n");
+  std::ranges::replace(text, '\n', ' ');
+  return text;
+}
+
+std::vector<std::string> lines_of_cell(std::string_view cell) {
+  std::vector<std::string> lines;
+  while (!cell.empty()) {
+    auto end = std::min(cell.find('\n'), cell.size());
+    if (auto line = trimmed_view(cell.substr(0, end)); !line.empty())
+      lines.emplace_back(line);
+    cell.remove_prefix(std::min(end + 1, cell.size()));
+  }
+  return lines;
+}
 
 std::optional<table_row> table_reader::next() {
   while (!rest_.empty()) {
@@ -15,6 +34,8 @@ std::optional<table_row> table_reader::next() {
         row.is_too_wide = true;
       } else if (!cell.empty()) {
         row.cells.resize(column);
+        if (cell.find('\n') != std::string::npos)
+          cell = without_line_breaks(row.multiline_cells[column] = cell);
         row.cells.push_back(std::move(cell));
       }
       if (rest_.empty() || skip_line_end())
@@ -31,9 +52,10 @@ std::string table_reader::read_cell(table_row& row) {
   std::string cell;
   bool is_quoted = false;
   bool is_full = false;
+  auto is_blank = [](char c) { return c == ' ' || c == '\n'; };
   auto add = [&](char c) {
-    is_full = is_full || (cell.size() > cell_bytes_max && cell.back() != ' ' && (c & 0xC0) != 0x80);
-    bool is_padding = c == ' ' && (cell.empty() || (cell.size() > cell_bytes_max && cell.back() == ' '));
+    is_full = is_full || (cell.size() > cell_bytes_max && !is_blank(cell.back()) && (c & 0xC0) != 0x80);
+    bool is_padding = is_blank(c) && (cell.empty() || (cell.size() > cell_bytes_max && is_blank(cell.back())));
     if (!is_full && !is_padding)
       cell += c;
   };
@@ -42,7 +64,7 @@ std::string table_reader::read_cell(table_row& row) {
     if (!is_quoted && (c == separator_ || c == '\n' || c == '\r'))
       break;
     if (skip_line_end()) {
-      add(' ');
+      add('\n');
     } else if (is_quoted && rest_.starts_with("\"\"")) {
       add('"');
       rest_.remove_prefix(2);
@@ -58,7 +80,7 @@ std::string table_reader::read_cell(table_row& row) {
     }
   }
   row.has_open_quote = is_quoted;
-  return trimmed(cell);
+  return trimmed(cell, " \n");
 }
 
 /// Spreadsheets save up to a million formatted rows that have nothing but separators.

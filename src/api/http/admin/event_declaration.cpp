@@ -244,7 +244,8 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
                                    plan ? std::uint64_t{event->number().value} << 32 | declared.revision : 0);
   if (!plan) // while it loads, nothing could be said of what the file changes
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
-  domain::keep_buyer_group_order(plan->definition(), definition);
+  if (level < domain::catalogue_level)
+    domain::keep_buyer_group_order(plan->definition(), definition);
   declared.is_applied = definition == plan->definition();
   append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
   append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));

@@ -40,7 +40,8 @@ login::claims_in_use claims_in_use_at(bridge& b, const std::string& provider) {
   for (const auto& event : b.services().models.all())
     if (auto plan = event->summary(); plan && plan->definition().provider.login == provider)
       for (const auto& group : plan->definition().buyer_groups)
-        std::ranges::copy(group.values, std::back_inserter(all[group.claim]));
+        for (const auto& [claim, values] : group.conditions())
+          std::ranges::copy(values, std::back_inserter(all[claim]));
   auto catalogue = b.services().models.catalogue();
   for (const auto& key : catalogue->keys)
     if (key.terms.staff.login == provider)

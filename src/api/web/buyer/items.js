@@ -7,13 +7,13 @@
  * @typedef {{id: string, name?: string}} Named
  * @typedef {Named & {name: string, price: number, limitPerUser?: number, eligible?: string[], waitingList?: boolean}} Category
  * @typedef {Named & {prices: Record<string, number>, eligible?: string[]}} TicketType
- * @typedef {{weekday: number, from: number, until: number, date?: string}} Slot minutes of the day; weekday 0 is Monday
+ * @typedef {{weekday: number, from: number, until: number, date?: string, firstDate?: string, lastDate?: string}} Slot minutes of the day; weekday 0 is Monday
  * @typedef {Named & {category: string, capacity: number, limitPerUser?: number, groups?: string[], credits?: number, slots?: Slot[],
  *   eligible?: string[], waitingList?: boolean, cancelled?: boolean, description?: string}} Area
  * @typedef {Named & {limitPerUser?: number}} Group
  * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string, limitPerUser?: number,
  *   categories: Category[], blocks: (Named & {place?: string})[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
- *   buyerGroups?: (Named & {byCode?: boolean})[], creditsPerUser?: number, contact?: string, buyerName?: string, series?: Named, identity?: string, login?: string,
+ *   buyerGroups?: (Named & {byCode?: boolean, creditsPerUser?: number})[], creditsPerUser?: number, contact?: string, buyerName?: string, series?: Named, identity?: string, login?: string,
  *   cancelled?: boolean, payment?: {method: string}, organiser?: {terms?: string}}} Sale
  * @typedef {{items?: Item[], seats?: (Item & {id: string})[], area?: string, quantity?: number}} Order a hold, reservation or refund
  */
@@ -29,13 +29,20 @@ export const itemsOf = ({ items, seats = [], area, quantity }) =>
 /** @param {Item[]} items */
 export const countOf = (items) => items.reduce((sum, item) => sum + (item.seat ? 1 : item.quantity), 0);
 
+/** @type {WeakMap<object, Map<string, any>>} of long lists, which never change */
+const indexes = new WeakMap();
+
 /**
  * @template {Named} T
  * @param {T[] | undefined} all
  * @param {string | undefined} id
  * @returns {T | undefined}
  */
-export const byId = (all, id) => all?.find((one) => one.id === id);
+export function byId(all, id) {
+  if (!(all?.length > 100)) return all?.find((one) => one.id === id);
+  if (!indexes.has(all)) indexes.set(all, new Map(all.map((one) => [one.id, one])));
+  return indexes.get(all).get(id);
+}
 
 /**
  * @param {Named[] | undefined} all

@@ -125,7 +125,7 @@ export function send(platform, method, url, options) {
           method,
           headers,
           signal: own.signal,
-          cache: token || mayHedge ? 'no-store' : 'no-cache', // the browser's cache makes equal requests wait for each other
+          cache: token || attempts.length > 1 ? 'no-store' : 'no-cache', // the browser's cache would make a copy wait for the first
           credentials: options.credentials ?? 'same-origin',
           body: body && JSON.stringify(body),
         });

@@ -62,7 +62,7 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
                                         const domain::event_definition& next, bool force, std::uint32_t feature_level) {
   const auto& placed = plan.placed();
   bool joined = event.with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
-  if (auto why = domain::buyer_group_conflict(placed.definition, next); joined && !why.empty())
+  if (auto why = domain::buyer_group_conflict(placed.definition, next, feature_level); joined && !why.empty())
     return error{errc::event_in_sale, std::move(why)};
   if (auto why = domain::reopened_area(placed.definition, next); !force && !why.empty())
     return error{errc::event_in_sale, std::move(why)};

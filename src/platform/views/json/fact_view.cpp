@@ -58,6 +58,8 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "reservation.resent",
                                            "checkin.admitted",
                                            "checkin.undone",
+                                           "group.granted",
+                                           "group.revoked",
                                            "reservation.exchanged",
                                            "hold.exchanged",
                                            "waitlist.joined",
@@ -186,6 +188,11 @@ struct data_writer {
   void operator()(const domain::holder_messaged& f) const {
     w.field("userId", buyer_of(f.user)).field("reservationId", to_text(f.reservation)).field("number", f.number);
     w.field("subject", f.subject).field("text", f.text);
+  }
+
+  void operator()(const domain::group_grant_changed& f) const {
+    w.field("userId", f.user).field("by", f.by);
+    write_buyer_groups(w, {f.group});
   }
 
   void operator()(const domain::ticket_ended& f) const {
@@ -398,6 +405,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::tickets_requested&) { return "reservation.resent"; },
           [](const domain::contact_noted&) { return "contact.noted"; },
           [](const domain::selection_saved&) { return "selection.saved"; },
+          [](const domain::group_grant_changed& m) { return m.is_granted ? "group.granted" : "group.revoked"; },
           [](const domain::users_erased&) { return "users.erased"; },
           [](const domain::sale_checked& m) { return "check." + m.what; },
           [](const domain::reservation_moved& m) { return "reservation." + ascii_lower_case(word_of(m.state)); },

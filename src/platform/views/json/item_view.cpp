@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 
 #include <algorithm>
 
@@ -55,8 +56,7 @@ void write_area_rules(json::json_writer& w, const domain::rule_set& rules, const
     w.field("category", category->id);
   if (!area.groups.empty())
     write_id_list(w, "groups", area.groups);
-  if (area.credits > 0)
-    w.field("credits", area.credits);
+  event_file::write_credits(w, "credits", area.credits, rules.credit_decimals);
   if (area.cancelled)
     w.field("cancelled", true);
   if (!area.slots.empty()) {
@@ -108,7 +108,9 @@ void write_broken_rule(json::json_writer& w, const plan_view& plan, const domain
       w.field("id", rule.id);
     if (!rule.name.empty())
       w.field("name", rule.name);
-    if (rule.limit)
+    if (rule.limit && rule.kind == domain::rule_kind::credits)
+      event_file::write_credits(w, "limit", *rule.limit, plan.definition().credit_decimals);
+    else if (rule.limit)
       w.field("limit", *rule.limit);
     w.end_object();
   }
@@ -153,8 +155,16 @@ void write_items_held(json::json_writer& w, const plan_view* plan, const domain:
 }
 
 void write_rule_set(json::json_writer& w, const domain::rule_set& rules) {
-  if (rules.credits > 0)
-    w.field("creditsPerUser", rules.credits);
+  event_file::write_credits(w, "creditsPerUser", rules.credits, rules.credit_decimals);
+  if (!rules.buyer_credits.empty()) {
+    w.key("groupCredits").begin_array();
+    for (const auto& group : rules.buyer_credits) {
+      event_file::write_credits(w.begin_object().field("id", group.id), "creditsPerUser", group.limit,
+                                rules.credit_decimals);
+      w.end_object();
+    }
+    w.end_array();
+  }
   w.key("ticketTypes").begin_array();
   for (const auto& type : rules.types) {
     w.begin_object().field("id", type.id);

@@ -16,6 +16,7 @@ void write_public_buyer_groups(json::json_writer& w, const domain::event_definit
     w.begin_object().field("id", group.id).field("name", group.name);
     if (!group.codes.empty())
       w.field("byCode", true);
+    event_file::write_credits(w, "creditsPerUser", group.credits_per_user, d.credit_decimals);
     w.end_object();
   }
   w.end_array();
@@ -55,8 +56,7 @@ void write_sale_settings(json::json_writer& w, const domain::event_definition& d
     event_file::write_tax(w, d.fee.tax);
     w.end_object();
   }
-  if (d.credits_per_user != 0)
-    w.field("creditsPerUser", d.credits_per_user);
+  event_file::write_credits(w, "creditsPerUser", d.credits_per_user, d.credit_decimals);
   if (domain::has_waiting_lists(d))
     w.field("offerSeconds", d.offer_seconds);
   write_public_buyer_groups(w, d);
@@ -64,8 +64,8 @@ void write_sale_settings(json::json_writer& w, const domain::event_definition& d
   event_file::write_area_groups(w, d);
 }
 
-void write_area_settings(json::json_writer& w, const domain::area_definition& area) {
-  event_file::write_area_rules(w, area);
+void write_area_settings(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area) {
+  event_file::write_area_rules(w, d, area);
   if (area.slots.empty())
     return;
   w.key("slots").begin_array();
@@ -75,6 +75,10 @@ void write_area_settings(json::json_writer& w, const domain::area_definition& ar
     w.field("from", from).field("until", from + slot.minutes);
     if (slot.dated)
       w.field("date", day_text(slot));
+    if (slot.first_day != 0)
+      w.field("firstDate", domain::date_text(slot.first_day));
+    if (slot.last_day != 0)
+      w.field("lastDate", domain::date_text(slot.last_day));
     w.end_object();
   }
   w.end_array();

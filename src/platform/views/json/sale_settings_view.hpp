@@ -8,7 +8,7 @@ namespace sluice::views {
 
 // Each writes fields of an object that is open, and leaves out whatever is not set.
 void write_sale_settings(json::json_writer& w, const domain::event_definition& definition);
-void write_area_settings(json::json_writer& w, const domain::area_definition& area);
+void write_area_settings(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area);
 
 /// Whether a code opens a lane or makes its holder a member of a buyer group.
 bool takes_access_codes(const domain::event_definition& definition);

@@ -22,6 +22,8 @@ std::string redacted_text(std::string_view what, std::string_view field, const s
     return text.substr(0, text.find(';')); // counts; then the busiest clients
   if (field == "detail" && what == "the gate let everybody pass")
     return text.substr(0, text.find(": ")); // counts and times; then the clients' addresses
+  if (field == "detail" && (what == "group granted" || what == "group revoked"))
+    return text.substr(0, text.find(": ")); // the group; then the user
   return text;
 }
 

@@ -464,7 +464,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   for (const auto& area : d.areas) {
     w.begin_object().field("id", area.id).field("name", area.name);
     w.field("category", d.categories.at(area.category).id).field("capacity", area.capacity);
-    write_area_settings(w, area);
+    write_area_settings(w, d, area);
     w.end_object();
   }
   w.end_array().end_object();

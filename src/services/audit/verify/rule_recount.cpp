@@ -25,8 +25,8 @@ const domain::scope_rules* category_rules_of(const domain::rule_set& rules, cons
   return rules.category(area != nullptr ? area->category : item.category);
 }
 
-std::map<capped_sum, std::uint64_t> sums_of(const domain::rule_set& rules,
-                                            const std::vector<domain::line_item>& items) {
+std::map<capped_sum, std::uint64_t> sums_of(const domain::rule_set& rules, const std::vector<domain::line_item>& items,
+                                            std::uint32_t credits) {
   std::map<capped_sum, std::uint64_t> sums;
   for (const auto& item : items) {
     auto add = [&](rule_kind kind, const domain::scope_rules* scope) {
@@ -44,10 +44,18 @@ std::map<capped_sum, std::uint64_t> sums_of(const domain::rule_set& rules,
     add(rule_kind::area, &area->own);
     for (const auto& group : area->groups)
       add(rule_kind::group, rules.group(group));
-    if (rules.credits > 0)
-      sums[{rule_kind::credits, {}, rules.credits}] += std::uint64_t{item.quantity} * area->credits;
+    if (credits > 0)
+      sums[{rule_kind::credits, {}, credits}] += std::uint64_t{item.quantity} * area->credits;
   }
   return sums;
+}
+
+/// The highest cap that any buyer can have; 0: some have none.
+std::uint32_t highest_credits(const domain::rule_set& rules) {
+  auto highest = rules.credits;
+  for (const auto& group : rules.buyer_credits)
+    highest = std::max(highest, group.limit);
+  return rules.credits == 0 ? 0 : highest;
 }
 
 } // namespace
@@ -69,7 +77,7 @@ void rule_recount::take(log_index index, const domain::fact& f) {
             moved_.insert(m.hold);
           },
           [&](const domain::items_held& m) {
-            acquired_.push_back({m.hold, m.user, domain::items_of(m.parts), domain::items_of(m.gives)});
+            acquired_.push_back({m.hold, m.user, domain::items_of(m.parts), domain::items_of(m.gives), m.groups});
             holdings_[m.hold].is_exempt = m.ignores_limits || !m.replaces.empty();
             for (const auto& item : acquired_.back().took)
               if (!m.ignores_limits)
@@ -133,8 +141,18 @@ void rule_recount::end_entry() {
       owner->second.erase(hold);
     holdings_.erase(found);
   }
-  for (const auto& a : std::exchange(acquired_, {}))
+  auto acquired = std::exchange(acquired_, {});
+  // Sums are known only at the end of the entry, and a user's cap can change within it.
+  std::map<std::string_view, const acquisition*> first_of;
+  std::set<std::string_view> regrouped;
+  for (const auto& a : acquired)
+    if (first_of.try_emplace(a.user, &a).first->second->groups != a.groups)
+      regrouped.insert(a.user);
+  for (auto& a : acquired) {
+    if (regrouped.contains(a.user))
+      a.groups.reset();
     check(a);
+  }
   if (!std::exchange(rules_changed_, false))
     for (auto& breach : found_) {
       ++breaches_;
@@ -151,9 +169,10 @@ void rule_recount::check(const acquisition& a) {
   for (const auto& hold : holds_of_[a.user])
     if (const auto& more = holdings_.at(hold); !is_exempt && !more.is_exempt)
       has.insert(has.end(), more.has.begin(), more.has.end());
-  auto now = sums_of(rules_, has);
-  auto gave = sums_of(rules_, a.gave);
-  for (const auto& [rule, took] : sums_of(rules_, a.took)) {
+  auto credits = a.groups ? rules_.credits_for(*a.groups) : highest_credits(rules_);
+  auto now = sums_of(rules_, has, credits);
+  auto gave = sums_of(rules_, a.gave, credits);
+  for (const auto& [rule, took] : sums_of(rules_, a.took, credits)) {
     auto sum = rule.kind == rule_kind::ticket_type ? static_cast<std::uint64_t>(taken_[rule.id]) : now[rule];
     if (took > gave[rule] && sum > rule.cap)
       report(a, rule.kind, rule.id);

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -49,6 +50,7 @@ private:
     std::string user;
     items took;
     items gave;
+    std::optional<std::vector<std::string>> groups = std::nullopt; // the record of an exchange lacks them
   };
 
   void set_items(const hold_id& hold, const std::string& user, items has);

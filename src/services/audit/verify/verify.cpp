@@ -264,6 +264,10 @@ void write_record(json::json_writer& w, const indexing::told_fact& f, domain::ev
       return; // the cluster's audit log has the erasure
     begin().field("what", "customers erased").field("by", e->by).field("usersPerMinute", last.users_per_minute);
     w.field("maxActiveUsers", last.max_active_users).field("detail", std::to_string(e->count)).end_object();
+  } else if (const auto* g = std::get_if<domain::group_grant_changed>(&*f.what)) {
+    begin().field("what", g->is_granted ? "group granted" : "group revoked").field("by", g->by);
+    w.field("usersPerMinute", last.users_per_minute).field("maxActiveUsers", last.max_active_users);
+    w.field("detail", g->group + ": " + g->user).end_object();
   } else if (auto entry = payment_entry_of(*f.what)) {
     begin().field("what", entry->what).field("by", entry->by).field("usersPerMinute", last.users_per_minute);
     w.field("maxActiveUsers", last.max_active_users).field("detail", entry->detail);

@@ -31,7 +31,7 @@ export function accessCode(event, signal, onGroups) {
       const userId = event.identity === 'anonymous' || event.login ? undefined : claimsOf(token).sub;
       /** @type {{buyerGroups?: string[]}} */
       const { buyerGroups = [] } = await api.join(event.id, { userId, accessCode: input.value }, { signal, token, key: event.login ? undefined : store.visitorKey(event.id) });
-      store.update(event.id, { buyerGroups });
+      store.update(event.id, { buyerGroups: [...new Set([...(store.journey(event.id).buyerGroups ?? []), ...buyerGroups])] });
       result.textContent = t`You can book as: ${buyerGroups.map((id) => nameOf(event.buyerGroups, id)).join(', ')}`;
       result.hidden = !buyerGroups.length;
       onGroups();

@@ -27,8 +27,8 @@ export function areaList(selection) {
   const previous = button(t`Previous`, () => turn(-1));
   const next = button(t`Next`, () => turn(1));
   const pager = el('div', { class: 'pager' }, previous, next);
-  /** @type {ReturnType<typeof searchable>[] | undefined} */
-  let index;
+  /** @type {ReturnType<typeof searchable>[]} */
+  const index = [];
   let found = entries;
   let page = 0;
   let rowsFor = ''; // the buyer's groups, which decide a row's ticket types
@@ -40,7 +40,17 @@ export function areaList(selection) {
       .flatMap((area) => [area.name, area.id, area.description, nameOf(event.categories, area.category), ...(area.groups ?? []).map((id) => nameOf(event.groups, id)), ...(area.slots ?? []).map(slotText)])
       .join(' ');
 
-  const fits = (/** @type {import('../items.js').Area} */ area) => selection.choice.quantityOf(area.id) > 0 || !selection.whyNot(oneOf(selection, area));
+  const fits = (/** @type {import('../items.js').Area} */ area) =>
+    selection.choice.quantityOf(area.id) > 0 || (selection.available(area.id) !== 0 && !selection.brokenRule(oneOf(selection, area)));
+
+  /** @param {number} most */
+  const indexMore = (most) => entries.slice(index.length, index.length + most).forEach((entry) => index.push(searchable(textOf(entry))));
+
+  /** In small steps, so that neither the page nor the first search stalls. */
+  function indexAhead() {
+    indexMore(50);
+    if (index.length < entries.length) setTimeout(indexAhead);
+  }
 
   function draw() {
     const first = page * pageSize;
@@ -56,7 +66,7 @@ export function areaList(selection) {
 
   // The results stay as they are until the next search: rows must not vanish under the buyer's finger.
   function search() {
-    index ??= entries.map((entry) => searchable(textOf(entry)));
+    indexMore(Infinity);
     const matches = matcher(query.value);
     found = entries.filter((entry, i) => matches(index[i]) && (!fitting.checked || entry.areas.some(fits)));
     page = 0;
@@ -76,6 +86,7 @@ export function areaList(selection) {
   fitting.addEventListener('change', search);
   list.tabIndex = -1;
   draw();
+  if (isLong) setTimeout(indexAhead);
   const showStock = () => rows.forEach((row) => row.show());
   return {
     node: el(

@@ -4,7 +4,7 @@ import { count, itemText, money, priceRange, t } from '../ui/format.js';
 import { countOf, isFree, nameOf } from '../items.js';
 import { priceOf, typesFor } from './catalogue.js';
 import { select } from './fields.js';
-import { creditsOf } from './rules.js';
+import { creditCap, creditsOf } from './rules.js';
 
 /**
  * @param {import('./chooser.js').Selection} selection
@@ -75,7 +75,8 @@ export function basket(selection, action) {
       }
       shown = content;
       const n = countOf(chosen);
-      const credits = event.creditsPerUser && t`${count(creditsOf(event, [...booked, ...chosen]))} of ${count(event.creditsPerUser)} credits`;
+      const cap = creditCap(event, groups);
+      const credits = cap && t`${count(creditsOf(event, [...booked, ...chosen]))} of ${count(cap)} credits`;
       list.hidden = !n;
       setText(label, credits || (!n ? t`Nothing selected` : t`${count(n)} selected`));
       setText(amount, n && hasPrices ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');

@@ -63,14 +63,18 @@ export const waitingAddress = (event, ...rest) => `#/waiting/${[event.id, ...res
  */
 export function entriesOf(event) {
   const areas = event.areas.filter((area) => !area.cancelled);
+  /** @type {Map<string, Area[]>} */
+  const byGroup = new Map((event.groups ?? []).map((group) => [group.id, []]));
+  for (const area of areas) for (const id of area.groups ?? []) byGroup.get(id)?.push(area);
   const products = (event.groups ?? [])
-    .map((group) => ({ group, members: areas.filter((area) => area.groups?.includes(group.id)) }))
+    .map((group) => ({ group, members: byGroup.get(group.id) }))
     .filter(({ members }) => members.length > 1 && members.length <= sizesMax && members.every((area) => !area.slots?.length && !area.credits))
     .sort((a, b) => a.members.length - b.members.length);
+  const productOf = new Map(products.reverse().flatMap(({ group, members }) => members.map((area) => [area, group])));
   /** @type {Map<object, Entry>} */
   const entries = new Map();
   for (const area of areas) {
-    const group = products.find(({ members }) => members.includes(area))?.group;
+    const group = productOf.get(area);
     if (!entries.has(group ?? area)) entries.set(group ?? area, { group, areas: [] });
     entries.get(group ?? area).areas.push(area);
   }

@@ -338,6 +338,7 @@ export const korean = {
   'is approved, then refused': '승인된 뒤 거절됨',
   'is declined: not enough money': '거절됨: 잔액 부족',
   'is told to try again later, then accepted': '나중에 다시 시도하라는 응답 뒤 승인됨',
+  'until {0}': '{0}까지',
   '{0} Nothing was booked. If the shop has charged you, contact the shop.': '{0} 예매는 완료되지 않았습니다. 판매처에서 결제되었다면 판매처에 문의하세요.',
   '{0} Nothing was booked. Your order is still held for you until {1}.': '{0} 예매는 완료되지 않았으며 선택하신 항목은 {1}까지 그대로 확보됩니다.',
   '{0} You were not charged, and your order is still held for you until {1}.': '{0} 결제된 금액은 없으며 선택하신 항목은 {1}까지 그대로 확보됩니다.',

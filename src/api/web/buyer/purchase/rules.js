@@ -15,16 +15,27 @@ const day = 24 * 60;
 const week = 7 * day;
 
 /**
- * A weekly slot clashes with a dated one on the same weekday, whatever the date.
+ * @param {Slot} slot
+ * @returns {number[]} its earliest and its latest start, in minutes since a Monday
+ */
+function startsOf({ weekday, from, date, firstDate = date, lastDate = date }) {
+  const start = weekday * day + from;
+  const weeksTo = (/** @type {string} */ to) => ((Date.parse(to) - Date.UTC(2024, 0, 1)) / 60_000 - weekday * day) / week;
+  return [firstDate ? Math.ceil(weeksTo(firstDate)) : -Infinity, lastDate ? Math.floor(weeksTo(lastDate)) : Infinity].map((weeks) => start + weeks * week);
+}
+
+/**
+ * Whether both take place in the same minute of some day.
  * @param {Slot} a
  * @param {Slot} b
  */
 export function overlap(a, b) {
-  const areDated = a.date && b.date;
-  const startOf = (/** @type {Slot} */ slot) => (areDated ? Date.parse(slot.date) / 60_000 : slot.weekday * day) + slot.from;
-  const ahead = startOf(b) - startOf(a);
-  const overlapsAt = (/** @type {number} */ distance) => distance < a.until - a.from && -distance < b.until - b.from;
-  return (areDated ? [ahead] : [ahead - week, ahead, ahead + week]).some(overlapsAt);
+  const ahead = (b.weekday - a.weekday) * day + b.from - a.from;
+  return [ahead - week, ahead, ahead + week].some((distance) => {
+    if (distance >= a.until - a.from || -distance >= b.until - b.from) return false;
+    const [[aFirst, aLast], [bFirst, bLast]] = [a, b].map(startsOf);
+    return Math.max(aFirst, bFirst - distance) <= Math.min(aLast, bLast - distance);
+  });
 }
 
 /**
@@ -45,7 +56,18 @@ export function counted(event, items) {
  * @param {Sale} event
  * @param {Item[]} items
  */
-export const creditsOf = (event, items) => counted(event, items).reduce((sum, item) => sum + (item.of?.credits ?? 0) * (item.quantity ?? 1), 0);
+export const creditsOf = (event, items) =>
+  counted(event, items).reduce((sum, item) => sum + Math.round(100 * (item.of?.credits ?? 0)) * (item.quantity ?? 1), 0) / 100;
+
+/**
+ * @param {Sale} event
+ * @param {import('./catalogue.js').BuyerGroups} groups
+ * @returns {number} the highest cap that one of the groups has, or else the event's; 0: none, or not known yet
+ */
+export function creditCap(event, groups) {
+  if (!groups && event.buyerGroups?.some((group) => group.creditsPerUser)) return 0;
+  return Math.max(0, ...(groups ?? []).map((id) => byId(event.buyerGroups, id)?.creditsPerUser ?? 0)) || (event.creditsPerUser ?? 0);
+}
 
 /**
  * @param {Sale} event
@@ -74,8 +96,8 @@ export function brokenRule(event, { groups, booked, chosen }, wanted) {
   }
   const clash = has.find(({ of }) => of !== area && of?.slots?.some((one) => area?.slots?.some((other) => overlap(one, other))));
   if (clash) return { code: 'TIME_CLASH', rule: { kind: 'slot' }, item, conflictsWith: clash };
-  if (event.creditsPerUser && area?.credits && creditsOf(event, [...has, item]) > event.creditsPerUser)
-    return { code: 'CREDITS_EXCEEDED', rule: { kind: 'credits', limit: event.creditsPerUser }, item };
+  const cap = creditCap(event, groups);
+  if (cap && area?.credits && creditsOf(event, [...has, item]) > cap) return { code: 'CREDITS_EXCEEDED', rule: { kind: 'credits', limit: cap }, item };
   // A party's leader may book the limit once for each member. Only the node knows of parties, so it judges a further order.
   const earlier = countOf(counted(event, booked));
   if (event.limitPerUser && countOf([...has, item]) - (earlier < event.limitPerUser ? 0 : earlier) > event.limitPerUser)

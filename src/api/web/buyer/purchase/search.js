@@ -10,7 +10,7 @@ const pairs = new Map([...'ㄳㄵㄶㄺㄻㄼㄽㄾㄿㅀㅄ'].map((pair, i) => 
 
 /** @param {string} text */
 const decomposed = (text) =>
-  [...text].map((letter) => pairs.get(letter) ?? letter).join('').normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}+#]/gu, '');
+  text.replace(/[ㄳ-ㅄ]/g, (letter) => pairs.get(letter) ?? letter).normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}+#]/gu, '');
 
 /** @param {string} letters decomposed */
 const keysOf = (letters) =>
@@ -34,5 +34,6 @@ export function searchable(text) {
  */
 export function matcher(query) {
   const words = query.split(/\s+/).map((word) => keysOf(decomposed(word)));
-  return (text) => words.every((word) => (/^[ㄱ-ㅎ]+$/.test(word) ? text.initials : text.keys).includes(word));
+  const areInitials = words.map((word) => /^[ㄱ-ㅎ]+$/.test(word));
+  return (text) => words.every((word, i) => (areInitials[i] ? text.initials : text.keys).includes(word));
 }

@@ -3,23 +3,41 @@ import { el } from '../ui/dom.js';
 import { dateParts, t } from '../ui/format.js';
 import { counted } from './rules.js';
 
-/** @typedef {import('../items.js').Slot} Slot */
+/**
+ * @typedef {import('../items.js').Slot} Slot
+ * @typedef {{slot: Slot, name: string, kind: string}} Lesson
+ */
 
 /** @type {Record<string, string>} */
 const kinds = { booked: t`Booked`, offered: t`Offer`, chosen: t`Selected` };
 const aMonday = Date.UTC(2024, 0, 1);
 
-/** @param {{weekday: number, date?: string}} slot */
-function dayName({ weekday, date }) {
-  const day = { startsAt: date ?? aMonday + weekday * 86_400_000, timeZone: 'UTC' };
-  return dateParts(day, date ? { month: 'short', day: 'numeric', weekday: 'short' } : { weekday: 'short' });
+/** @type {Map<string, string>} formatting is slow, and a catalogue has few different days */
+const dayTexts = new Map();
+
+/**
+ * @param {string | number} startsAt
+ * @param {Intl.DateTimeFormatOptions} options
+ */
+function dayText(startsAt, options) {
+  const key = startsAt + Object.keys(options).join();
+  if (!dayTexts.has(key)) dayTexts.set(key, dateParts({ startsAt, timeZone: 'UTC' }, options));
+  return dayTexts.get(key);
 }
+
+/** @param {{weekday: number, date?: string}} slot */
+const dayName = ({ weekday, date }) =>
+  date ? dayText(date, { month: 'short', day: 'numeric', weekday: 'short' }) : dayText(aMonday + weekday * 86_400_000, { weekday: 'short' });
 
 /** @param {number} minutes */
 const timeOf = (minutes) => [Math.floor(minutes / 60) % 24, minutes % 60].map((n) => String(n).padStart(2, '0')).join(':');
 
 /** @param {Slot} slot */
-export const slotText = (slot) => `${dayName(slot)} ${timeOf(slot.from)}–${timeOf(slot.until)}`;
+export function slotText(slot) {
+  const [first, last] = [slot.firstDate, slot.lastDate].map((date) => date && dayText(date, { month: 'short', day: 'numeric' }));
+  const dates = first && last ? ` (${first} – ${last})` : first ? ` (${t`from ${first}`})` : last ? ` (${t`until ${last}`})` : '';
+  return `${dayName(slot)} ${timeOf(slot.from)}–${timeOf(slot.until)}${dates}`;
+}
 
 /**
  * Its height is fixed, so that the list below it does not move under the buyer's finger.
@@ -29,8 +47,8 @@ export const slotText = (slot) => `${dayName(slot)} ${timeOf(slot.from)}–${tim
 export function timetable(event) {
   const all = event.areas.flatMap((area) => area.slots ?? []);
   if (!all.length) return null;
-  const first = Math.floor(Math.min(...all.map((slot) => slot.from)) / 60) * 60;
-  const span = Math.max(...all.map((slot) => slot.until)) - first;
+  const first = Math.floor(all.reduce((least, slot) => Math.min(least, slot.from), Infinity) / 60) * 60;
+  const span = all.reduce((most, slot) => Math.max(most, slot.until), 0) - first;
   const share = (/** @type {number} */ minutes) => `${(100 * minutes) / span}%`;
   const keyOf = (/** @type {Slot} */ slot) => slot.date ?? String(slot.weekday);
   const weekdays = new Map(all.filter((slot) => !slot.date).map((slot) => [keyOf(slot), slot]));
@@ -43,7 +61,27 @@ export function timetable(event) {
     hours.append(label);
   }
 
-  /** @param {{slot: Slot, name: string, kind: string}} lesson */
+  /**
+   * Lessons of different weeks can have the same time, and then stand side by side.
+   * @param {Lesson[]} lessons of one day, by their start
+   */
+  function blocks(lessons) {
+    /** @type {number[]} */
+    const ends = [];
+    const lanes = lessons.map(({ slot }) => {
+      const lane = [...ends, 0].findIndex((end) => end <= slot.from);
+      ends[lane] = slot.until;
+      return lane;
+    });
+    return lessons.map((lesson, i) => {
+      const isAlone = lessons.every(({ slot }, k) => k === i || slot.until <= lesson.slot.from || lesson.slot.until <= slot.from);
+      const node = block(lesson);
+      if (!isAlone) Object.assign(node.style, { left: `${(100 * lanes[i]) / ends.length}%`, width: `${100 / ends.length}%` });
+      return node;
+    });
+  }
+
+  /** @param {Lesson} lesson */
   function block({ slot, name, kind }) {
     const node = el(
       'li',
@@ -67,7 +105,7 @@ export function timetable(event) {
       days.replaceChildren(
         hours,
         ...columns.map(([key, slot]) =>
-          el('div', { class: 'weekday' }, el('h3', { text: dayName(slot) }), el('ul', {}, lessons.filter((one) => keyOf(one.slot) === key).map(block))),
+          el('div', { class: 'weekday' }, el('h3', { text: dayName(slot) }), el('ul', {}, blocks(lessons.filter((one) => keyOf(one.slot) === key)))),
         ),
       );
     },

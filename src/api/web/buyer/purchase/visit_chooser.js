@@ -4,6 +4,7 @@ import { selectionSaver } from '../account/saved_selection.js';
 import { el, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
+import * as api from '../client/api.js';
 import * as store from '../client/store.js';
 import { accessCode } from './access_code.js';
 import { Choice } from './choice.js';
@@ -42,9 +43,12 @@ export async function prepare(root, event, signal) {
   const box = problemBox();
   const saved = el('span', { class: 'saved', role: 'status' });
   const save = selectionSaver(event, (isSaved) => setText(saved, isSaved ? t`It is also on your other devices.` : t`It could not be saved for your other devices.`));
-  const { node, start } = visitChooser(event, { signal, box }, () => (setText(saved, ''), save()));
+  const { node, start, show } = visitChooser(event, { signal, box }, () => (setText(saved, ''), save()));
   root.append(el('p', { class: 'muted small' }, t`Your selection is saved for your turn. Nothing is reserved until then.`, ' ', saved), box.node, node);
-  const { choice, choiceSavedAt } = store.journey(event.id);
+  const { choice, choiceSavedAt, token } = store.journey(event.id);
   if (choice && !choiceSavedAt && new Choice(event, choice).body()) save();
+  // The join knows nothing of the groups that staff have granted.
+  const adoptGroups = (/** @type {{buyerGroups?: string[]}} */ { buyerGroups }) => (store.update(event.id, { buyerGroups }), show());
+  if (token && event.buyerGroups && ['keyed', 'signed'].includes(event.identity)) api.holds(event.id, token, { signal, tries: 2 }).then(adoptGroups, () => {});
   await start();
 }

@@ -36,7 +36,7 @@ export function t(parts, ...values) {
   return (said[english] ?? english).replace(/\{(\d)\}/g, (_, i) => values[i]);
 }
 
-export const count = (n) => new Intl.NumberFormat(locale).format(n);
+export const count = new Intl.NumberFormat(locale).format;
 
 // As ISO 4217 has them. Browsers show fewer for some currencies, which would make other prices of them.
 const whole = 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF';

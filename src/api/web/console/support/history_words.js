@@ -6,7 +6,7 @@ import { t } from './words.js';
 /**
  * @typedef {import('../counter/item_words.js').Item} Item
  * @typedef {{at: string, code: string, reservationId?: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
- *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string}} Entry
+ *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string, buyerGroups?: string[]}} Entry
  */
 
 /**
@@ -18,6 +18,7 @@ export function sentenceOf(entry, timeZone) {
   const [items, gave, amount] = [itemsText(entry.items), itemsText(entry.gave), amountText(entry)];
   const number = count(entry.ticketNumber ?? 0);
   const list = entry.waitingList?.name;
+  const group = entry.buyerGroups?.[0];
   const until = entry.until && moment(entry.until, timeZone);
   const contact = [entry.name, entry.email].filter(Boolean).join(', ') || t`(erased)`;
   /** @type {Record<string, () => [string, import('../frame/parts.js').Tone?]>} */
@@ -71,6 +72,8 @@ export function sentenceOf(entry, timeZone) {
     'checkin.admitted': () => [t`Checked in: ${items}`, 'good'],
     'checkin.undone': () => [t`A check-in was undone: ${items}`],
     'contact.noted': () => [t`Contact details were saved: ${contact}`],
+    'group.granted': () => [t`Was added to the buyer group ${group}`],
+    'group.revoked': () => [t`Was removed from the buyer group ${group}`],
     'waitlist.joined': () => [t`Joined the waiting list for ${list}`],
     'waitlist.skipped': () => [t`Was passed over on the waiting list for ${list}`, 'warn'],
     'waitlist.offered': () => [t`Was offered ${items} until ${until}`],
