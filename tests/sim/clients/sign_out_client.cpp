@@ -26,10 +26,11 @@ void sign_out_client::sign_out() {
       });
 }
 
-/// A leader whose clock is far ahead takes every login for ended.
+/// A leader whose clock is far ahead takes every login for ended. The list's margin covers one jump of a clock, but not two.
 void sign_out_client::check(const std::set<std::uint64_t>& published) const {
+  bool had_sound_clocks = run_.settings.wrong_clock_every == 0 && run_.counts[fault::wall_jump] <= 1;
   for (const auto& login : confirmed_)
-    if (run_.settings.wrong_clock_every == 0 && login.expires > run_.wall() && !published.contains(login.id))
+    if (had_sound_clocks && login.expires > run_.wall() && !published.contains(login.id))
       return run_.fail("catalogue", "login " + std::to_string(login.id) + " was signed out, and works again");
 }
 

@@ -36,6 +36,11 @@ void sale_definitions::change(domain::event_definition& d) {
   vary(d, 5);
   if (run_.level() >= domain::announcements_level && billing_.below(3) == 0)
     move_event(d);
+  // By chance alone, hardly any postponement meets a ticket that is checked in.
+  if (run_.level() >= domain::announcements_level && run_.counts[deed::checked_in] > 0 && billing_.coin()) {
+    d.tickets = true;
+    d.starts_at += std::chrono::hours{4};
+  }
   if (d.areas.empty() || (d.areas.size() < 5 && one_in(8)))
     add_small_area(d);
   auto& area = dice_.one_of(d.areas);
