@@ -50,7 +50,7 @@ void flatten_buyer_group(const event_definition& d, const buyer_group_definition
   put_if_set(flat, here + "/claim", group.claim);
   put_if_set(flat, here + "/values", comma_list(group.values));
   for (const auto& [claim, values] : group.claims)
-    put_if_set(flat, here + "/claims/" + claim, comma_list(values));
+    put_if_set(flat, (here + "/claims/").append(claim), comma_list(values));
   put_credits(d, flat, here + "/creditsPerUser", group.credits_per_user);
 }
 

@@ -158,14 +158,15 @@ std::vector<std::size_t> columns_chosen_by(std::string_view choice, const table_
 }
 
 /// Joined columns, and the column that names the course, also keep the roles that their headings have.
-void assign_area_columns(area_header& header, area_column_choices choices, const std::string& currency,
+void assign_area_columns(area_header& header, const area_column_choices& given, const std::string& currency,
                          bool is_catalogue) {
-  for (auto& [role, choice] : choices)
+  auto choices = given;
+  for (const auto& [role, choice] : given)
     if (auto columns = columns_chosen_by(choice, header.row);
         columns.size() > 1 || (role == area_column::course && !columns.empty())) {
       header.columns[role] = columns.front();
       header.joined[role].assign(columns.begin() + 1, columns.end());
-      choice.clear();
+      choices[role].clear();
     }
   assign_columns(header, area_candidates_in(header.row, choices, currency, is_catalogue), choices);
 }

@@ -29,9 +29,11 @@ std::string mixed_types_note(const area_list& list, const std::string& heading) 
   for (const auto& area : list.areas)
     if (!area.family.empty())
       if (const auto* first = by_family.try_emplace(area.family, &area).first->second; first->type != area.type)
-        return "sections of one course differ in '" + heading + "', such as '" + first->key + "' and '" + area.key +
-               "', and a student gets only one of them; for one of each type, give --column 'course=HEADING+" +
-               heading + "'";
+        return std::string{"sections of one course differ in '"}
+            .append(heading)
+            .append("', such as '" + first->key + "' and '" + area.key)
+            .append("', and a student gets only one of them; for one of each type, give --column 'course=HEADING+")
+            .append(heading + "'");
   return {};
 }
 
