@@ -13,8 +13,9 @@ struct buyer_query {
   std::vector<std::uint32_t> partitions;
   std::vector<std::string> users = {}; // whose records are wanted
   std::string email = {};              // whose users are wanted
+  bool catches_up = false;             // the index is updated first
 
-  static void fields(auto& m, auto& f) { f(1, m.partitions)(2, m.users)(3, m.email); }
+  static void fields(auto& m, auto& f) { f(1, m.partitions)(2, m.users)(3, m.email)(4, m.catches_up); }
 };
 
 /// A copy of a feed record.

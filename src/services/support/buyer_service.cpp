@@ -31,12 +31,7 @@ buyer_service::buyer_service(indexing::follower& indexes, rpc::rpc_channel& call
 
 void buyer_service::find(std::vector<std::string> users, const std::string& email, on_found done) {
   if (!email.empty())
-    return ask_nodes({{}, {}, email}, {{}, std::move(users)}, [this, done = std::move(done)](rpc::buyer_records found) {
-      find(std::move(found.users), {}, [done, is_incomplete = found.is_incomplete](rpc::found_holdings holdings) {
-        holdings.is_incomplete = holdings.is_incomplete || is_incomplete;
-        done(std::move(holdings));
-      });
-    });
+    return find_by_address({{}, {}, email}, std::move(users), std::move(done));
   if (users.empty())
     return done({});
   std::ranges::sort(users);
@@ -47,6 +42,19 @@ void buyer_service::find(std::vector<std::string> users, const std::string& emai
       return replay(std::move(found), done);
     ask_nodes({{}, std::move(former)}, std::move(found),
               [this, done](rpc::buyer_records all) { replay(std::move(all), done); });
+  });
+}
+
+void buyer_service::find_latest(const std::string& email, on_found done) {
+  find_by_address({.partitions = {}, .email = email, .catches_up = true}, {}, std::move(done));
+}
+
+void buyer_service::find_by_address(const rpc::buyer_query& query, std::vector<std::string> users, on_found done) {
+  ask_nodes(query, {{}, std::move(users)}, [this, done = std::move(done)](rpc::buyer_records found) {
+    find(std::move(found.users), {}, [done, is_incomplete = found.is_incomplete](rpc::found_holdings holdings) {
+      holdings.is_incomplete = holdings.is_incomplete || is_incomplete;
+      done(std::move(holdings));
+    });
   });
 }
 
@@ -92,8 +100,11 @@ void buyer_service::replay(rpc::buyer_records found, const on_found& done) {
 
 rpc::buyer_records buyer_service::read_here(const rpc::buyer_query& query) const {
   rpc::buyer_records found{{}, {}, !indexes_.is_current()};
-  for (auto partition : query.partitions)
+  for (auto partition : query.partitions) {
+    if (query.catches_up && !found.is_incomplete)
+      found.is_incomplete = !indexes_.catch_up({partition});
     buyer_index::read(indexes_.section_of(index_, {partition}), query, found);
+  }
   return found;
 }
 

@@ -6,6 +6,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "base/logging/logging.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "services/login/link_mail.hpp"
 
@@ -76,6 +77,8 @@ void mail_link(bridge& b, const std::string& email, bool is_korean, const rpc::f
     return b.services().node.mail->send(plan->definition().id,
                                         login::link_mail(plan->definition(), email, link, is_korean));
   }
+  if (found.is_incomplete)
+    logging::warn("login.mail-failed: a node did not answer or is still indexing, so the address was not found");
 }
 
 /// It answers before it looks the address up, so that neither the response nor its time tells who has booked.
@@ -99,7 +102,7 @@ void ask_for_link(bridge& b, const call_ptr& c) {
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
   answer_done(b, c, domain::done{});
-  b.services().node.buyers->find({}, email, [&b, email, is_korean = language == "ko"](rpc::found_holdings found) {
+  b.services().node.buyers->find_latest(email, [&b, email, is_korean = language == "ko"](rpc::found_holdings found) {
     asio::post(b.context(),
                [&b, email, is_korean, found = std::move(found)] { mail_link(b, email, is_korean, found); });
   });
