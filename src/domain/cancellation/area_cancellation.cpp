@@ -38,10 +38,10 @@ bool area_cancellation::accept(event_context& ctx, const cancel_area& c, const i
 
 std::string area_cancellation::why_not_reopen(const placed_event& placed, const define_event& c) const {
   if (walk_) {
-    auto wished = index_by_id(c.definition.areas);
+    id_index wished{c.definition.areas};
     for (const auto& area : walk_->areas) {
       const auto& id = placed.blocks[area.block.value - 1].id;
-      if (auto found = wished.find(id); found == wished.end() || !found->second->cancelled)
+      if (const auto* next = wished.find(id); next == nullptr || !next->cancelled)
         return "area '" + id + "' is cancelled and its buyers are being refunded; give it `cancelled: true`";
     }
   }

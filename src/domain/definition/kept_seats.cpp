@@ -373,10 +373,10 @@ std::string describe_conflicts(const placed_event& placed) {
     if (block.kept > 0)
       said.push_back(std::to_string(block.kept) + " places of '" + block.id +
                      "' stay with their owners beyond what the file has");
-  auto blocks = index_by_id(placed.blocks);
+  id_index blocks{placed.blocks};
   for (const auto& area : placed.definition.areas)
-    if (auto found = blocks.find(area.id); found != blocks.end() && found->second->capacity < area.capacity)
-      said.push_back("'" + area.id + "' sells " + std::to_string(area.capacity - found->second->capacity) +
+    if (const auto* block = blocks.find(area.id); block != nullptr && block->capacity < area.capacity)
+      said.push_back("'" + area.id + "' sells " + std::to_string(area.capacity - block->capacity) +
                      " places fewer, as it may be the same room");
   std::string text;
   for (const auto& sentence : said)

@@ -21,14 +21,24 @@ const Item* find_by_id(const std::vector<Item>& items, std::string_view id) {
   return found == items.end() ? nullptr : &*found;
 }
 
-/// By id. The items must outlive it.
+/// For many lookups. The items must outlive it.
 template <class Item>
-std::map<std::string_view, const Item*> index_by_id(const std::vector<Item>& items) {
-  std::map<std::string_view, const Item*> index;
-  for (const auto& item : items)
-    index.emplace(item.id, &item);
-  return index;
-}
+class id_index {
+public:
+  explicit id_index(const std::vector<Item>& items) {
+    for (const auto& item : items)
+      items_.emplace(item.id, &item);
+  }
+
+  /// Null if there is none.
+  const Item* find(std::string_view id) const {
+    auto found = items_.find(id);
+    return found == items_.end() ? nullptr : found->second;
+  }
+
+private:
+  std::map<std::string_view, const Item*> items_;
+};
 
 /// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists, a cancelled area,
 /// tax or a fee.

@@ -205,14 +205,13 @@ bool is_at(const listed_seat& listed, const placed_block& block, const placed_se
 
 /// Some area has fewer places, another name, or is gone; or it had been so when its places were somebody's.
 bool takes_places(const placed_event& before, const event_definition& next) {
-  auto areas = index_by_id(next.areas);
+  id_index areas{next.areas};
   return std::any_of(before.blocks.begin(), before.blocks.end(), [&](const placed_block& block) {
     bool is_odd = block.kept > 0 || !block.sold_as.empty();
     if (!block.area || block.retired)
       return is_odd;
-    auto found = areas.find(block.id);
-    return is_odd || found == areas.end() || found->second->capacity < block.capacity ||
-           found->second->name != block.name;
+    const auto* area = areas.find(block.id);
+    return is_odd || area == nullptr || area->capacity < block.capacity || area->name != block.name;
   });
 }
 

@@ -96,36 +96,29 @@ private:
         c_.text(here + "/codes", code, 64, false);
       c_.range(here + "/creditsPerUser", group.credits_per_user, 0, credits_per_user_max);
       check_claims(group, here);
-      c_.text(here + "/claim", group.claim, 200);
-      for (const auto& value : group.values)
-        c_.text(here + "/values", value, 200, false);
-      if (group.claim.empty() && !group.values.empty())
-        c_.fail(here + "/values", "need a `claim`: the name of the token's claim that must have one of them");
-      else if (!group.claim.empty() && (group.values.empty() || group.values.size() > claim_values_max))
-        c_.fail(here + "/values", "must list 1 to 1000 values, one of which the claim must have");
-      else if (!group.claim.empty() && d_.identity != identity_mode::signed_)
-        c_.fail(here + "/claim", "needs `identity: signed`, since claims come from the signed token; or use `codes`");
     }
     if (codes > codes_max)
       c_.fail("/buyerGroups", "have more than " + std::to_string(codes_max) + " access codes");
   }
 
   void check_claims(const buyer_group_definition& group, const std::string& here) {
-    if (group.claims.empty())
-      return;
-    if (!group.claim.empty())
-      c_.fail(here + "/claims", "cannot be combined with `claim`: move that claim and its values here");
-    else if (d_.identity != identity_mode::signed_)
-      c_.fail(here + "/claims", "need `identity: signed`, since claims come from the signed token; or use `codes`");
+    auto names = here + (group.claims.empty() ? "/claim" : "/claims");
+    auto lists = here + (group.claims.empty() ? "/values" : "/claims");
+    if (group.claim.empty() && !group.values.empty())
+      c_.fail(here + "/values", "need a `claim`: the name of the token's claim that must have one of them");
+    if (!group.claim.empty() && !group.claims.empty())
+      return c_.fail(names, "cannot be combined with `claim`: move that claim and its values here");
     if (group.claims.size() > claims_max)
-      c_.fail(here + "/claims", "must have at most " + std::to_string(claims_max) + " entries");
-    for (const auto& [claim, values] : group.claims) {
-      c_.text(here + "/claims", claim, 200, false);
+      c_.fail(names, "must have at most " + std::to_string(claims_max) + " entries");
+    for (const auto& [claim, values] : group.conditions()) {
+      c_.text(names, claim, 200, false);
       for (const auto& value : values)
-        c_.text(here + "/claims", value, 200, false);
+        c_.text(lists, value, 200, false);
       if (values.empty() || values.size() > claim_values_max)
-        c_.fail(here + "/claims", "must each list 1 to 1000 values, such as {department: [CS, EE], year: 4}");
+        return c_.fail(lists, "must list 1 to 1000 values, one of which the claim must have");
     }
+    if (!group.conditions().empty() && d_.identity != identity_mode::signed_)
+      c_.fail(names, "needs `identity: signed`, since claims come from the signed token; or use `codes`");
   }
 
   void check_ticket_type(const ticket_type_definition& type, const std::string& here) {

@@ -135,12 +135,6 @@ private:
     return credits * (credit_units(credit_decimals_max) / credit_units(d.credit_decimals));
   }
 
-  template <class Item>
-  static const Item* found_in(const std::map<std::string_view, const Item*>& index, const std::string& id) {
-    auto found = index.find(id);
-    return found == index.end() ? nullptr : found->second;
-  }
-
   void stricter(std::string pointer) {
     add_doubt(doubts_, std::move(pointer),
               "is stricter than before, but applies only to new holds: buyers keep what they have");
@@ -164,7 +158,7 @@ private:
   }
 
   void compare_area(const area_definition& area, const std::string& here) {
-    const auto* was = found_in(areas_before_, area.id);
+    const auto* was = areas_before_.find(area.id);
     auto count = taken_.by_area.find(area.id);
     if (was == nullptr || count == taken_.by_area.end() || count->second == 0)
       return;
@@ -192,7 +186,7 @@ private:
   }
 
   void compare_group(const area_group_definition& group, const std::string& here) {
-    const auto* was = found_in(groups_before_, group.id);
+    const auto* was = groups_before_.find(group.id);
     bool is_lower = is_lowered(was != nullptr ? was->limit_per_user : 0, group.limit_per_user);
     auto is_affected = [&](const taken_area& area) {
       return is_lower || std::ranges::count(area.was->groups, group.id) == 0;
@@ -204,8 +198,8 @@ private:
   const event_definition& before_;
   const event_definition& after_;
   const taken_places& taken_;
-  std::map<std::string_view, const area_definition*> areas_before_ = index_by_id(before_.areas);
-  std::map<std::string_view, const area_group_definition*> groups_before_ = index_by_id(before_.groups);
+  id_index<area_definition> areas_before_{before_.areas};
+  id_index<area_group_definition> groups_before_{before_.groups};
   std::vector<taken_area> taken_areas_;
   std::vector<taken_area> moved_areas_;                    // of those, the ones with other slots
   std::map<std::string, std::vector<taken_area>> members_; // likewise, by their new groups

@@ -81,10 +81,11 @@ std::vector<block_number> cancelled_areas(const placed_event& placed) {
 }
 
 std::string reopened_area(const event_definition& before, const event_definition& next) {
-  auto wished = index_by_id(next.areas);
+  if (std::ranges::none_of(before.areas, &area_definition::cancelled))
+    return {};
+  id_index wished{next.areas};
   for (const auto& area : before.areas)
-    if (auto found = area.cancelled ? wished.find(area.id) : wished.end();
-        found != wished.end() && !found->second->cancelled)
+    if (const auto* after = wished.find(area.id); area.cancelled && after != nullptr && !after->cancelled)
       return "area '" + area.id + "' is cancelled; give it `cancelled: true`, or force the file to sell it again";
   return {};
 }

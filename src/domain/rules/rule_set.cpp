@@ -19,21 +19,21 @@ const scope_rules* find_scope(const std::vector<scope_rules>& ascending, const s
 }
 
 void add_category_rules(const placed_event& placed, rule_set& rules) {
-  auto defined = index_by_id(placed.definition.categories);
+  id_index defined{placed.definition.categories};
   for (const auto& id : placed.categories) {
     auto& added = rules.categories.emplace_back(scope_rules{id, id});
-    if (auto found = defined.find(id); found != defined.end())
-      added = {id, name_or_id(*found->second), found->second->limit_per_user, found->second->eligible};
+    if (const auto* category = defined.find(id))
+      added = {id, name_or_id(*category), category->limit_per_user, category->eligible};
   }
 }
 
 void add_area_rules(const placed_event& placed, rule_set& rules) {
-  auto defined = index_by_id(placed.definition.areas);
+  id_index defined{placed.definition.areas};
   for (const auto& block : placed.blocks) {
-    auto found = defined.find(block.id);
-    if (!block.area || found == defined.end())
+    const auto* found = defined.find(block.id);
+    if (!block.area || found == nullptr)
       continue;
-    const auto& area = *found->second;
+    const auto& area = *found;
     scope_rules own{area.id, name_or_id(area), area.limit_per_user, area.eligible};
     auto& added = rules.areas.emplace_back(area_rules{block.number, std::move(own), block.category, area.groups,
                                                       area.credits, area.slots, area.cancelled});

@@ -48,8 +48,7 @@ std::vector<std::string> groups_by_claims(const json::document& claims,
   std::vector<std::string> ids;
   auto is_met = [&claims](const domain::claim_condition& c) { return has_claim_value(claims, c.claim, c.values); };
   for (const auto& group : groups)
-    if (group.claims.empty() ? has_claim_value(claims, group.claim, group.values)
-                             : std::ranges::all_of(group.claims, is_met))
+    if (auto conditions = group.conditions(); !conditions.empty() && std::ranges::all_of(conditions, is_met))
       ids.push_back(group.id);
   return ids;
 }

@@ -1,6 +1,7 @@
 #include "api/http/admin/admin_calls.hpp"
 
 #include "api/http/feed_calls.hpp"
+#include "base/core/text/text_id.hpp"
 
 #include <utility>
 
@@ -18,5 +19,12 @@ rpc::on_text answer_from_leader(bridge& b, const call_ptr& c) {
     answer(json);
   };
 } // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the returned function owns the capture
+
+std::string read_customer_id(json::object_reader& r) {
+  const auto* given = r.take("userId", json::document::kind::string, true);
+  if (given != nullptr && !is_valid_user(given->text))
+    r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
+  return given != nullptr ? given->text : std::string{};
+}
 
 } // namespace sluice::http::routes

@@ -17,4 +17,7 @@ rpc::on_text answer_from_elsewhere(bridge& b, const call_ptr& c);
 /// The same for JSON from a partition's leader. If none answers, the error names the partitions that have no leader.
 rpc::on_text answer_from_leader(bridge& b, const call_ptr& c);
 
+/// Reads `userId`.
+std::string read_customer_id(json::object_reader& r);
+
 } // namespace sluice::http::routes

@@ -37,13 +37,6 @@ std::string read_search_text(json::object_reader& r) {
   return text;
 }
 
-std::string read_customer_id(json::object_reader& r) {
-  const auto* given = r.take("userId", json::document::kind::string, true);
-  if (given != nullptr && !is_valid_user(given->text))
-    r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
-  return given != nullptr ? given->text : std::string{};
-}
-
 /// Empty: the call was answered.
 std::optional<rpc::customer_request>
 customer_request_in(bridge& b, const call_ptr& c, std::string (*read_text)(json::object_reader&), bool has_scope) {

@@ -1,6 +1,6 @@
 // The admin route that adds a user to a buyer group, or removes them. It is POST, so that user ids stay out of URLs.
+#include "api/http/admin/admin_calls.hpp"
 #include "api/http/routes.hpp"
-#include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/privacy/alias.hpp"
 #include "domain/privacy/retention.hpp"
@@ -14,12 +14,12 @@ void change_group_grant(bridge& b, const call_ptr& c) {
   if (!body)
     return b.fail(c, body.why());
   domain::set_group_grant command{{}, true, c->key_name};
-  std::string user;
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
-  r.read("userId", user, true).read("group", command.group, true).read("granted", command.is_granted);
-  if (mistakes.empty() && (!is_valid_user(user) || domain::is_alias(user)))
-    r.fail("userId", "must be a user's id: 1 to 128 bytes of UTF-8, without control characters");
+  auto user = read_customer_id(r);
+  r.read("group", command.group, true).read("granted", command.is_granted);
+  if (domain::is_alias(user))
+    r.fail("userId", "is that of an erased user");
   // A group that the file no longer has can still be revoked.
   if (mistakes.empty() && command.is_granted &&
       domain::find_by_id(c->plan->definition().buyer_groups, command.group) == nullptr)
