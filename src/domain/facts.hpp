@@ -119,10 +119,13 @@ struct places_drawn {
   std::string value;      // the public one
   ticket_number entrants; // the last one that took part; later ones follow as they came
   std::vector<ticket_number> tickets;
+  std::string phase_id = {};
 
   static constexpr std::uint32_t wire_number = 12;
 
-  static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root)(3, m.value)(4, m.entrants)(5, m.tickets); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.seed)(2, m.root)(3, m.value)(4, m.entrants)(5, m.tickets)(240, m.phase_id);
+  }
 };
 
 /// A node's signed word on the order of the line so far. Feature level 4.
@@ -325,6 +328,6 @@ using fact =
                                places_drawn, order_stated, visits_renewed, payment_stepped, user_called, sale_checked,
                                refund_moved, payment_noted, items_held, rules_defined, user_rescheduled, ticket_scanned,
                                tickets_requested, contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved,
-                               users_erased, holder_messaged, selection_saved, group_grant_changed>>;
+                               users_erased, holder_messaged, selection_saved, group_grant_changed, areas_moved>>;
 
 } // namespace sluice::domain

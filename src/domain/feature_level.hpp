@@ -142,6 +142,8 @@ constexpr std::uint32_t login_level = 6;
 constexpr std::uint32_t reissue_level = 6;
 /// Large catalogues, fractions of credits, weekly slots with dates, and buyer groups that have credits or that staff grant.
 constexpr std::uint32_t catalogue_level = 6;
+/// Phases of a sale, places reserved for groups, the wording for courses, claims in reports, and notices of moved areas.
+constexpr std::uint32_t registration_level = 6;
 
 /// The level that a program needs to execute this command.
 template <class Command>

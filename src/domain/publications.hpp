@@ -109,6 +109,19 @@ constexpr bool is_known(raffle_state::stage s) {
   return s <= raffle_state::stage::over;
 }
 
+/// The raffle of a sale phase that has ended, if anybody had entered it.
+struct past_raffle {
+  std::string phase_id;
+  raffle_state progress;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.phase_id);
+    raffle_state::fields(m.progress, f, 2);
+  }
+
+  friend bool operator==(const past_raffle&, const past_raffle&) = default;
+};
+
 struct board_update {
   event_number event;
   bool full = false; // replaces what was known, instead of adding to it
@@ -162,6 +175,8 @@ struct board_update {
   std::uint32_t payouts_due = 0;       // refunds of box office bookings that are OWED
   std::int64_t payout_amount = 0;      // their sum
   std::uint32_t rebookings_failed = 0; // and not resolved
+  std::string phase_id = {};           // of the sale phase that has the queue and `raffle`
+  std::vector<past_raffle> past_raffles = {};
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -179,6 +194,7 @@ struct board_update {
     f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns)(100, m.types_taken);
     f(120, m.list_waiting)(121, m.list_offered);
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
+    f(243, m.phase_id)(244, m.past_raffles);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;
@@ -202,6 +218,7 @@ struct block_update {
   bool full = false;
   stock_counts counts;
   std::vector<std::pair<seat_index, seat_status>> seats; // full: every seat in order
+  area_shares reserved = {};                             // what members have not taken
 
   static constexpr std::uint32_t wire_number = 2;
 

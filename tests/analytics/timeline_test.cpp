@@ -75,7 +75,7 @@ void check_totals(recorded_timeline& timeline, group& sale) {
   auto sums = timeline.read().head().sums;
   const auto& head = sale.the_event().head();
   std::int64_t held = 0;
-  for (const auto& [block, counts] : head.stock)
+  for (const auto& [block, counts] : head.stock.blocks)
     held += counts.held + counts.confirmed;
   CHECK(sums.sold == static_cast<std::int64_t>(head.sales.sold));
   CHECK(sums.revenue == head.sales.revenue);

@@ -125,6 +125,7 @@ private:
                                                                    {"erasure_kind", 2},
                                                                    {"tender", 2},
                                                                    {"buyer_name", 2},
+                                                                   {"wording", 1},
                                                                    {"sluice.proto.PlanShape.kind", 2},
                                                                    {"sluice.proto.BrokenRule.kind", 3},
                                                                    {"checkout_stage", 3},

@@ -102,6 +102,7 @@ struct joiner {
   std::vector<std::string> groups; // by the claims of the signed identity
   bool claims_turn = false;        // claim the turn within the join, if it has come
   auth::login_ref login = {};
+  std::vector<domain::claim_value> claims = {}; // for reports
 };
 
 /// The row of queue_routes that needs a file of its own, and two of its parts.

@@ -39,8 +39,10 @@ void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(con
     auto login = acting_login(b, c->req);
     if (!login || login->provider != d.provider.login)
       return b.fail(c, errc::login_required, "sign in first, at /api/v1/logins/" + d.provider.login + "/start");
-    return go_on(
-        {.user = login->user, .groups = auth::groups_by_claims(login->claims, d.buyer_groups), .login = login->ref});
+    return go_on({.user = login->user,
+                  .groups = auth::groups_by_claims(login->claims, d.buyer_groups),
+                  .login = login->ref,
+                  .claims = auth::claim_values(login->claims, d.provider.report_claims)});
   }
   token_check first{b, *c};
   if (!first.claim.is_key_unknown)

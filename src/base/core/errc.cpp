@@ -97,6 +97,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::not_exchangeable, "NOT_EXCHANGEABLE"},
     {errc::item_not_owned, "ITEM_NOT_OWNED"},
     {errc::reserved_for_waiting_list, "RESERVED_FOR_WAITING_LIST"},
+    {errc::reserved_for_group, "RESERVED_FOR_GROUP"},
     {errc::still_available, "STILL_AVAILABLE"},
     {errc::already_listed, "ALREADY_LISTED"},
     {errc::no_waiting_list, "NO_WAITING_LIST"},

@@ -145,6 +145,7 @@ enum class errc : std::uint8_t {
   no_waiting_list = 171,
   waiting_list_full = 172,
   preview_outdated = 173, // the change would not do what its preview showed
+  reserved_for_group = 174,
 
   // 180..: at the door
   already_checked_in = 180,

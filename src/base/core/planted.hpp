@@ -88,6 +88,13 @@ enum class planted : std::uint8_t {
   mails_replaced_link,   // a record after a reissue has the old link
   ignores_group_credits, // the event's `creditsPerUser` applies to everybody
   revoked_group_stays,   // a group that staff take back still counts
+  // phases and reserved places
+  phase_keeps_queue,      // queue entries outlast their phase
+  phase_admits_anybody,   // a join is not checked against the phase's groups
+  phase_skips_draw,       // only the first phase has a draw
+  exchanges_out_of_phase, // a buyer without a visit can exchange in another group's phase
+  sells_reserved,         // anybody can take reserved places
+  keeps_returned_share,   // a member's returned place is no longer reserved
   // exchanges and waiting lists
   exchange_keeps_old,   // the old items of an exchange never go back on sale
   exchange_refunds_all, // an exchange refunds the whole price of the old items
@@ -248,6 +255,8 @@ inline constexpr planted_name planted_names[] = {
     SLUICE_PLANTED(restocks_written_off), SLUICE_PLANTED(replaces_if_cancelled), SLUICE_PLANTED(replaces_before_paid),
     SLUICE_PLANTED(drops_sign_out_early), SLUICE_PLANTED(reissue_readmits), SLUICE_PLANTED(mails_replaced_link),
     SLUICE_PLANTED(ignores_group_credits), SLUICE_PLANTED(revoked_group_stays),
+    SLUICE_PLANTED(phase_keeps_queue), SLUICE_PLANTED(phase_admits_anybody), SLUICE_PLANTED(phase_skips_draw),
+    SLUICE_PLANTED(exchanges_out_of_phase), SLUICE_PLANTED(sells_reserved), SLUICE_PLANTED(keeps_returned_share),
     SLUICE_PLANTED(exchange_keeps_old), SLUICE_PLANTED(exchange_refunds_all), SLUICE_PLANTED(offer_skips_first), SLUICE_PLANTED(public_jumps_list),
     SLUICE_PLANTED(forgets_key), SLUICE_PLANTED(any_request), SLUICE_PLANTED(extends_again),
     SLUICE_PLANTED(capture_first), SLUICE_PLANTED(guesses_outcome), SLUICE_PLANTED(no_void),

@@ -140,6 +140,7 @@ unsigned status_of(errc e) {
   case errc::not_exchangeable:
   case errc::item_not_owned:
   case errc::reserved_for_waiting_list:
+  case errc::reserved_for_group:
   case errc::still_available:
   case errc::already_listed:
   case errc::waiting_list_full:

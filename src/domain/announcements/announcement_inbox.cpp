@@ -27,6 +27,20 @@ std::vector<reservation_id> addressed_bookings(const reservation_table& reservat
   return bookings;
 }
 
+areas_moved moves_among(const holder_message& message, const reservation_table& reservations) {
+  std::set<block_number> booked;
+  for (const auto& [id, r] : reservations)
+    for (const auto& part : r.parts)
+      if (part.area && r.state == reservation_state::confirmed)
+        booked.insert(part.block);
+  areas_moved told{{}, {}, {}, {booked.begin(), booked.end()}};
+  for (auto block : booked)
+    if (auto move = std::ranges::lower_bound(message.moves, block, {}, &area_move::block);
+        move != message.moves.end() && move->block == block)
+      told.moves.push_back(*move);
+  return told;
+}
+
 /// Undoes the check-ins up to `until`, and notes in `told` what became of the user's check-ins.
 void readmit(reservation_handle r, wall_time until, user_rescheduled& told) {
   for (const auto& ticket : tickets_of(*r)) {
@@ -75,8 +89,13 @@ void announcement_inbox::on(const session_context& ctx, const deliver_message& t
     return;
   for (const auto& id : addressed_bookings(reservations, message.blocks)) {
     last_message_ = message.number;
-    ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text,
-                               reservations.at(id).link_generation});
+    auto generation = reservations.at(id).link_generation;
+    if (message.moves.empty()) {
+      ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text, generation});
+      continue;
+    }
+    auto told = moves_among(message, reservations);
+    ctx.record(areas_moved{ctx.user, id, std::move(told.moves), std::move(told.booked), generation});
   }
 }
 

@@ -4,6 +4,8 @@
 #include "domain/schedule/schedule_announcement.hpp"
 #include "domain/seating/places.hpp"
 
+#include <map>
+
 namespace sluice::domain {
 
 void holder_messenger::on(event_context& ctx, const message_holders& c, bool is_cancelled) {
@@ -22,11 +24,47 @@ void holder_messenger::on(event_context& ctx, const message_holders& c, bool is_
     return ctx.refuse(errc::block_unknown, "the event has no area, section, block or floor with this id");
   if (state_.pending.size() >= pending_max)
     return ctx.refuse(errc::action_not_allowed, "earlier messages are still being sent; try again in a minute");
-  if (state_.pending.empty())
-    state_.due = ctx.now().log + milliseconds{1};
-  state_.pending.push_back({++state_.last_number, c.subject, c.text, std::move(blocks), clipped(c.by, reason_max)});
+  enqueue(ctx, {0, c.subject, c.text, std::move(blocks), clipped(c.by, reason_max)});
   ctx.record_change("holders_messaged", c.by, (c.place.empty() ? "" : c.place + ": ") + c.subject);
   ctx.respond(done{});
+}
+
+void holder_messenger::follow_definition(event_context& ctx, const event_definition& before, const inventory& stock) {
+  if (!ctx.is_active(registration_level) || ctx.definition().notices == notice_languages::off ||
+      stock.total().confirmed == 0)
+    return;
+  id_index former{before.areas};
+  id_index current{ctx.definition().areas};
+  std::map<block_number, std::vector<time_slot>> moved;
+  for (const auto& block : ctx.placed().blocks) {
+    const auto* counts = block.area ? stock.find(block.number) : nullptr;
+    if (counts == nullptr || counts->confirmed == 0)
+      continue;
+    const auto* was = former.find(block.id);
+    const auto* area = current.find(block.id);
+    if (was != nullptr && area != nullptr && !area->cancelled && !std::ranges::is_permutation(was->slots, area->slots))
+      moved.emplace(block.number, was->slots);
+  }
+  if (moved.empty())
+    return;
+  if (state_.pending.size() > 1 && !state_.pending.back().moves.empty()) { // nobody has heard of those yet
+    for (auto& move : state_.pending.back().moves)
+      moved.insert_or_assign(move.block, std::move(move.before));
+    state_.pending.pop_back();
+  }
+  holder_message notice{0, {}, {}};
+  for (auto& [block, slots] : moved) {
+    notice.blocks.push_back(block);
+    notice.moves.push_back({block, std::move(slots)});
+  }
+  enqueue(ctx, std::move(notice));
+}
+
+void holder_messenger::enqueue(const event_context& ctx, holder_message message) {
+  if (state_.pending.empty())
+    state_.due = ctx.now().log + milliseconds{1};
+  message.number = ++state_.last_number;
+  state_.pending.push_back(std::move(message));
 }
 
 void holder_messenger::advance(event_context& ctx, const owner_directory& owners, const ticket_book& book,
@@ -38,7 +76,8 @@ void holder_messenger::advance(event_context& ctx, const owner_directory& owners
   auto tell = [&](std::string user) { ctx.send_to_session(std::move(user), deliver_message{told}); };
   if (!owners.visit_holders(state_.done, state_.after, book, sessions, tell))
     return;
-  ctx.record_change("holders_reached", told.message->by, told.message->subject);
+  if (told.message->moves.empty())
+    ctx.record_change("holders_reached", told.message->by, told.message->subject);
   state_.pending.erase(state_.pending.begin());
   state_.done = {};
   state_.after.reset();

@@ -1,9 +1,10 @@
-// Passes operators' messages to the sessions of an event's holders.
+// Passes operators' messages, and the new times of areas, to the sessions of an event's holders.
 #pragma once
 
 #include "domain/announcements/message_types.hpp"
 #include "domain/event/event_context.hpp"
 #include "domain/event/owner_directory.hpp"
+#include "domain/stock/inventory.hpp"
 
 #include <optional>
 #include <utility>
@@ -36,6 +37,8 @@ public:
   const stored& state() const { return state_; }
 
   void on(event_context& ctx, const message_holders& c, bool is_cancelled);
+  /// Queues a notice if areas in which places are booked have other times.
+  void follow_definition(event_context& ctx, const event_definition& before, const inventory& stock);
   /// Tells at most `sessions`, if a step is due.
   void advance(event_context& ctx, const owner_directory& owners, const ticket_book& book, std::uint32_t sessions);
 
@@ -44,6 +47,8 @@ public:
   }
 
 private:
+  void enqueue(const event_context& ctx, holder_message message);
+
   stored state_;
 };
 

@@ -1,7 +1,8 @@
-// An operator's message to the holders of an event's bookings. Feature level 6.
+// An operator's message to the holders of an event's bookings, and the notice that their areas have other times. Feature level 6.
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "domain/definition/time_slot.hpp"
 #include "domain/feature_level.hpp"
 
 #include <cstdint>
@@ -29,14 +30,24 @@ struct message_holders {
   static std::uint32_t level() { return announcements_level; }
 };
 
+struct area_move {
+  block_number block;
+  std::vector<time_slot> before = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.before); }
+
+  friend bool operator==(const area_move&, const area_move&) = default;
+};
+
 struct holder_message {
   std::uint32_t number = 0; // within its event, from 1
   std::string subject;
   std::string text;
   std::vector<block_number> blocks = {}; // ascending; empty: all
   std::string by = {};
+  std::vector<area_move> moves = {}; // of `blocks`, in their order; with these it has no subject and text
 
-  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.subject)(3, m.text)(4, m.blocks)(5, m.by); }
+  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.subject)(3, m.text)(4, m.blocks)(5, m.by)(6, m.moves); }
 
   friend bool operator==(const holder_message&, const holder_message&) = default;
 };
@@ -59,6 +70,21 @@ struct holder_messaged {
 
   static void fields(auto& m, auto& f) {
     f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text)(241, m.link_generation);
+  }
+};
+
+/// Feed record: areas that the user has booked have other times. One for each address of the bookings concerned.
+struct areas_moved {
+  std::string user;
+  reservation_id reservation;
+  std::vector<area_move> moves = {};
+  std::vector<block_number> booked = {}; // all of the user's areas, ascending
+  std::uint32_t link_generation = 0;     // see `reservation`
+
+  static constexpr std::uint32_t wire_number = 243;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.user)(2, m.reservation)(3, m.moves)(4, m.booked)(241, m.link_generation);
   }
 };
 

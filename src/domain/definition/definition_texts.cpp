@@ -77,6 +77,7 @@ std::vector<definition_error> check_texts(const event_definition& d) {
   c.look("/checkoutUrl", d.checkout_url);
   c.look("/organiser/name", d.organiser.name);
   c.look("/series/name", d.series.name);
+  c.look_at_names("/sale/phases", d.phases);
   c.look_at_names("/categories", d.categories);
   c.look_at_names("/buyerGroups", d.buyer_groups);
   c.look_at_names("/ticketTypes", d.ticket_types);
@@ -117,16 +118,19 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                                              ", but a hold ends with the buyer's visit, after at most " +
                                              std::to_string(d.admission.active_ttl_seconds) +
                                              " s: raise admission.activeTtlSeconds, or shorten the hold"});
-  if (d.pre_queue_seconds > 0 && !d.sale_opens_at)
-    doubts.push_back(
-        {"/preQueueSeconds", "needs sale.opensAt: the sale is open at once, and nobody has to wait for it"});
-  if (d.raffle && (!d.sale_opens_at || d.pre_queue_seconds == 0))
-    doubts.push_back({"/raffle", "needs sale.opensAt and preQueueSeconds: nobody can enter it before the sale opens"});
+  for (const auto& phase : phases_of(d)) {
+    if (phase.pre_queue_seconds > 0 && !phase.opens_at)
+      doubts.push_back({pointer_in_phase(d, phase, "preQueueSeconds"),
+                        "needs sale.opensAt: the sale is open at once, and nobody has to wait for it"});
+    if (phase.raffle && (!phase.opens_at || phase.pre_queue_seconds == 0))
+      doubts.push_back({pointer_in_phase(d, phase, "raffle"),
+                        "needs sale.opensAt and preQueueSeconds: nobody can enter it before the sale opens"});
+  }
   bool can_come_together = d.identity == identity_mode::keyed || d.identity == identity_mode::trusted;
   if (d.party_size > 1 && !can_come_together)
     doubts.push_back({"/partySize", "does nothing with identity \"" + std::string{word_of(d.identity)} +
                                         "\": take \"keyed\", where your servers say who comes together"});
-  if (!d.raffle_value.empty() && !d.raffle)
+  if (!d.raffle_value.empty() && !d.has_raffle())
     doubts.push_back({"/raffleValue", "does nothing without raffle: true"});
   if (d.sale_closes_at && *d.sale_closes_at <= now)
     doubts.push_back({"/sale/closesAt", "is in the past: nothing is sold"});
@@ -172,8 +176,7 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
   if (after.cancel_until.at && after.cancel_until == before.cancel_until && after.starts_at != before.starts_at)
     doubts.push_back({"/cancelUntil", "is a fixed time and does not move with startsAt. Change it too, or write a "
                                       "duration such as 48h"});
-  auto line_opens = before.sale_opens_at.value_or(wall_time{}) - std::chrono::seconds{before.pre_queue_seconds};
-  if (now < line_opens)
+  if (now < phases_of(before).front().queue_opens_at())
     return doubts;
   // People may wait already.
   std::chrono::seconds lasts{after.admission.waiting_ttl_seconds};
@@ -198,8 +201,9 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
     doubts.push_back({"/payment",
                       "applies only to new payments. Earlier ones are completed and refunded as they began, "
                       "so keep their account in the nodes' configuration"});
-  if (after.raffle && !before.raffle)
-    doubts.push_back({"/raffle", "also applies to users who are already waiting: they enter the raffle too"});
+  if (auto phase = phase_at(after, now); phase.raffle && !phase_named(before, phase.id).raffle)
+    doubts.push_back({pointer_in_phase(after, phase, "raffle"),
+                      "also applies to users who are already waiting: they enter the raffle too"});
   return doubts;
 }
 

@@ -328,6 +328,13 @@ void check_identity(const event_definition& d, checker& c) {
   c.text("/identityProvider/issuer", p.issuer, 500);
   c.text("/identityProvider/userClaim", p.user_claim, 200);
   c.text("/identityProvider/jwksUrl", p.jwks_url, 2'000);
+  if (p.report_claims.size() > report_claims_max)
+    c.fail("/identityProvider/reportClaims", "must have at most " + std::to_string(report_claims_max) + " entries");
+  std::unordered_set<std::string> reported;
+  for (const auto& claim : p.report_claims) {
+    c.text("/identityProvider/reportClaims", claim, 200, false);
+    c.unique("/identityProvider/reportClaims", reported, claim);
+  }
   if (p.jwks_url.empty())
     return;
   auto address = web_address::from(p.jwks_url);
@@ -365,7 +372,7 @@ std::vector<definition_error> check(const event_definition& d, bool printed, std
   if (d.currency.size() != 3 ||
       !std::all_of(d.currency.begin(), d.currency.end(), [](char x) { return x >= 'A' && x <= 'Z'; }))
     c.fail("/currency", "must be an ISO 4217 code such as EUR");
-  if (d.sale_opens_at && d.sale_closes_at && *d.sale_closes_at <= *d.sale_opens_at)
+  if (d.phases.empty() && d.sale_opens_at && d.sale_closes_at && *d.sale_closes_at <= *d.sale_opens_at)
     c.fail("/sale/closesAt", "must be later than /sale/opensAt");
   check_categories(d, c);
   check_places(d, c);
@@ -427,9 +434,9 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
     put("/limits/" + key_of(limit), text_of(limit));
   put("/startsAt", to_ms(d.starts_at));
   put("/timeZone", d.time_zone);
-  if (d.sale_opens_at)
+  if (d.sale_opens_at && d.phases.empty())
     put("/sale/opensAt", to_ms(*d.sale_opens_at));
-  if (d.sale_closes_at)
+  if (d.sale_closes_at && d.phases.empty())
     put("/sale/closesAt", to_ms(*d.sale_closes_at));
   if (d.cancel_until.at)
     put("/cancelUntil", to_ms(*d.cancel_until.at));

@@ -5,10 +5,12 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/billing/tax.hpp"
+#include "domain/definition/area_share.hpp"
 #include "domain/definition/call_limit.hpp"
 #include "domain/definition/cancel_policy.hpp"
 #include "domain/definition/identity_provider.hpp"
 #include "domain/definition/plan_shape.hpp"
+#include "domain/definition/sale_phase.hpp"
 #include "domain/definition/sale_settings.hpp"
 #include "domain/definition/settings.hpp"
 #include "domain/definition/time_slot.hpp"
@@ -220,6 +222,11 @@ enum class notice_languages : std::uint8_t { off = 0, english = 1, korean = 2, b
 
 inline constexpr std::string_view notice_words[] = {"off", "en", "ko", "ko+en"};
 
+/// What pages, mail and reports speak of.
+enum class wording_style : std::uint8_t { tickets = 0, courses = 1 };
+
+inline constexpr std::string_view wording_words[] = {"tickets", "courses"};
+
 /// What a failed warm-up does.
 enum class warm_up_policy : std::uint8_t { warn = 0, require = 1 };
 
@@ -319,10 +326,11 @@ struct area_definition {
   bool waiting_list = false;
   bool cancelled = false; // no longer sold, and no longer counted against its buyers' rules
   std::string description = {};
+  area_shares reserved = {}; // since `registration_level`
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.name)(3, m.category)(4, m.capacity)(80, m.limit_per_user)(81, m.groups)(82, m.credits);
-    f(83, m.slots)(84, m.eligible)(85, m.waiting_list)(86, m.cancelled)(87, m.description);
+    f(83, m.slots)(84, m.eligible)(85, m.waiting_list)(86, m.cancelled)(87, m.description)(240, m.reserved);
   }
 
   friend bool operator==(const area_definition&, const area_definition&) = default;
@@ -409,6 +417,7 @@ struct event_definition {
   contact_policy contact = contact_policy::off;
   bool internal_tokens = false;
   contact_policy buyer_name = contact_policy::off;
+  wording_style wording = wording_style::tickets;
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -435,6 +444,9 @@ struct event_definition {
   std::string tax_name; // empty: VAT
   booking_fee fee;
   std::uint32_t credit_decimals = 0; // see credits.hpp
+  /// In order of time. `sale_opens_at` is then that of the first and `sale_closes_at` that of the last; `raffle` and
+  /// `pre_queue_seconds` are only their defaults.
+  std::vector<sale_phase> phases;
 
   /// The organiser's site or identity provider says who a user is.
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
@@ -444,8 +456,10 @@ struct event_definition {
   /// The first moment at which a buyer can no longer cancel a reservation. Empty: buyers can never cancel.
   std::optional<wall_time> cancel_deadline() const { return cancel_until.deadline(starts_at); }
 
+  bool has_raffle() const { return phases.empty() ? raffle : std::ranges::any_of(phases, &sale_phase::raffle); }
+
   /// Whether the order of the line is open to be checked.
-  bool shows_order() const { return receipts || raffle; }
+  bool shows_order() const { return receipts || has_raffle(); }
 
   /// A line in front of another site may have nothing to sell itself.
   bool sells() const { return !sections.empty() || !areas.empty(); }
@@ -564,6 +578,11 @@ inline constexpr setting<event_definition> event_table[] = {
                                           "whether the checkout asks for the buyer's name, for tickets and receipts")
         .since(billing_level)
         .omitted_by_default(),
+    choice<&event_definition::wording>(
+        37, "wording", wording_words,
+        "whether pages, mail and reports speak of `tickets` and a sale, or of `courses` and a registration")
+        .since(registration_level)
+        .omitted_by_default(),
 };
 
 void event_definition::fields(auto& m, auto& f) {
@@ -579,7 +598,7 @@ void event_definition::fields(auto& m, auto& f) {
   f(80, m.buyer_groups)(81, m.ticket_types)(82, m.groups)(83, m.off_sale)(84, m.focal_point);
   f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
   f(240, m.shapes).unless(organiser_details{}, 241, m.seller).unless(tax_rule{}, 242, m.tax)(243, m.tax_name);
-  f.unless(booking_fee{}, 244, m.fee)(245, m.credit_decimals);
+  f.unless(booking_fee{}, 244, m.fee)(245, m.credit_decimals)(246, m.phases);
 }
 
 /// By lane, that of everybody without a code first.

@@ -21,10 +21,14 @@ bool has_waiting_lists(const event_definition& d) {
          std::ranges::any_of(d.areas, &area_definition::waiting_list);
 }
 
+bool has_reserved_places(const event_definition& d) {
+  return std::ranges::any_of(d.areas, [](const area_definition& a) { return !a.reserved.empty(); });
+}
+
 bool uses_routed_holds(const event_definition& d) {
   auto category_has_rules = [](const category_definition& c) { return c.limit_per_user != 0 || !c.eligible.empty(); };
   auto area_has_rules = [](const area_definition& a) {
-    return a.limit_per_user != 0 || !a.slots.empty() || !a.eligible.empty() || a.cancelled;
+    return a.limit_per_user != 0 || !a.slots.empty() || !a.eligible.empty() || a.cancelled || !a.reserved.empty();
   };
   auto group_has_rules = [](const area_group_definition& g) { return g.limit_per_user != 0; };
   return !d.ticket_types.empty() || d.credits_per_user != 0 || has_waiting_lists(d) || has_tax_or_fee(d) ||
@@ -85,6 +89,10 @@ bool needs_catalogue_level(const event_definition& d) {
   return blocks > earlier_blocks_max || d.groups.size() > earlier_blocks_max ||
          d.buyer_groups.size() > earlier_buyer_groups_max || d.credit_decimals != 0 ||
          std::ranges::any_of(d.buyer_groups, is_new_group) || std::ranges::any_of(d.areas, is_new_area);
+}
+
+bool needs_registration_level(const event_definition& d) {
+  return !d.phases.empty() || !d.provider.report_claims.empty() || has_reserved_places(d);
 }
 
 std::vector<std::string> buyer_groups_for(const event_definition& d, std::string_view code,

@@ -41,11 +41,13 @@ private:
 };
 
 /// Whether holds must pass through the event: it has ticket types, rules per buyer, waiting lists, a cancelled area,
-/// tax or a fee.
+/// reserved places, tax or a fee.
 bool uses_routed_holds(const event_definition& definition);
 
 /// Whether any area or category has a waiting list.
 bool has_waiting_lists(const event_definition& definition);
+
+bool has_reserved_places(const event_definition& definition);
 
 /// `sale_settings_level` if the definition uses anything of sale_settings.hpp or `capacity: 0`, otherwise 1.
 std::uint32_t sale_settings_level_of(const event_definition& definition);
@@ -63,6 +65,9 @@ std::int64_t with_fee(const event_definition& definition, std::int64_t price);
 
 /// Whether it exceeds the bounds of earlier levels, or has a setting that needs `catalogue_level`.
 bool needs_catalogue_level(const event_definition& definition);
+
+/// Whether it has a setting that needs `registration_level` and is not in `event_table`.
+bool needs_registration_level(const event_definition& definition);
 
 /// The ids of the buyer groups that are `named`, or that have this access code, which is in capitals. In file order.
 std::vector<std::string> buyer_groups_for(const event_definition& definition, std::string_view code,

@@ -66,6 +66,7 @@ public:
     for (std::size_t i = 0; i < d_.areas.size(); ++i)
       check_area(d_.areas[i], pointer_to("/areas", i));
     check_seats();
+    check_phases();
     if (d_.series != series_link{}) {
       c_.name("/series/id", d_.series.id);
       c_.text("/series/name", d_.series.name, 200);
@@ -152,6 +153,7 @@ private:
     c_.text(here + "/description", area.description, 2'000);
     buyer_groups_.check_all(here + "/eligible", area.eligible, c_);
     groups_.check_all(here + "/groups", area.groups, c_);
+    check_shares(area, here + "/reserved");
     if (area.groups.size() > groups_per_area_max)
       c_.fail(here + "/groups", "must have at most " + std::to_string(groups_per_area_max) + " entries");
     if (area.slots.size() > slots_per_area_max)
@@ -165,6 +167,50 @@ private:
                (slot.has_date_range() && (slot.dated || std::max(slot.first_day, slot.last_day) > days_max)))
         c_.fail(here + "/slots",
                 "can have a range of dates only if they are weekly, and it must include their weekday");
+  }
+
+  void check_shares(const area_definition& area, const std::string& here) {
+    if (area.reserved.size() > shares_per_area_max)
+      return c_.fail(here, "must have at most " + std::to_string(shares_per_area_max) + " entries");
+    std::uint64_t places = 0;
+    for (std::size_t i = 0; i < area.reserved.size(); ++i) {
+      const auto& share = area.reserved[i];
+      auto groups = pointer_to(here, i) + "/for";
+      places += share.places;
+      buyer_groups_.check_all(groups, share.groups, c_);
+      if (share.groups.empty())
+        c_.fail(groups, "must name the buyer groups for which the places are reserved");
+      else if (&*std::ranges::find(area.reserved, share.groups, &area_share::groups) != &share)
+        c_.fail(groups, "names the same groups as an earlier entry: add their places up");
+    }
+    if (places > area.capacity)
+      c_.fail(here, "has " + std::to_string(places) + " places, but the area's capacity is " +
+                        std::to_string(area.capacity) + ": reserve fewer");
+  }
+
+  void check_phases() {
+    const auto& phases = d_.phases;
+    if (phases.empty())
+      return;
+    check_list(phases, "/sale/phases", phases_max);
+    if (d_.sale_opens_at != phases.front().opens_at || d_.sale_closes_at != phases.back().closes_at)
+      c_.fail("/sale", "must open with its first phase and close with its last");
+    for (std::size_t i = 0; i < phases.size(); ++i) {
+      const auto& phase = phases[i];
+      auto here = pointer_to("/sale/phases", i);
+      buyer_groups_.check_all(here + "/eligible", phase.eligible, c_);
+      if (phase.pre_queue_seconds > d_.admission.waiting_ttl_seconds)
+        c_.fail(here + "/preQueueSeconds", "must not be longer than admission.waitingTtlSeconds");
+      if (phase.opens_at && phase.has_closed_by(*phase.opens_at))
+        c_.fail(here + "/closesAt", "must be later than the phase's opensAt, and phases must be in order of time");
+      if (i > 0 && !phase.opens_at)
+        c_.fail(here + "/opensAt", "is required in every phase but the first");
+      else if (i > 0 && !phases[i - 1].has_closed_by(*phase.queue_opens_at()))
+        c_.fail(here + "/opensAt", std::string{phase.pre_queue_seconds > 0 ? "with its pre-queue " : ""} +
+                                       "begins before '" + phases[i - 1].id +
+                                       "' closes. Phases cannot overlap: to let a group go on, also name it in the "
+                                       "`eligible` of the later phase");
+    }
   }
 
   void check_seats() {

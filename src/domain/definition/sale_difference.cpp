@@ -30,6 +30,11 @@ void put_if_true(flat_settings& flat, const std::string& pointer, bool value) {
     flat[pointer] = "true";
 }
 
+void put_time(flat_settings& flat, const std::string& pointer, const std::optional<wall_time>& time) {
+  if (time)
+    flat[pointer] = std::to_string(to_ms(*time));
+}
+
 void flatten_rules(const auto& item, const std::string& here, flat_settings& flat) {
   put_if_set(flat, here + "/limitPerUser", item.limit_per_user);
   put_if_set(flat, here + "/eligible", comma_list(item.eligible));
@@ -83,6 +88,21 @@ void flatten_area(const event_definition& d, const area_definition& area, flat_s
   put_credits(d, flat, here + "/credits", area.credits);
   put_if_set(flat, here + "/description", area.description);
   put_if_true(flat, here + "/cancelled", area.cancelled);
+  for (const auto& share : area.reserved) {
+    auto at = here + "/reserved/" + comma_list(share.groups);
+    flat[at + "/places"] = std::to_string(share.places);
+    put_time(flat, at + "/until", share.until);
+  }
+}
+
+void flatten_phase(const sale_phase& phase, flat_settings& flat) {
+  auto here = "/sale/phases/" + phase.id;
+  flat[here + "/name"] = phase.name;
+  put_time(flat, here + "/opensAt", phase.opens_at);
+  put_time(flat, here + "/closesAt", phase.closes_at);
+  put_if_set(flat, here + "/preQueueSeconds", phase.pre_queue_seconds);
+  put_if_true(flat, here + "/raffle", phase.raffle);
+  put_if_set(flat, here + "/eligible", comma_list(phase.eligible));
 }
 
 void flatten_seat(const event_definition& d, const seat_definition& seat, flat_settings& flat) {
@@ -103,6 +123,9 @@ void flatten_sale_settings(const event_definition& d, flat_settings& flat) {
     flat["/focalPoint"] = std::to_string(d.focal_point->x) + ", " + std::to_string(d.focal_point->y);
   for (const auto& group : d.buyer_groups)
     flatten_buyer_group(d, group, flat);
+  for (const auto& phase : d.phases)
+    flatten_phase(phase, flat);
+  put_if_set(flat, "/identityProvider/reportClaims", comma_list(d.provider.report_claims));
   flatten_ticket_types(d, flat);
   for (const auto& group : d.groups) {
     flat["/groups/" + group.id + "/name"] = group.name;

@@ -12,22 +12,45 @@ namespace sluice::domain {
 
 namespace {
 
+/// A phase's queue may end only because the phase closes.
+std::string harm_to_phase(const event_definition& d, const event_definition& next,
+                          const definition_review::sources& from, wall_time now) {
+  constexpr std::size_t past_raffles_max = 100;
+  if (from.raffle.state().past.size() >= past_raffles_max && d.phases != next.phases)
+    return "/sale/phases cannot change after " + std::to_string(past_raffles_max) + " draws: create a new event";
+  auto current = phase_named(d, from.schedule.phase_id());
+  const auto* edited = find_by_id(next.phases, current.id);
+  bool has_people = from.room.count().waiting + from.room.active() > 0 && !current.has_closed_by(now) &&
+                    !from.schedule.state().closed_by_hand;
+  if (!has_people || phase_at(next, now).id == current.id || (edited != nullptr && edited->has_closed_by(now)))
+    return {};
+  return "/sale/phases would end the queue that people are in now" +
+         (current.id.empty() ? std::string{}
+                             : ", that of '" + current.id + "'. Keep that phase, and put no open one before it") +
+         ". To end the queue, run `sluicectl event close` first";
+}
+
 /// How `next` would harm those who have joined; empty: not at all.
 std::string harm_to_queue(const event_definition& d, const event_definition& next,
-                          const definition_review::sources& from, std::uint32_t level) {
+                          const definition_review::sources& from, const entry_time& now) {
+  if (auto why = harm_to_phase(d, next, from, now.wall); !why.empty())
+    return why;
   bool has_joins = from.room.book().last().value > 0;
   if (has_joins && !keeps_places_apart(d.identity, next.identity))
     return "/identity cannot change from " + std::string{word_of(d.identity)} + " to " +
            std::string{word_of(next.identity)} +
            " once people have joined: whoever knows an id could get that place and its bookings";
-  if (has_joins && from.raffle.is_pending(d) && next.raffle && d.raffle_value != next.raffle_value)
+  const auto& phase = from.schedule.phase_id();
+  if (from.room.book().last() > from.raffle.state().last_before_phase &&
+      from.raffle.is_pending(phase_named(d, phase)) && phase_named(next, phase).raffle &&
+      d.raffle_value != next.raffle_value)
     return "/raffleValue cannot change once people have joined: they were told what decides";
   for (const auto& [ticket, place] : from.room.apart().all())
     if (auto lane = place.lane - 1;
         lane < d.lanes.size() && (lane >= next.lanes.size() || next.lanes[lane].id != d.lanes[lane].id))
       return "/lanes/" + std::to_string(lane) + " must stay \"" + d.lanes[lane].id +
              "\" while people wait in it: new lanes go behind, and its codes can change";
-  return has_joins ? buyer_group_conflict(d, next, level) : std::string{};
+  return has_joins ? buyer_group_conflict(d, next, now.level) : std::string{};
 }
 
 } // namespace
@@ -48,8 +71,7 @@ bool definition_review::accept(event_context& ctx, const sources& from, const de
       ctx.respond(event_reply{ctx.number(), current->revision, false});
       return false;
     }
-    auto why =
-        protects_owners ? harm_to_queue(current->definition, c.definition, from, ctx.now().level) : std::string{};
+    auto why = protects_owners ? harm_to_queue(current->definition, c.definition, from, ctx.now()) : std::string{};
     if (why.empty())
       why = from.cancelled_areas.why_not_reopen(*current, c);
     if (!why.empty()) {

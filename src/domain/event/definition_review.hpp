@@ -7,6 +7,7 @@
 #include "domain/event/event_context.hpp"
 #include "domain/queue/queue_raffle.hpp"
 #include "domain/queue/waiting_room.hpp"
+#include "domain/schedule/sale_schedule.hpp"
 
 #include <memory>
 #include <optional>
@@ -22,6 +23,7 @@ public:
     const waiting_room& room;
     const queue_raffle& raffle;
     const area_cancellation& cancelled_areas;
+    const sale_schedule& schedule;
   };
 
   /// A question to the blocks, and their replies so far.

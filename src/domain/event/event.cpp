@@ -51,6 +51,7 @@ void event::begin(const moment& at, effects& out) {
   if (ctx.is_active(owner_index_level) && !stock_.has_owners())
     owners_.start_index();
   waitlists_.recount_claimed_seats(ctx, for_waitlists());
+  waitlists_.follow_shares(ctx, for_waitlists());
   follow_schedule(ctx);
   // Expire before the messages: a visit that ended a millisecond ago must not keep its slot from the next user.
   if (!is_planted(planted::late_claim))
@@ -78,7 +79,13 @@ void event::finish(const moment& at, effects& out) {
 }
 
 void event::follow_schedule(event_context& ctx) {
-  raffle_.follow_schedule(ctx, schedule_.has_opened(definition(), ctx.now().wall, awaits_warm_up()), room());
+  if (auto former = schedule_.follow_clock(ctx))
+    raffle_.change_phase(std::move(*former), schedule_.phase_id(), queue_.book().last());
+  if (schedule_.is_clearing() && queue_.clear(ctx, waitlists_))
+    schedule_.note_cleared();
+  if (!schedule_.is_clearing())
+    raffle_.follow_schedule(ctx, current_phase(), schedule_.has_opened(definition(), ctx.now().wall, awaits_warm_up()),
+                            room());
   queue_.suspend_timeouts(ctx, conditions(ctx.now()));
 }
 
@@ -97,9 +104,10 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
   auto sale = conditions(now);
   auto next = queue_.next_deadline(now, sale);
   auto refunds = for_refunds(now);
-  for (auto due : {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
-                   waitlists_.next_deadline(now.log, sale.phase), announcement_.next_deadline(),
-                   messages_.next_deadline(), schedule_.next_deadline(definition(), now)})
+  for (auto due :
+       {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
+        waitlists_.next_deadline(now.log, sale.phase), waitlists_.next_share_end(now), announcement_.next_deadline(),
+        messages_.next_deadline(), schedule_.next_deadline(definition(), now)})
     if (due)
       next = next ? std::min(*next, *due) : due;
   return next;
@@ -163,7 +171,7 @@ phase_factors event::factors() const {
   auto left = waitlists_.public_stock(stock_.total());
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
-          .awaits_draw = raffle_.is_pending(definition()),
+          .awaits_draw = raffle_.is_pending(current_phase()),
           .is_sold_out =
               left.available + left.held == 0 && definition().sells() && stock_.is_complete(*placement_.current()),
           .has_queue = room().present() > 0};
@@ -187,6 +195,7 @@ queue_conditions event::conditions(const entry_time& now) const {
           .routes_holds = blocks_.terms().routed,
           .has_owners = stock_.has_owners(),
           .last_drawn = raffle_.progress().given,
+          .last_before_phase = raffle_.state().last_before_phase,
           .earliest_resumption = schedule_.earliest_resumption(d, now),
           .supply = supply};
 }
@@ -208,7 +217,7 @@ hold_routing::sources event::for_routing(wall_time now) {
 }
 
 event_erasure::targets event::for_erasure() {
-  return {queue_, waitlists_, owners_, bool{raffle_.progress().entrants}};
+  return {queue_, waitlists_, owners_, raffle_.had_entrants()};
 }
 
 waiting_lists::screen event::offer_screen(const event_context& ctx) {

@@ -25,7 +25,7 @@ void event::on(event_context& ctx, const put_off_definition& t) {
   SLUICE_ASSERT(t.wish, "a definition was put off without being told");
   if (review_.is_pending())
     return review_.postpone(ctx, t.wish, t.steps);
-  if (!definition_review::accept(ctx, {room(), raffle_, cancelled_areas_}, *t.wish))
+  if (!definition_review::accept(ctx, {room(), raffle_, cancelled_areas_, schedule_}, *t.wish))
     return;
   if (!ctx.is_active(seat_ownership_level))
     return apply_definition(ctx, *t.wish, nullptr);
@@ -74,8 +74,11 @@ void event::apply_definition(event_context& ctx, const define_event& c, const ta
                            std::move(detail), ctx.is_active(queue_rules_level) ? d.limit_per_user : 0});
   follow_seating(ctx, before.get(), c.by);
   hold_routing::record_rules(ctx, before.get());
-  if (before)
+  if (before) {
     announcement_.follow_definition(ctx, before->definition, c.by, queue_.book().last());
+    if (!cancellation_.is_cancelled())
+      messages_.follow_definition(ctx, before->definition, stock_);
+  }
   publish_placement(ctx);
   ctx.respond(event_reply{number_, ctx.placed().revision, true, std::move(conflicts)});
   guard_.follow_definition(ctx, c, before.get());

@@ -84,7 +84,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
   const auto& now = ctx.now();
   overloaded routes{
       // The queue
-      [&](const message_among<join, claim_turn, come_back, renew_visits, end_visits> auto& c) {
+      [&](const message_among<join, join_checked, claim_turn, come_back, renew_visits, end_visits> auto& c) {
         queue_.on(ctx, conditions(now), c);
       },
       [&](const message_among<leave, complete_visit, visit_done> auto& c) {
@@ -92,7 +92,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       },
       [&](const message_among<mark_away, steer, cap_admission, state_order> auto& c) { queue_.on(ctx, c); },
       [&](const message_among<holding_changed, served_changed, person_served> auto& t) { queue_.on(ctx, t); },
-      [&](const draw_places& c) { raffle_.draw(ctx, c, queue_); },
+      [&](const draw_places& c) { raffle_.draw(ctx, current_phase(), c, queue_); },
       // The definition
       [&](const define_event& c) {
         on(ctx, put_off_definition{std::make_shared<const define_event>(c), definition_review::wait_steps});
@@ -115,7 +115,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
         rebooking_relay{ctx, owners_, queue_.book(), guard_, cancellation_.is_cancelled()}.on(t);
       },
       // Waiting lists
-      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book()); },
+      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book(), stock_); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const offer_settled& t) { waitlists_.settle_offer(ctx, t); },
       [&](const offer_ended& t) { waitlists_.end_offer(ctx, t); },
@@ -156,10 +156,13 @@ void event::on(event_context& ctx, const route_hold& t) {
 
 void event::on(event_context& ctx, const stock_changed& t) {
   queue_.note_stock_changed(ctx);
-  stock_.update(t.block, t.counts);
+  bool frees_places = stock_.frees_reserved_places(t);
+  stock_.update(t.block, t.counts, t.reserved);
   if (t.seats)
     seats_.update(ctx, guard_, t.block, *t.seats);
   waitlists_.count_stock(ctx, for_waitlists(), t.block);
+  if (frees_places)
+    waitlists_.reconsider_shares(t.block);
   owners_.add_holders(t.holders, queue_.book());
 }
 
@@ -206,7 +209,7 @@ void event::on(event_context& ctx, const owner_changed& t) {
 void event::on(event_context& ctx, const control_event& c) {
   if (c.action == event_action::remove)
     return on(ctx, put_off_removal{c, deferrals_needed(ctx, removal_steps)});
-  auto why = c.action == event_action::draw ? raffle_.set_public_value(definition(), phase(ctx.now().wall), c.text)
+  auto why = c.action == event_action::draw ? raffle_.set_public_value(current_phase(), phase(ctx.now().wall), c.text)
                                             : schedule_.control(ctx, c, factors());
   if (!why.empty())
     return ctx.refuse(errc::action_not_allowed, std::move(why));

@@ -17,6 +17,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/queue/join_messages.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/route_messages.hpp"
 #include "domain/seating/seating_messages.hpp"
@@ -51,16 +52,18 @@ struct define_event {
 
   std::uint32_t level() const {
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
-    return std::max(
-        {is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
-         definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
-         definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
-         definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
-         definition.provider.login.empty() ? 1u : login_level, after_restore ? accounts_level : 1u,
-         has_floors_or_shapes(definition) ? places_level : 1u, has_billing_settings(definition) ? billing_level : 1u,
-         expected_revision ? counter_level : 1u, definition.retention_seconds == 0 ? 1u : erasure_level,
-         needs_catalogue_level(definition) ? catalogue_level : 1u, level_of<event_definition>(definition, event_table),
-         level_of<admission_settings>(definition.admission, admission_table)});
+    return std::max({is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
+                     definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+                     definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
+                     definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
+                     definition.provider.login.empty() ? 1u : login_level, after_restore ? accounts_level : 1u,
+                     has_floors_or_shapes(definition) ? places_level : 1u,
+                     has_billing_settings(definition) ? billing_level : 1u, expected_revision ? counter_level : 1u,
+                     definition.retention_seconds == 0 ? 1u : erasure_level,
+                     needs_catalogue_level(definition) ? catalogue_level : 1u,
+                     needs_registration_level(definition) ? registration_level : 1u,
+                     level_of<event_definition>(definition, event_table),
+                     level_of<admission_settings>(definition.admission, admission_table)});
   }
 };
 
@@ -123,23 +126,6 @@ struct set_admission {
   static void fields(auto& m, auto& f) { f(1, m.patch)(2, m.by)(3, m.request_id); }
 
   std::uint32_t level() const { return level_of(patch); }
-};
-
-/// Command. Joining again while the ticket lives gives the same ticket.
-struct join {
-  std::string user;
-  bool proven = false; // the caller showed a key, or the node made the id: required unless the event is `trusted`
-  std::vector<std::string> party = {};  // who else comes with them, and shares the ticket; since feature level 4
-  std::string access_code = {};         // in capitals; likewise
-  std::vector<std::string> groups = {}; // buyer groups by the claims of the signed identity; since feature level 5
-
-  static constexpr std::uint32_t wire_number = 5;
-
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code)(100, m.groups); }
-
-  std::uint32_t level() const {
-    return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : party_level;
-  }
 };
 
 /// Command of the holder of a queue token.
@@ -222,14 +208,15 @@ struct cap_admission {
 
 /// Command of a node: lots are drawn, see waiting_room::lots. Feature level 4.
 struct draw_places {
-  std::string seed; // 64 hexadecimal digits
-  std::string root; // over all who joined until then, likewise
+  std::string seed;          // 64 hexadecimal digits
+  std::string root;          // over all who joined until then, likewise
+  std::string phase_id = {}; // so that a late repeat cannot draw the next phase with a known seed
 
   static constexpr std::uint32_t wire_number = 14;
 
-  static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root); }
+  static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root)(240, m.phase_id); }
 
-  static std::uint32_t level() { return raffle_level; }
+  std::uint32_t level() const { return phase_id.empty() ? raffle_level : registration_level; }
 };
 
 /// Command of a node: its signed word on the order of the line so far. Feature level 4.
@@ -311,6 +298,7 @@ struct stock_changed {
   stock_counts counts;
   std::optional<std::vector<seat_change>> seats = std::nullopt; // only after `track_seats`
   std::vector<std::string> holders = {};                        // the users of its new holds
+  area_shares reserved = {};                                    // what members have not taken
 };
 
 /// Tell of a block or area, in answer to `ask_taken`: what of it has an owner.
@@ -402,7 +390,7 @@ using event_message = large_variant<std::variant<
     check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
     leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users, deferred_erasure,
     session_released, note_retention, end_visits, message_holders, items_withheld, begin_replacement, replace_items,
-    replacement_settled>>;
+    replacement_settled, join_checked>>;
 
 /// The user's own ticket.
 struct ask_ticket {

@@ -16,7 +16,7 @@ bool event_placement::define(event_context& ctx, const define_event& c, const in
     ctx.respond(outdated_refusal());
     return false;
   }
-  auto next = place(ctx.number(), before, stock.state(), c.definition, taken, c.force);
+  auto next = place(ctx.number(), before, stock.state().blocks, c.definition, taken, c.force);
   if (!next) {
     ctx.refuse(next.why().code, next.why().detail);
     return false;
@@ -36,7 +36,7 @@ bool event_placement::define(event_context& ctx, const define_event& c, const in
 }
 
 bool event_placement::keep_taken(event_number number, const inventory& stock, const taken_stock& taken) {
-  auto next = place(number, current().get(), stock.state(), current()->definition, &taken, true);
+  auto next = place(number, current().get(), stock.state().blocks, current()->definition, &taken, true);
   if (!next || next->blocks == current()->blocks)
     return false;
   replace(std::move(*next));

@@ -33,15 +33,18 @@ void seat_block::on(const moment& at, const replace_part& t, effects& out) {
   }
 }
 
-void area::on(const moment& at, const replace_part& t, effects& out) {
+void area::on(const moment&, const replace_part& t, effects& out) {
   bool is_booked = t.fence != 0;
   auto taken = state_.held + state_.confirmed;
-  if (t.from)
-    on(at, release_hold_part{*t.from, 0}, out);
+  if (t.from) {
+    release(*t.from, 0, out);
+    state_.shares.transfer(*t.from, t.hold);
+  }
   if (!t.before.empty() && is_booked)
-    on(at, give_back{t.hold, t.fence, {}, t.before.quantity, false}, out);
+    return_places(t.hold, t.before.quantity, out);
   else if (!t.before.empty())
-    on(at, release_hold_part{t.hold, 0}, out);
+    release(t.hold, 0, out);
+  state_.shares.give_back(t.hold, t.before.quantity - std::min(t.before.quantity, t.after.quantity));
   if (t.after.empty())
     return;
   (is_booked ? state_.confirmed : state_.held) += t.after.quantity;

@@ -25,6 +25,15 @@ void event_queue::configure(event_context& ctx) {
 // ---- joining --------------------------------------------------------------------------------------------------------
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const join& c) {
+  join_user(ctx, sale, c, nullptr);
+}
+
+void event_queue::on(event_context& ctx, const queue_conditions& sale, const join_checked& t) {
+  join_user(ctx, sale, t.wish, &t);
+}
+
+void event_queue::join_user(event_context& ctx, const queue_conditions& sale, const join& c,
+                            const join_checked* checked) {
   const auto& d = ctx.definition();
   // The bridge has yet to hear that the event asks for more than a name.
   if (ctx.is_active(identity_level) && d.identity != identity_mode::trusted && !c.proven)
@@ -32,6 +41,12 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const joi
   auto known = book().find(c.user);
   bool live = known && !is_terminal(book().state_of(known));
   auto lane = lane_to_join(d, room_, c, live ? known : ticket_number{});
+  if (!live && lane && !d.phases.empty()) {
+    if (checked == nullptr && needs_session_groups(ctx, sale, c))
+      return ctx.send_to_session(c.user, check_join{c});
+    if (auto why = why_not_join_phase(ctx, sale, c, checked))
+      return ctx.respond(std::move(*why));
+  }
   if (auto why = !live                              ? why_not_join(ctx, sale, room_, c, lane.has_value())
                  : ctx.is_active(queue_rules_level) ? why_not_rejoin(room_, known, c, lane)
                                                     : std::nullopt)
@@ -48,6 +63,8 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const joi
   auto revoked = known && !live ? groups_without_codes(d) : std::vector<std::string>{};
   if (!groups.empty() || !revoked.empty())
     ctx.send_to_session(c.user, groups_granted{groups, std::move(revoked)});
+  if (!c.claims.empty())
+    ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
     ctx.record(user_joined{joined.ticket, c.user, c.party, lane.value_or(0), groups});
     if (joined.passed_at_once) {
@@ -117,7 +134,8 @@ std::optional<ticket_number> event_queue::entry_of(const std::string& user, tick
   if (book().state_of(t) != ticket_state::drawn)
     return t;
   auto latest = book().find(user);
-  return latest <= sale.last_drawn ? latest : t; // otherwise they have joined again, and this entry is over
+  auto last = t <= sale.last_before_phase ? sale.last_before_phase : sale.last_drawn;
+  return latest <= last ? latest : t; // otherwise they have joined again, and this entry is over
 }
 
 ticket_reply event_queue::reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const {
@@ -267,6 +285,14 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const end
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
   for (const auto& ended : room_.expire(ctx.now().log))
     report_end(ctx, ended, waitlists);
+}
+
+bool event_queue::clear(event_context& ctx, event_waitlists& waitlists) {
+  if (is_planted(planted::phase_keeps_queue))
+    return true;
+  for (const auto& ended : room_.expire_all())
+    report_end(ctx, ended, waitlists);
+  return room_.count().waiting == 0;
 }
 
 void event_queue::suspend_timeouts(event_context& ctx, const queue_conditions& sale) {

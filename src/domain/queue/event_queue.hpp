@@ -48,6 +48,7 @@ public:
   // Commands of users
 
   void on(event_context& ctx, const queue_conditions& sale, const join& c);
+  void on(event_context& ctx, const queue_conditions& sale, const join_checked& t);
   void on(event_context& ctx, const queue_conditions& sale, const claim_turn& c);
   void on(event_context& ctx, const queue_conditions& sale, const come_back& c);
   void on(event_context& ctx, const queue_conditions& sale, const leave& c, event_waitlists& waitlists);
@@ -73,6 +74,8 @@ public:
   // Time
 
   void expire(event_context& ctx, event_waitlists& waitlists);
+  /// Ends the entries of a sale phase that is over, a bounded number at a time. True: none is left.
+  bool clear(event_context& ctx, event_waitlists& waitlists);
   /// Suspends the timeouts of those who cannot enter now, and restarts them once they can.
   void suspend_timeouts(event_context& ctx, const queue_conditions& sale);
   /// Admits as many people as the rate, the cap and the stock allow. Call once, at the end of a superstep.
@@ -102,6 +105,8 @@ public:
   void take_snapshot(board_update& board);
 
 private:
+  /// `checked`: what the user's session knows; null: it was not asked.
+  void join_user(event_context& ctx, const queue_conditions& sale, const join& c, const join_checked* checked);
   /// `t` if it is the user's, or the number that they got for it in the raffle; empty: it is somebody else's.
   std::optional<ticket_number> entry_of(const std::string& user, ticket_number t, const queue_conditions& sale) const;
   ticket_reply reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const;

@@ -3,6 +3,8 @@
 #include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/rules/rule_check.hpp"
+#include "domain/schedule/sale_schedule.hpp"
 
 #include <algorithm>
 
@@ -60,6 +62,28 @@ std::optional<refusal> why_not_join(const event_context& ctx, const queue_condit
     if (other == c.user || (has_shares ? room.is_queued(other) : room.counts_already(other, c.user)))
       return refusal{errc::in_a_party, "somebody of the party has a place already", {}};
   return std::nullopt;
+}
+
+bool needs_session_groups(const event_context& ctx, const queue_conditions& sale, const join& c) {
+  const auto& d = ctx.definition();
+  return sale.phase != event_phase::closed &&
+         !is_eligible(phase_at(d, ctx.now().wall).eligible, groups_granted_by(d, c));
+}
+
+std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale, const join& c,
+                                          const join_checked* checked) {
+  if (is_planted(planted::phase_admits_anybody))
+    return std::nullopt;
+  const auto& d = ctx.definition();
+  auto groups = groups_granted_by(d, c);
+  if (checked != nullptr) {
+    groups.insert(groups.end(), checked->granted.begin(), checked->granted.end());
+    for (const auto& id : checked->joined)
+      if (const auto* group = find_by_id(d.buyer_groups, id); group != nullptr && !group->codes.empty())
+        groups.push_back(id);
+  }
+  auto state = sale.phase == event_phase::prequeue ? event_phase::open : sale.phase; // for a join, it has begun
+  return why_not_their_phase(d, ctx.now().wall, state, groups);
 }
 
 std::optional<refusal> why_not_rejoin(const waiting_room& room, ticket_number t, const join& c,

@@ -25,6 +25,7 @@ struct queue_conditions {
   bool routes_holds = false;
   bool has_owners = false;           // anything is held or sold
   ticket_number last_drawn;          // the last queue number that the raffle gave out
+  ticket_number last_before_phase;   // the last one of earlier sale phases
   log_time earliest_resumption{};    // of suspended timeouts
   std::optional<seat_supply> supply; // empty: the event does not admit by stock
 };

@@ -3,9 +3,25 @@
 #include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 
+#include <algorithm>
+
 namespace sluice::domain {
 
-void queue_raffle::follow_schedule(event_context& ctx, bool has_opened, const waiting_room& room) {
+void queue_raffle::change_phase(std::string from, const std::string& to, ticket_number last_entry) {
+  if (is_planted(planted::phase_skips_draw) && progress().replaced)
+    return;
+  if (auto ended = std::exchange(state_.progress, {}); ended.entrants)
+    state_.past.push_back({std::move(from), std::move(ended)});
+  if (auto known = std::ranges::find(state_.past, to, &past_raffle::phase_id); known != state_.past.end()) {
+    state_.progress = std::move(known->progress);
+    state_.past.erase(known);
+  }
+  state_.last_before_phase = last_entry;
+  result_.reset();
+}
+
+void queue_raffle::follow_schedule(event_context& ctx, const sale_phase& phase, bool has_opened,
+                                   const waiting_room& room) {
   using enum raffle_state::stage;
   if (!ctx.is_active(raffle_level))
     return;
@@ -20,7 +36,7 @@ void queue_raffle::follow_schedule(event_context& ctx, bool has_opened, const wa
     }
     return;
   }
-  bool has_raffle = ctx.definition().raffle;
+  bool has_raffle = phase.raffle;
   if (r.at == closed && !has_raffle) {
     if (!is_planted(planted::hides_raffle_removal))
       record_undrawn(ctx, "raffle_removed");
@@ -44,12 +60,12 @@ void queue_raffle::record_undrawn(event_context& ctx, const char* what) {
   ctx.record_change(what, {}, "after entry had closed");
 }
 
-std::string queue_raffle::set_public_value(const event_definition& d, event_phase phase, const std::string& value) {
+std::string queue_raffle::set_public_value(const sale_phase& phase, event_phase state, const std::string& value) {
   auto& r = state_.progress;
-  if (phase == event_phase::closed)
+  if (state == event_phase::closed)
     return "the sale is over";
-  if (!d.raffle)
-    return "the event has no raffle";
+  if (!phase.raffle)
+    return phase.id.empty() ? "the event has no raffle" : "the phase '" + phase.id + "' has no raffle";
   if (r.at == raffle_state::stage::gathering)
     return "people can still enter the raffle: the value counts only if nobody knew it before the sale opened";
   if (r.at == raffle_state::stage::over)
@@ -62,15 +78,15 @@ std::string queue_raffle::set_public_value(const event_definition& d, event_phas
   return {};
 }
 
-void queue_raffle::draw(event_context& ctx, const draw_places& c, event_queue& queue) {
-  if (is_closed()) {
+void queue_raffle::draw(event_context& ctx, const sale_phase& phase, const draw_places& c, event_queue& queue) {
+  if (is_closed() && c.phase_id == phase.id) {
     auto& r = state_.progress;
     r.replaced = queue.book().last();
     auto order = queue.draw(c.seed, r.entrants, ctx.now().log);
     r.at = raffle_state::stage::over;
     r.given = queue.book().last();
     r.seed = c.seed;
-    ctx.record(places_drawn{c.seed, c.root, r.value, r.entrants, std::move(order)});
+    ctx.record(places_drawn{c.seed, c.root, r.value, r.entrants, std::move(order), phase.id});
     publish_result(ctx.number(), queue.room(), ctx.out());
     ctx.mark_board_changed();
   }
@@ -79,12 +95,12 @@ void queue_raffle::draw(event_context& ctx, const draw_places& c, event_queue& q
 
 void queue_raffle::publish_result(event_number number, const waiting_room& room, effects& out) {
   const auto& r = progress();
-  if (!r.replaced)
+  if (r.replaced <= state_.last_before_phase)
     return;
   if (!result_) {
     result_.emplace(tickets_drawn{number, std::vector<ticket_number>(r.replaced.value)});
     auto given = r.replaced.value;
-    for (auto former : room.lots(r.seed, r.entrants))
+    for (auto former : room.lots(r.seed, r.entrants, ticket_state::drawn, state_.last_before_phase))
       result_->tickets[former.value - 1] = {++given};
   }
   out.emplace_back(publish{*result_});

@@ -11,12 +11,14 @@
 
 namespace sluice::domain {
 
-/// Entry closes when the sale opens. An operator may then give a public value, and a node draws.
+/// Each sale phase has its own. Entry closes when the phase opens. An operator may then give a public value, and a node draws.
 class queue_raffle {
 public:
   struct stored {
     raffle_state progress;
     bool was_closed = false; // entry had closed, and then the raffle was removed or reopened
+    std::vector<past_raffle> past = {};
+    ticket_number last_before_phase = {}; // the last queue number of earlier sale phases
   };
 
   queue_raffle() = default;
@@ -30,19 +32,24 @@ public:
   /// Whether entry has closed, and the draw is still to come.
   bool is_closed() const { return progress().at == raffle_state::stage::closed; }
 
-  bool is_pending(const event_definition& d) const { return d.raffle && progress().at != raffle_state::stage::over; }
+  bool had_entrants() const { return progress().entrants || !state_.past.empty(); }
 
-  /// Closes entry when the sale opens, and reopens it if the sale is postponed.
-  void follow_schedule(event_context& ctx, bool has_opened, const waiting_room& room);
+  bool is_pending(const sale_phase& phase) const { return phase.raffle && progress().at != raffle_state::stage::over; }
+
+  /// A phase that returns, after an edit or a correction of the clock, is not drawn again: its secret is public.
+  void change_phase(std::string from, const std::string& to, ticket_number last_entry);
+  /// Closes entry when the phase opens, and reopens it if the phase is postponed.
+  void follow_schedule(event_context& ctx, const sale_phase& phase, bool has_opened, const waiting_room& room);
   /// Returns why the value is refused; empty: it was taken.
-  std::string set_public_value(const event_definition& d, event_phase phase, const std::string& value);
-  void draw(event_context& ctx, const draw_places& c, event_queue& queue);
+  std::string set_public_value(const sale_phase& phase, event_phase state, const std::string& value);
+  void draw(event_context& ctx, const sale_phase& phase, const draw_places& c, event_queue& queue);
   /// Publishes the new queue numbers, if there was a draw.
   void publish_result(event_number number, const waiting_room& room, effects& out);
 
   void describe(board_update& board) const {
     board.raffle = state_.progress;
     board.raffle_was_closed = state_.was_closed;
+    board.past_raffles = state_.past;
   }
 
 private:

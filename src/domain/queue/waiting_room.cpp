@@ -147,6 +147,18 @@ void waiting_room::expire_waiting(log_time now, std::vector<ended_ticket>& ended
     ended.push_back(end(*due, ticket_state::expired));
 }
 
+std::vector<ended_ticket> waiting_room::expire_all() {
+  std::vector<ended_ticket> ended;
+  while (!visits_.empty())
+    ended.push_back(end(visits_.begin()->first, ticket_state::expired));
+  for (std::size_t lapsed = 0; lapsed < lapses_max && count_.waiting > 0; ++lapsed) {
+    move_head();
+    auto t = absent_.all().empty() ? lanes_.oldest().value_or(count_.head) : absent_.all().begin()->first;
+    ended.push_back(end(t, ticket_state::expired));
+  }
+  return ended;
+}
+
 std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most, bool counts_members) {
   std::vector<ticket_number> admitted;
   if (present() == 0)
@@ -189,13 +201,14 @@ std::uint32_t waiting_room::tickets_for(std::uint32_t people) const {
   return tickets + static_cast<std::uint32_t>((std::uint64_t{people} * count_.waiting + all - 1) / all);
 }
 
-std::vector<ticket_number> waiting_room::lots(std::string_view seed, ticket_number entrants, ticket_state state) const {
+std::vector<ticket_number> waiting_room::lots(std::string_view seed, ticket_number entrants, ticket_state state,
+                                              ticket_number after) const {
   std::vector<std::pair<sha256_digest, ticket_number>> drawn;
   std::vector<ticket_number> later;
   std::string lot{seed};
   lot += ':';
   auto fixed = lot.size();
-  for (ticket_number t{1}; t <= book_.last(); ++t.value) {
+  for (ticket_number t{after.value + 1}; t <= book_.last(); ++t.value) {
     if (book_.state_of(t) != state)
       continue;
     if (t > entrants) {

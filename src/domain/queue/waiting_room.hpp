@@ -150,6 +150,8 @@ public:
   /// Lets tickets lapse whose time is over: every due visit, and up to `lapses_max` of those waiting, so that a million
   /// giving up at once do not hold up one entry; the next deadline is then due at once.
   std::vector<ended_ticket> expire(log_time now);
+  /// Lets every visit expire, and up to `lapses_max` of those waiting.
+  std::vector<ended_ticket> expire_all();
   /// Lets through whom rate and cap allow, in order, and no more than `most`. Call only while the event lets people through.
   /// With `counts_members`, `most` is in people, and the last party may exceed it.
   std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody, bool counts_members = false);
@@ -158,8 +160,9 @@ public:
 
   /// The tickets up to `entrants` in the order that the seed gives them, and behind them later ones as they came: of those who
   /// wait, or once lots were drawn, of those who waited then. Anybody can compute it: ascending by the SHA-256 of "SEED:TICKET".
+  /// Tickets up to `after` are left out.
   std::vector<ticket_number> lots(std::string_view seed, ticket_number entrants,
-                                  ticket_state state = ticket_state::drawn) const;
+                                  ticket_state state = ticket_state::drawn, ticket_number after = {}) const;
   /// Everybody who waits gets a new ticket, in that order. Returns the former ones.
   std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now);
 

@@ -20,14 +20,16 @@ enum class rule_kind : std::uint8_t {
   credits = 5,
   slot = 6,
   stock = 7, // no rule: one area among several items has too few places
+  phase = 8, // the buyer's own, which has not begun
 };
 
 constexpr bool is_known(rule_kind kind) {
-  return kind <= rule_kind::stock;
+  return kind <= rule_kind::phase;
 }
 
 constexpr std::string_view word_of(rule_kind kind) {
-  constexpr std::string_view words[] = {"event", "area", "category", "group", "ticketType", "credits", "slot", "stock"};
+  constexpr std::string_view words[] = {"event",   "area", "category", "group", "ticketType",
+                                        "credits", "slot", "stock",    "phase"};
   return words[static_cast<std::size_t>(kind)];
 }
 
@@ -43,7 +45,7 @@ struct item_ref {
 
 struct broken_rule {
   rule_kind kind{};
-  std::string id = {}; // of the area, category, group or ticket type
+  std::string id = {}; // of the area, category, group, ticket type or phase
   std::string name = {};
   std::optional<std::uint32_t> limit = std::nullopt;
   std::optional<item_ref> item = std::nullopt;           // the wanted one

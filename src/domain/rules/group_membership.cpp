@@ -47,4 +47,8 @@ void group_membership::on(const session_context& ctx, const set_group_grant& c) 
   ctx.respond(done{});
 }
 
+void group_membership::on(const session_context& ctx, const check_join& t) const {
+  ctx.tell_event(join_checked{t.wish, joined_, granted_});
+}
+
 } // namespace sluice::domain

@@ -1,6 +1,7 @@
 // The buyer groups that a user has, from their joins and from staff.
 #pragma once
 
+#include "domain/queue/join_messages.hpp"
 #include "domain/rules/group_grant.hpp"
 #include "domain/rules/route_messages.hpp"
 
@@ -21,6 +22,7 @@ public:
 
   void on(const groups_granted& t);
   void on(const session_context& ctx, const set_group_grant& c);
+  void on(const session_context& ctx, const check_join& t) const;
 
   static void fields(auto& m, auto& f) { f(100, m.joined_); }
 

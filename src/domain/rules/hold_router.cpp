@@ -34,6 +34,7 @@ void hold_router::prepare(const std::shared_ptr<const placed_event>& placed, log
   placed_ = placed;
   rules_ = rules_of(*placed);
   has_waiting_lists_ = domain::has_waiting_lists(placed->definition);
+  has_shares_ = has_reserved_places(placed->definition);
   prices_ = price_list{*placed};
   has_seats_.assign(placed->categories.size(), false);
   for (const auto& block : placed->blocks)

@@ -25,6 +25,8 @@ public:
 
   bool has_waiting_lists() const { return has_waiting_lists_; }
 
+  bool has_shares() const { return has_shares_; }
+
   /// What the session reported, and what the buyer was granted since.
   buyer_position position_of(const route_hold& t) const;
 
@@ -70,6 +72,7 @@ private:
   price_list prices_;
   std::vector<bool> has_seats_; // by category
   bool has_waiting_lists_ = false;
+  bool has_shares_ = false;
   log_index entry_ = 0;
   std::map<hold_id, grant> granted_;
 };

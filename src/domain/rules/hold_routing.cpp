@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <utility>
 
 namespace sluice::domain {
 
@@ -35,6 +36,23 @@ std::optional<refusal> why_area_is_full(const event_context& ctx, const hold_rou
                                                           !may_exceed_available(ctx.placed(), part.block, allowed))
       return refusal{
           errc::seat_not_available, {}, {}, broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
+  return std::nullopt;
+}
+
+/// The area decides, but this refusal names it, and spares the other blocks.
+std::optional<refusal> why_reserved(const event_context& ctx, const inventory& stock, const route_hold& t,
+                                    const std::vector<priced_part>& parts) {
+  if (!stock.has_shares() || t.wish.terms.ignores_limits)
+    return std::nullopt;
+  for (const auto& part : parts)
+    if (const auto* counts = stock.find(part.block);
+        part.area && counts != nullptr &&
+        takes_reserved_places(part.quantity, counts->available, stock.reserved_in(part.block), t.groups,
+                              ctx.now().wall))
+      return refusal{errc::reserved_for_group,
+                     reserved_for_group_text,
+                     {},
+                     broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}}};
   return std::nullopt;
 }
 
@@ -149,6 +167,9 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
   if (wish.booking)
     if (auto why = why_id_is_unusable(from.owners, wish, router_.has_granted(wish.booking->reservation)))
       return why;
+  if (wish.terms.has_no_visit && !is_planted(planted::exchanges_out_of_phase))
+    if (auto why = why_not_their_phase(ctx.definition(), ctx.now().wall, from.phase, t.groups))
+      return why;
   if (auto why = price(ctx, from, t, routed)) {
     if (!allowed.limits || wish.terms.ignores_limits)
       return why;
@@ -166,6 +187,12 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
       return why;
   if (auto why = why_area_is_full(ctx, from, net, allowed))
     return why;
+  if (auto why = why_reserved(ctx, from.stock, t, net)) {
+    if (!allowed.limits)
+      return why;
+    if (!std::exchange(needed.limits, true))
+      routed.needs.rule = std::move(why->detail);
+  }
   if (needs_seats(ctx, t))
     if (auto why = why_taken(ctx, from, may_be_off_sale ? without_off_sale(ctx.placed(), net) : net))
       return why;
@@ -180,10 +207,13 @@ std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, cons
     return *code == errc::ok ? std::nullopt : std::optional{refusal{*code, {}, {}}};
   router_.prepare(ctx.placement(), ctx.entry());
   hold_routed routed;
-  auto why = price(ctx, from, std::get<route_hold>(request), routed);
+  const auto& hold = std::get<route_hold>(request);
+  auto why = price(ctx, from, hold, routed);
   if (why && is_about_stock(why->why))
     return std::nullopt;
-  return why ? why : clear_for_grant(ctx, from, std::get<route_hold>(request), routed.parts, routed.needs.which);
+  if (!why && from.stock.has_shares())
+    why = why_reserved(ctx, from.stock, hold, net_parts(routed.parts, hold.wish.gives));
+  return why ? why : clear_for_grant(ctx, from, hold, routed.parts, routed.needs.which);
 }
 
 std::vector<priced_part> hold_routing::price_restored(const event_context& ctx, const std::vector<wanted_part>& parts) {
@@ -285,7 +315,8 @@ void hold_routing::grant(event_context& ctx, const sources& from, const route_ho
     allowed.capacity = allowed.capacity || (terms.is_by_operator && is_planted(planted::overrides_unasked));
     ctx.send(entity_ref::of_area(ctx.number(), part.block),
              hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins,
-                         allowed, terms.is_trial});
+                         allowed, terms.is_trial, router_.has_shares() ? t.groups : std::vector<std::string>{},
+                         terms.ignores_limits || terms.allowed.limits});
   }
   if (terms.is_trial)
     return;

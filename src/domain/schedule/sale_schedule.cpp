@@ -2,33 +2,21 @@
 
 #include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/rules/rule_check.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::domain {
 
-namespace {
-
-std::optional<wall_time> queue_opens_at(const event_definition& d) {
-  return d.sale_opens_at ? std::optional{*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}} : std::nullopt;
-}
-
-bool opens_after(const event_definition& d, wall_time now) {
-  return d.sale_opens_at && now < *d.sale_opens_at;
-}
-
-bool has_closed_by(const event_definition& d, wall_time now) {
-  return d.sale_closes_at && *d.sale_closes_at <= now;
-}
-
-} // namespace
-
 event_phase sale_schedule::phase(const event_definition& d, wall_time now, const phase_factors& factors) const {
-  if (factors.is_cancelled || state_.closed_by_hand || has_closed_by(d, now))
+  auto due = phase_at(d, now);
+  if (factors.is_cancelled || state_.closed_by_hand || due.has_closed_by(now))
     return event_phase::closed;
-  if (!has_opened(d, now, factors.awaits_warm_up))
-    return d.sale_opens_at && d.pre_queue_seconds > 0 && now >= *queue_opens_at(d) ? event_phase::prequeue
-                                                                                   : event_phase::scheduled;
+  if (!has_opened(due, now, factors.awaits_warm_up)) {
+    bool has_pre_queue = due.opens_at && due.pre_queue_seconds > 0 && now >= *due.queue_opens_at();
+    return has_pre_queue && !is_changing_to(due) ? event_phase::prequeue : event_phase::scheduled;
+  }
   if (state_.paused)
     return event_phase::paused;
   if (factors.awaits_draw)
@@ -41,14 +29,33 @@ event_phase sale_schedule::phase(const event_definition& d, wall_time now, const
 }
 
 bool sale_schedule::has_opened(const event_definition& d, wall_time now, bool awaits_warm_up) const {
-  return state_.opened_by_hand || (!opens_after(d, now) && !awaits_warm_up);
+  return has_opened(phase_at(d, now), now, awaits_warm_up);
+}
+
+bool sale_schedule::has_opened(const sale_phase& due, wall_time now, bool awaits_warm_up) const {
+  return !is_changing_to(due) && (state_.opened_by_hand || (!due.opens_after(now) && !awaits_warm_up));
+}
+
+std::optional<std::string> sale_schedule::follow_clock(event_context& ctx) {
+  auto due = phase_at(ctx.definition(), ctx.now().wall);
+  if (due.id == state_.phase_id)
+    return std::nullopt;
+  state_.opened_by_hand = state_.draining = false;
+  state_.is_clearing = true;
+  ctx.record_change("phase", {}, due.id);
+  ctx.mark_board_changed();
+  return std::exchange(state_.phase_id, due.id);
 }
 
 log_time sale_schedule::earliest_resumption(const event_definition& d, const entry_time& now) const {
-  return opens_after(d, now.wall) && !state_.opened_by_hand ? now.log + (*d.sale_opens_at - now.wall) : now.log;
+  auto due = phase_at(d, now.wall);
+  return due.opens_after(now.wall) && !state_.opened_by_hand ? now.log + (*due.opens_at - now.wall) : now.log;
 }
 
 std::optional<log_time> sale_schedule::next_deadline(const event_definition& d, const entry_time& now) const {
+  auto phase = phase_at(d, now.wall);
+  if (is_changing_to(phase))
+    return now.log;
   std::optional<log_time> next;
   auto consider = [&](const std::optional<wall_time>& at) {
     if (!at || *at <= now.wall)
@@ -57,11 +64,11 @@ std::optional<log_time> sale_schedule::next_deadline(const event_definition& d, 
     next = next ? std::min(*next, due) : due;
   };
   if (!state_.opened_by_hand) {
-    consider(queue_opens_at(d));
-    consider(d.sale_opens_at);
+    consider(phase.queue_opens_at());
+    consider(phase.opens_at);
   }
-  if (!state_.closed_by_hand)
-    consider(d.sale_closes_at);
+  if (!state_.closed_by_hand || !d.phases.empty())
+    consider(phase.closes_at);
   return next;
 }
 
@@ -69,12 +76,18 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
   const auto& d = ctx.definition();
   auto now = ctx.now().wall;
   auto current = phase(d, now, factors);
+  auto due = phase_at(d, now);
   switch (c.action) {
   case event_action::open:
     if (factors.is_cancelled)
       return "the event is cancelled and cannot be opened again; create a new event";
-    if (has_closed_by(d, now))
+    if (due.has_closed_by(now))
       return "the sale window is over; move sale.closesAt first";
+    // Reopening a sale between two phases must not skip the pre-queue of the next.
+    if (state_.closed_by_hand && !d.phases.empty() && due.opens_after(now)) {
+      clear_overrides();
+      break;
+    }
     clear_overrides();
     state_.opened_by_hand = true;
     break;
@@ -100,7 +113,8 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     if (!has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
       return "the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens";
     state_.closed_by_hand = true;
-    if (ctx.is_active(schedule_level) && opens_after(d, now) && !is_planted(planted::closed_for_good))
+    if (ctx.is_active(schedule_level) && d.phases.empty() && due.opens_after(now) &&
+        !is_planted(planted::closed_for_good))
       clear_overrides(); // closed until the schedule opens it
     break;
   case event_action::say:
@@ -114,9 +128,10 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
 }
 
 void sale_schedule::follow_definition(const event_context& ctx, const event_definition& before) {
-  const auto& d = ctx.definition();
+  auto now = ctx.now().wall;
+  auto due = phase_at(ctx.definition(), now);
   if (ctx.is_active(schedule_level) && !is_planted(planted::opened_for_good) &&
-      before.sale_opens_at != d.sale_opens_at && opens_after(d, ctx.now().wall))
+      phase_at(before, now).opens_at != due.opens_at && due.opens_after(now))
     clear_overrides();
 }
 
@@ -133,6 +148,24 @@ std::optional<refusal> why_needs_visit(const event_definition& d, event_phase ph
   if (is_open || phase == event_phase::sold_out)
     return std::nullopt;
   return refusal{errc::not_admitted, "while people queue, this needs a visit: join the queue, and claim your turn", {}};
+}
+
+std::optional<refusal> why_not_their_phase(const event_definition& d, wall_time now, event_phase state,
+                                           const std::vector<std::string>& groups) {
+  if (d.phases.empty() || state == event_phase::closed)
+    return std::nullopt;
+  auto is_ahead = [now](const sale_phase& phase) { return !phase.has_closed_by(now); };
+  auto due = std::ranges::find_if(d.phases, is_ahead);
+  auto own = std::find_if(due, d.phases.end(), [&](const auto& phase) { return is_eligible(phase.eligible, groups); });
+  if (own == d.phases.end())
+    return refusal{errc::not_eligible, "none of the remaining phases of the sale is open to this buyer", {}};
+  if (own == due && !is_before_opening(state))
+    return std::nullopt;
+  const auto& name = own->name.empty() ? own->id : own->name;
+  return refusal{errc::event_not_open,
+                 "this buyer's phase has not begun: " + name,
+                 {},
+                 broken_rule{rule_kind::phase, own->id, name}};
 }
 
 } // namespace sluice::domain

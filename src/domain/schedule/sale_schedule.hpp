@@ -1,4 +1,4 @@
-// The phase of a sale, from the dates in its definition and from the operators' commands.
+// The state of a sale and which of its phases has the queue, from the dates in its definition and from the operators' commands.
 #pragma once
 
 #include "domain/event/event_context.hpp"
@@ -17,7 +17,7 @@ struct phase_factors {
   bool has_queue = false; // somebody waits and is present
 };
 
-/// Owns the operators' overrides of the schedule, and their message to the queue. The phase is never stored.
+/// Owns the operators' overrides of the schedule, and their message to the queue. The `event_phase` is never stored.
 class sale_schedule {
 public:
   struct stored {
@@ -26,6 +26,8 @@ public:
     bool paused = false;
     bool draining = false;
     std::string text;
+    std::string phase_id = {}; // of the sale phase that has the queue
+    bool is_clearing = false;  // the queue still has entries of an earlier one
   };
 
   sale_schedule() = default;
@@ -37,6 +39,16 @@ public:
   event_phase phase(const event_definition& d, wall_time now, const phase_factors& factors) const;
   /// Whether the sale has begun, on schedule or by hand.
   bool has_opened(const event_definition& d, wall_time now, bool awaits_warm_up) const;
+
+  const std::string& phase_id() const { return state_.phase_id; }
+
+  bool is_clearing() const { return state_.is_clearing; }
+
+  /// Gives the queue to the sale phase that is due. If that is another, it returns the id of the former, and nobody can join
+  /// until `note_cleared`.
+  std::optional<std::string> follow_clock(event_context& ctx);
+
+  void note_cleared() { state_.is_clearing = false; }
 
   bool is_draining() const { return state_.draining; }
 
@@ -50,9 +62,15 @@ public:
   /// A definition that moves the opening into the future ends all overrides.
   void follow_definition(const event_context& ctx, const event_definition& before);
 
-  void describe(board_update& board) const { board.text = state_.text; }
+  void describe(board_update& board) const {
+    board.text = state_.text;
+    board.phase_id = state_.phase_id;
+  }
 
 private:
+  bool is_changing_to(const sale_phase& due) const { return state_.is_clearing || due.id != state_.phase_id; }
+
+  bool has_opened(const sale_phase& due, wall_time now, bool awaits_warm_up) const;
   void clear_overrides();
 
   stored state_;
@@ -69,5 +87,10 @@ constexpr bool is_before_opening(event_phase phase) {
 
 /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
 std::optional<refusal> why_needs_visit(const event_definition& d, event_phase phase);
+
+/// Why a buyer with these groups cannot take part in the sale phase that is due, and which one is theirs. Empty also for
+/// an event without phases, and for a closed sale.
+std::optional<refusal> why_not_their_phase(const event_definition& d, wall_time now, event_phase state,
+                                           const std::vector<std::string>& groups);
 
 } // namespace sluice::domain

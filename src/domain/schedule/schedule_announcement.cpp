@@ -25,7 +25,10 @@ std::string moved_settings(const schedule_change& change) {
 void schedule_announcement::follow_definition(event_context& ctx, const event_definition& before, const std::string& by,
                                               ticket_number last_row) {
   const auto& d = ctx.definition();
-  schedule_change change{before.starts_at, d.starts_at, before.sale_opens_at, d.sale_opens_at};
+  auto phase = phase_at(d, ctx.now().wall);
+  auto former = phase_at(before, ctx.now().wall);
+  schedule_change change{before.starts_at, d.starts_at, (former.id == phase.id ? former : phase).opens_at,
+                         phase.opens_at};
   bool is_current = ctx.is_active(announcements_level);
   if (is_current)
     change.set_venues(before.venue, d.venue);

@@ -101,6 +101,8 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   if (p.why != errc::ok) {
     std::sort(p.taken.begin(), p.taken.end());
     refusal why{p.why, p.why == errc::sale_stopped ? sale_stopped_text : "", std::move(p.taken)};
+    if (p.why == errc::reserved_for_group)
+      why.detail = reserved_for_group_text;
     if (p.why == errc::seat_not_available && p.sold_out && p.spec.parts.size() + (p.spec.best ? 1 : 0) > 1)
       why.rule = broken_rule{.kind = rule_kind::stock, .item = p.sold_out};
     return why;

@@ -75,8 +75,9 @@ void reservation_handle::record_note(std::string what, std::string detail, std::
 }
 
 void reservation_handle::record_contact() const {
-  if (const auto& contact = record_->contact; !contact.email.empty() || !contact.name.empty())
-    ctx_->record(contact_noted{ctx_->user, id(), contact.email, contact.name});
+  if (const auto& contact = record_->contact;
+      !contact.email.empty() || !contact.name.empty() || !contact.claims.empty())
+    ctx_->record(contact_noted{ctx_->user, id(), contact.email, contact.name, contact.claims});
 }
 
 void reservation_handle::confirm_seats() const {

@@ -73,6 +73,7 @@ public:
     offer_handler::report_ended(for_offers());
     state_.standing.report(for_standing());
     state_.exchanges.prune(buyer_);
+    state_.contact.add_claims_to(ctx_, state_.reservations);
     state_.limit.report(ctx_, buyer_);
     if (!state_.quotas.empty())
       state_.quotas.report(ctx_, buyer_);
@@ -111,7 +112,9 @@ private:
 
   area_removals::dependencies for_areas() { return {ctx_, buyer_, state_.holds, state_.reservations, exchanger_}; }
 
-  offer_handler::dependencies for_offers() { return {ctx_, buyer_, state_.holds, state_.offers, placer_, exchanger_}; }
+  offer_handler::dependencies for_offers() {
+    return {ctx_, buyer_, state_.holds, state_.offers, placer_, exchanger_, state_.groups};
+  }
 
   standing_reporter::dependencies for_standing() { return {ctx_, buyer_, state_.groups, state_.limit, exchanger_}; }
 
@@ -128,6 +131,8 @@ private:
   void on(const open_visit& t) { state_.visit.open(t, ctx_.now.level); }
   void on(const member_counted& t) { state_.visit.on(t); }
   void on(const groups_granted& t) { state_.groups.on(t); }
+  void on(const check_join& t) { state_.groups.on(ctx_, t); }
+  void on(const claims_given& t) { state_.contact.on(t); }
   void on(const set_group_grant& c) { state_.groups.on(ctx_, c); }
   void on(const share_changed& t) { state_.limit.on(t); }
   void on(const one_of<count_member, share_excess, check_served> auto& t) { state_.limit.on(ctx_, buyer_, t); }

@@ -15,6 +15,7 @@
 #include "domain/payment/refund_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/queue/join_messages.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/group_grant.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -336,7 +337,7 @@ using session_message = large_variant<std::variant<
     check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact, exchange_items,
     book_at_box_office, areas_cancelled, join_waiting_list, try_offer, withdraw_offer, watch_buyer, prepare_erasure,
     release_session, adopt_session, rename_partners, deliver_message, return_replaced, finish_rebooking,
-    resolve_rebooking, save_selection, set_group_grant>>;
+    resolve_rebooking, save_selection, set_group_grant, check_join, claims_given>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -38,7 +38,8 @@ struct session_state {
 
   bool empty() const {
     return !visit && holds.empty() && reservations.empty() && keys.empty() && limit.shares().empty() &&
-           groups.empty() && contact.empty() && refusals.empty() && !standing.is_active() && selections.empty();
+           groups.empty() && contact.empty() && !contact.has_claims() && refusals.empty() && !standing.is_active() &&
+           selections.empty();
   }
 
   /// In the order of the field numbers.
@@ -61,6 +62,7 @@ struct session_state {
     announcement_inbox::fields(m.announcements, f);
     f.unless(selection_limit{}, 243, m.selections);
     group_membership::grant_fields(m.groups, f);
+    contact_store::claim_fields(m.contact, f);
   }
 
   bool operator==(const session_state&) const = default;

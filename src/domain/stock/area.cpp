@@ -22,6 +22,7 @@ void area::begin(const moment& at, effects& out) {
     auto hold = deadlines_.take_first();
     auto h = state_.holds.take(hold);
     state_.held -= h.quantity;
+    state_.shares.give_back(hold, h.quantity);
     out.push_back(tell{entity_ref::of_session(event_, h.user), part_lapsed{hold, number_}});
     record(hold, stock_move::lapsed, h.quantity, out);
   }
@@ -38,9 +39,10 @@ void area::finish(const moment&, effects& out) {
     recorded_ = now;
     out.push_back(fact{stock_defined{number_, now.capacity(), now.blocked}});
   }
+  auto reserved = state_.shares.untaken();
   out.push_back(tell{entity_ref::of_event(event_),
-                     stock_changed{number_, counts(), std::nullopt, std::exchange(new_holders_, {})}});
-  out.push_back(publish{block_update{event_, number_, false, counts(), {}}});
+                     stock_changed{number_, counts(), std::nullopt, std::exchange(new_holders_, {}), reserved}});
+  out.push_back(publish{block_update{event_, number_, false, counts(), {}, std::move(reserved)}});
   stock_changed_ = false;
 }
 
@@ -51,7 +53,7 @@ std::optional<log_time> area::next_deadline(const entry_time&) const {
 }
 
 void area::publish_all(const entry_time&, effects& out) {
-  out.push_back(publish{block_update{event_, number_, true, counts(), {}}});
+  out.push_back(publish{block_update{event_, number_, true, counts(), {}, state_.shares.untaken()}});
 }
 
 stock_counts area::counts() const {
@@ -67,6 +69,7 @@ void area::on(const moment&, const define_area& t, effects&) {
   state_.category = t.category;
   state_.price = t.price;
   state_.off_sale = std::min(t.off_sale, t.capacity);
+  state_.shares.define(t.reserved);
   changed_ = stock_changed_ = true;
 }
 
@@ -131,6 +134,11 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     out.push_back(tell{holder, part_refused{t.hold, number_, why, {}}});
     return;
   }
+  if (!t.takes_reserved &&
+      takes_reserved_places(t.quantity, available(), state_.shares.untaken(), t.groups, at.now.wall)) {
+    out.push_back(tell{holder, part_refused{t.hold, number_, errc::reserved_for_group, {}}});
+    return;
+  }
   if (t.is_trial && !is_planted(planted::preview_takes_stock)) {
     out.push_back(tell{holder, std::move(held)});
     return;
@@ -138,6 +146,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
   state_.held += t.quantity;
   bool fresh = state_.holds.add(t.hold, {t.user, t.quantity, t.deadline, t.pins ? at.index : 0});
   SLUICE_ASSERT(fresh, "a hold id was used twice");
+  state_.shares.take(t.hold, t.groups, t.quantity, at.now.wall);
   new_holders_.push_back(t.user);
   record(t.hold, stock_move::held, t.quantity, out);
   if (t.pins)
@@ -194,14 +203,19 @@ void area::on(const moment&, const unpin_hold& t, effects& out) {
 }
 
 void area::on(const moment&, const release_hold_part& t, effects& out) {
-  const auto* known = state_.holds.find(t.hold);
-  if (known == nullptr || known->fence != t.fence)
-    return; // lapsed in this very entry, or a stale release
-  auto h = state_.holds.take(t.hold);
+  state_.shares.give_back(t.hold, release(t.hold, t.fence, out));
+}
+
+std::uint32_t area::release(const hold_id& hold, log_index fence, effects& out) {
+  const auto* known = state_.holds.find(hold);
+  if (known == nullptr || known->fence != fence)
+    return 0;
+  auto h = state_.holds.take(hold);
   if (h.fence == 0)
-    deadlines_.remove(h.deadline, t.hold);
+    deadlines_.remove(h.deadline, hold);
   state_.held -= h.quantity;
-  record(t.hold, stock_move::released, h.quantity, out);
+  record(hold, stock_move::released, h.quantity, out);
+  return h.quantity;
 }
 
 void area::on(const moment&, const confirm_hold_part& t, effects& out) {
@@ -214,9 +228,14 @@ void area::on(const moment&, const confirm_hold_part& t, effects& out) {
 }
 
 void area::on(const moment&, const give_back& t, effects& out) {
-  SLUICE_ASSERT(t.quantity <= state_.confirmed, "more places came back than were sold");
-  state_.confirmed -= t.quantity;
-  record(t.hold, stock_move::returned, t.quantity, out);
+  return_places(t.hold, t.quantity, out);
+  state_.shares.give_back(t.hold, t.quantity);
+}
+
+void area::return_places(const hold_id& hold, std::uint32_t quantity, effects& out) {
+  SLUICE_ASSERT(quantity <= state_.confirmed, "more places came back than were sold");
+  state_.confirmed -= quantity;
+  record(hold, stock_move::returned, quantity, out);
 }
 
 void area::on(const moment&, const book_lost_sale& t, effects& out) {

@@ -4,6 +4,7 @@
 #include "domain/effects.hpp"
 #include "domain/stock/hold_book.hpp"
 #include "domain/stock/hold_deadlines.hpp"
+#include "domain/stock/share_ledger.hpp"
 
 #include <optional>
 
@@ -20,6 +21,7 @@ struct area_state {
   sale_terms terms;           // what holds are made under
   bool stopped = false;       // see sale_stop
   std::uint32_t off_sale = 0; // of `target`; they are blocked as far as nobody has them
+  share_ledger shares = {};
 
   friend bool operator==(const area_state&, const area_state&) = default;
 };
@@ -73,6 +75,10 @@ private:
   void on(const moment& at, const book_lost_sale& t, effects& out);
   void on(const moment& at, const hold_lost_sale& t, effects& out);
 
+  // These two leave the shares to the caller.
+  /// Returns how many places the hold had; 0: it lapsed in this very entry, or the fence is stale.
+  std::uint32_t release(const hold_id& hold, log_index fence, effects& out);
+  void return_places(const hold_id& hold, std::uint32_t quantity, effects& out);
   void record(const hold_id& hold, stock_move move, std::uint32_t quantity, effects& out);
   std::uint32_t untaken() const;
   std::uint32_t available() const;

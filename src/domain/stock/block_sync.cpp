@@ -26,6 +26,21 @@ std::vector<std::int64_t> prices_of(const placed_event& placed) {
   return prices;
 }
 
+/// By id, of the areas that have any.
+std::map<std::string_view, area_shares> shares_in(const placed_event* placed) {
+  std::map<std::string_view, area_shares> shares;
+  if (placed != nullptr)
+    for (const auto& area : placed->definition.areas)
+      if (!area.reserved.empty())
+        shares.emplace(area.id, area.reserved);
+  return shares;
+}
+
+area_shares shares_of(const std::map<std::string_view, area_shares>& shares, const placed_block& block) {
+  auto found = block.area ? shares.find(block.id) : shares.end();
+  return found == shares.end() ? area_shares{} : found->second;
+}
+
 /// Records the row and number of each seat for which they are new.
 void name_seats(event_context& ctx, const placed_block* before, const placed_block& block) {
   seats_named named{block.number, block.id, {}};
@@ -46,15 +61,19 @@ void block_sync::send_placement(event_context& ctx, const placed_event* before, 
   auto prices = prices_of(ctx.placed());
   auto cancelled = cancelled_areas(ctx.placed());
   bool same_terms = before && prices_of(*before) == prices && cancelled_areas(*before) == cancelled;
+  auto shares = shares_in(&ctx.placed());
+  auto former_shares = shares_in(before);
   for (const auto& block : ctx.placed().blocks) {
+    auto reserved = shares_of(shares, block);
     const auto* known =
         before && block.number.value <= before->blocks.size() ? &before->blocks[block.number.value - 1] : nullptr;
-    if (known && same_terms && *known == block)
+    if (known && same_terms && reserved == shares_of(former_shares, block) && *known == block)
       continue;
     if (block.area) {
       auto capacity = std::binary_search(cancelled.begin(), cancelled.end(), block.number) ? 0 : block.capacity;
       ctx.send(entity_ref::of_area(ctx.number(), block.number),
-               define_area{capacity, block.category, block.retired ? 0 : prices.at(block.category), block.off_sale});
+               define_area{capacity, block.category, block.retired ? 0 : prices.at(block.category), block.off_sale,
+                           std::move(reserved)});
     } else {
       define_seats seats;
       seats.seats.reserve(block.seats.size());

@@ -11,31 +11,45 @@ namespace sluice::domain {
 /// Blocks report their changes within the same log entry, so the counts are exact between entries.
 class inventory {
 public:
-  using stored = std::map<block_number, stock_counts>;
+  struct untaken_shares {
+    area_shares shares;
+
+    static void fields(auto& m, auto& f) { f(2, m.shares); }
+
+    friend bool operator==(const untaken_shares&, const untaken_shares&) = default;
+  };
+
+  struct stored {
+    std::map<block_number, stock_counts> blocks;
+    std::map<block_number, untaken_shares> reserved = {}; // of the areas that have shares
+  };
 
   inventory() = default;
 
-  explicit inventory(stored state) : blocks_{std::move(state)} {
-    for (const auto& [block, counts] : blocks_)
+  explicit inventory(stored state) : state_{std::move(state)} {
+    for (const auto& [block, counts] : state_.blocks)
       total_ += counts;
   }
 
-  const stored& state() const { return blocks_; }
+  const stored& state() const { return state_; }
 
-  void update(block_number block, const stock_counts& counts) {
-    auto& known = blocks_[block];
-    total_ -= known;
-    total_ += known = counts;
-  }
+  void update(block_number block, const stock_counts& counts, const area_shares& reserved = {});
 
   /// Null: the block has not reported yet.
   const stock_counts* find(block_number block) const {
-    auto known = blocks_.find(block);
-    return known == blocks_.end() ? nullptr : &known->second;
+    auto known = state_.blocks.find(block);
+    return known == state_.blocks.end() ? nullptr : &known->second;
   }
 
   /// A block that has not reported yet counts as empty from here on.
-  const stock_counts& find_or_add(block_number block) { return blocks_[block]; }
+  const stock_counts& find_or_add(block_number block) { return state_.blocks[block]; }
+
+  bool has_shares() const { return !state_.reserved.empty(); }
+
+  /// What members have not taken of the area's shares.
+  const area_shares& reserved_in(block_number block) const;
+  /// Whether the report may open places to buyers whom a share has kept from them. Ask before `update`.
+  bool frees_reserved_places(const stock_changed& t) const;
 
   const stock_counts& total() const { return total_; }
 
@@ -43,10 +57,10 @@ public:
   bool has_owners() const { return total_.held + total_.confirmed != 0; }
 
   /// Until every block has reported, the total means nothing.
-  bool is_complete(const placed_event& placed) const { return blocks_.size() == placed.blocks.size(); }
+  bool is_complete(const placed_event& placed) const { return state_.blocks.size() == placed.blocks.size(); }
 
 private:
-  stored blocks_;
+  stored state_;
   stock_counts total_;
 };
 

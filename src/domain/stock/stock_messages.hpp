@@ -5,6 +5,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/definition/area_share.hpp"
 #include "domain/exchange/exchange_messages.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/payment/payment_types.hpp"
@@ -39,6 +40,7 @@ struct define_area {
   std::uint32_t category = 0;
   std::int64_t price = 0;
   std::uint32_t off_sale = 0; // places of `capacity`
+  area_shares reserved = {};
 };
 
 /// Of a session, before it returns them: these stay off sale. The event confirms it later in the entry.
@@ -58,6 +60,8 @@ struct sale_stop {
 };
 
 constexpr const char* sale_stopped_text = "these seats are off sale while the organiser checks them; choose others";
+
+constexpr const char* reserved_for_group_text = "the remaining places are reserved for other buyer groups";
 
 /// Of the event, to a stopped block: these were sold after the backup that the cluster was restored from.
 struct book_lost_sale {
@@ -130,6 +134,8 @@ struct hold_places {
   bool pins = false;
   override_set allowed = {};
   bool is_trial = false;
+  std::vector<std::string> groups = {}; // the buyer's, if the event has reserved places
+  bool takes_reserved = false;          // of other groups, by an operator's override
 };
 
 /// Of a session.

@@ -1,8 +1,11 @@
 // Where a buyer wants mail. It is personal data, so it lives in fields of its own, and in no feed record but `contact_noted`.
 #pragma once
 
+#include "domain/definition/identity_provider.hpp"
+
 #include <cstddef>
 #include <string>
+#include <vector>
 
 namespace sluice::domain {
 
@@ -10,11 +13,12 @@ constexpr std::size_t email_bytes_max = 254;
 constexpr std::size_t guest_name_bytes_max = 200;
 
 struct buyer_contact {
-  std::string email;     // empty: none
-  bool muted = false;    // its client had asked for too many mails: the address is kept, but gets none
-  std::string name = {}; // as the buyer or an operator gave it
+  std::string email;                    // empty: none
+  bool muted = false;                   // its client had asked for too many mails: the address is kept, but gets none
+  std::string name = {};                // as the buyer or an operator gave it
+  std::vector<claim_value> claims = {}; // only the session sets these
 
-  static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted)(215, m.name); }
+  static void fields(auto& m, auto& f) { f(1, m.email)(2, m.muted)(215, m.name)(240, m.claims); }
 
   friend bool operator==(const buyer_contact&, const buyer_contact&) = default;
 };

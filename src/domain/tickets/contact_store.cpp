@@ -20,6 +20,17 @@ void contact_store::on(const session_context& ctx, const set_offer_contact& c) {
   ctx.respond(done{});
 }
 
+void contact_store::add_claims_to(const session_context& ctx, reservation_table& reservations) const {
+  if (claims_.empty())
+    return;
+  reservations.open_each(ctx, [this](reservation_handle r) {
+    if (r->state != reservation_state::confirmed || r->contact.claims == claims_)
+      return;
+    r->contact.claims = claims_;
+    r.record_contact();
+  });
+}
+
 contact_reply contact_store::ask(const ask_contact& q, const reservation_table& reservations) const {
   if (!q.reservation && !empty())
     return {contact_};

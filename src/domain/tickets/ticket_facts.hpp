@@ -1,6 +1,7 @@
 // Feed records about tickets and contact addresses. Feature level 5.
 #pragma once
 
+#include "domain/definition/identity_provider.hpp"
 #include "domain/stock/parts.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 
@@ -43,16 +44,17 @@ struct tickets_requested {
   }
 };
 
-/// The only record with an e-mail address or a guest's name; either may be empty. Readers of the feed never get it.
+/// The only record with an e-mail address, a guest's name or a login's claims; each may be empty. Readers of the feed never get it.
 struct contact_noted {
   std::string user;
   std::optional<reservation_id> reservation; // empty: for offers from waiting lists
   std::string email;
   std::string name = {};
+  std::vector<claim_value> claims = {};
 
   static constexpr std::uint32_t wire_number = 162;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.email)(215, m.name); }
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.reservation)(3, m.email)(215, m.name)(240, m.claims); }
 };
 
 } // namespace sluice::domain

@@ -94,6 +94,11 @@ void record_entry(event_context& ctx, waiting_entry_moved moved) {
   ctx.mark_board_changed();
 }
 
+bool has_running_share(const event_context& ctx, const inventory& stock, const list_id& pool) {
+  return std::ranges::any_of(stock.reserved_in(pool.area),
+                             [&ctx](const area_share& share) { return share.applies_at(ctx.now().wall); });
+}
+
 bool makes_offers(event_phase phase) {
   return is_admitting(phase) || phase == event_phase::sold_out;
 }
@@ -106,10 +111,39 @@ void event_waitlists::define(event_context& ctx, const stock_sources& from, bool
   if (lists().pools().empty() && !has_waiting_lists(ctx.definition()))
     return;
   auto pools = is_cancelled ? std::vector<stock_pool>{} : pools_of(ctx.placed());
-  for (auto& pool : pools)
+  for (auto& pool : pools) {
     pool.available = available_in(ctx, from, pool.id);
+    pool.has_shares = has_running_share(ctx, from.stock, pool.id);
+  }
   state_.lists.define(std::move(pools));
+  find_share_ends(ctx);
   ctx.mark_board_changed();
+}
+
+void event_waitlists::find_share_ends(const event_context& ctx) {
+  auto& last = state_.last_share_end = std::nullopt;
+  auto& next = state_.next_share_end = std::nullopt;
+  for (const auto& area : ctx.definition().areas)
+    for (const auto& share : area.reserved)
+      if (!share.applies_at(ctx.now().wall))
+        last = std::max(last, share.until);
+      else if (share.until && (!next || share.until < next))
+        next = share.until;
+}
+
+void event_waitlists::follow_shares(const event_context& ctx, const stock_sources& from) {
+  auto now = ctx.now().wall;
+  bool has_clock_fallen = now < state_.last_share_end;
+  if (!has_clock_fallen && (!state_.next_share_end || now < *state_.next_share_end))
+    return;
+  find_share_ends(ctx);
+  count_stock(ctx, from);
+  reconsider_skipped(errc::reserved_for_group);
+}
+
+std::optional<log_time> event_waitlists::next_share_end(const entry_time& now) const {
+  const auto& end = state_.next_share_end;
+  return end ? std::optional{now.log + std::max(*end - now.wall, milliseconds{})} : std::nullopt;
 }
 
 std::uint32_t event_waitlists::available_in(const event_context& ctx, const stock_sources& from, const list_id& pool) {
@@ -124,12 +158,15 @@ std::uint32_t event_waitlists::available_in(const event_context& ctx, const stoc
 void event_waitlists::count_stock(const event_context& ctx, const stock_sources& from, block_number changed) {
   if (lists().pools().empty())
     return;
+  auto count = [&](const list_id& pool) {
+    state_.lists.set_available(pool, available_in(ctx, from, pool), has_running_share(ctx, from.stock, pool));
+  };
   if (changed && ctx.placed().blocks[changed.value - 1].area)
-    return state_.lists.set_available({changed}, available_in(ctx, from, {changed}));
+    return count({changed});
   for (const auto& pool : lists().pools()) { // those of seats come first
     if (changed && pool.id.area)
       break;
-    state_.lists.set_available(pool.id, available_in(ctx, from, pool.id));
+    count(pool.id);
   }
 }
 
@@ -195,7 +232,8 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
-void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book) {
+void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
+                            const inventory& stock) {
   const auto& c = t.command;
   if (!is_valid_wish(c.wish))
     return ctx.refuse(errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100");
@@ -208,7 +246,7 @@ void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase 
       return ctx.refuse(errc::already_listed, "you are on this list with other choices; leave it, and join again");
     return ctx.respond(waiting_list_reply{{lists().listed(number)}, known.hold == c.hold});
   }
-  if (auto why = why_not_enrol(ctx.definition(), t, list, phase, book))
+  if (auto why = why_not_enrol(ctx, t, list, phase, book, stock))
     return ctx.respond(std::move(*why));
   const auto& made = state_.lists.add({{}, t.user, *list, c.wish, c.hold, ctx.now().wall});
   record_entry(ctx, moved_record(made));
@@ -217,14 +255,17 @@ void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase 
     ctx.send_to_session(t.user, watch_buyer{});
 }
 
-std::optional<refusal> event_waitlists::why_not_enrol(const event_definition& d, const list_user& t,
+std::optional<refusal> event_waitlists::why_not_enrol(const event_context& ctx, const list_user& t,
                                                       const std::optional<list_id>& list, event_phase phase,
-                                                      const ticket_book& book) const {
+                                                      const ticket_book& book, const inventory& stock) const {
+  const auto& d = ctx.definition();
   const auto& wish = t.command.wish;
   auto entry = book.find(t.user);
+  bool has_visit = entry && book.state_of(entry) == ticket_state::active;
+  if (auto why = has_visit ? std::nullopt : why_not_their_phase(d, ctx.now().wall, phase, t.groups))
+    return why;
   if (!entry)
     return refusal{errc::ticket_unknown, "join the queue first", {}};
-  bool has_visit = book.state_of(entry) == ticket_state::active;
   if (auto why = why_needs_visit(d, phase); why && (why->why != errc::not_admitted || !has_visit))
     return why;
   if (!list || !lists().exists(*list))
@@ -239,7 +280,10 @@ std::optional<refusal> event_waitlists::why_not_enrol(const event_definition& d,
         errc::limit_per_user, "at most " + std::to_string(area->limit_per_user) + " of this area per user", {}};
   if (t.cannot_give)
     return refusal{t.cannot_give->code, t.cannot_give->detail, {}};
-  if (lists().is_on_sale(*list, wish.quantity))
+  auto usable = [&](const stock_pool& pool) {
+    return usable_places(pool.available, stock.reserved_in(pool.id.area), t.groups, ctx.now().wall);
+  };
+  if (lists().is_on_sale(*list, wish.quantity, usable))
     return refusal{errc::still_available, "enough is available; hold it instead", {}};
   if (!lists().has_room_for(t.user))
     return refusal{errc::waiting_list_full,

@@ -23,6 +23,9 @@ public:
   struct stored {
     waiting_lists lists;
     log_index seats_counted_in = 0; // the entry whose holds may have made `lists` count too few seats; 0: none
+    // When a share of an area has ended last, and when the next one does.
+    std::optional<wall_time> last_share_end = std::nullopt;
+    std::optional<wall_time> next_share_end = std::nullopt;
   };
 
   /// Where the available stock is counted.
@@ -52,6 +55,9 @@ public:
   void count_stock(const event_context& ctx, const stock_sources& from, block_number changed = {});
   /// A seat that a hold has claimed counts as taken for the rest of that entry, even if the hold fails.
   void recount_claimed_seats(const event_context& ctx, const stock_sources& from);
+  /// Offers the places of shares that have ended to the lists.
+  void follow_shares(const event_context& ctx, const stock_sources& from);
+  std::optional<log_time> next_share_end(const entry_time& now) const;
   /// `total` without what is reserved for a list, or offered from one.
   stock_counts public_stock(stock_counts total) const;
   /// Whether the lists keep the category's seats from this hold.
@@ -64,7 +70,8 @@ public:
 
   // Entries
 
-  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book);
+  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
+             const inventory& stock);
   void remove(event_context& ctx, const leave_waiting_list& c);
   /// Ends the user's entries that still wait.
   void withdraw(event_context& ctx, const std::string& user);
@@ -87,15 +94,18 @@ public:
   /// Gives another turn to the entries that were skipped for this reason.
   void reconsider_skipped(errc why) { state_.lists.reconsider_skipped(why); }
 
+  /// The same for those whom the area's shares have kept out.
+  void reconsider_shares(block_number area) { state_.lists.reconsider_skipped_in({area}, errc::reserved_for_group); }
+
   std::optional<log_time> next_deadline(log_time now, event_phase phase) const;
 
   void describe(board_update& board) const;
 
 private:
   std::uint32_t available_in(const event_context& ctx, const stock_sources& from, const list_id& pool);
-  std::optional<refusal> why_not_enrol(const event_definition& d, const list_user& t,
-                                       const std::optional<list_id>& list, event_phase phase,
-                                       const ticket_book& book) const;
+  void find_share_ends(const event_context& ctx);
+  std::optional<refusal> why_not_enrol(const event_context& ctx, const list_user& t, const std::optional<list_id>& list,
+                                       event_phase phase, const ticket_book& book, const inventory& stock) const;
   void end_entry(event_context& ctx, entry_number number, waiting_state state, std::string by = {});
 
   stored state_;

@@ -1,6 +1,7 @@
 #include "domain/waitlist/offer_handler.hpp"
 
 #include "domain/exchange/item_exchanger.hpp"
+#include "domain/rules/group_membership.hpp"
 #include "domain/session/hold_placer.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 
@@ -21,7 +22,7 @@ offer_settled refused_offer(entry_number entry, errc why) {
 } // namespace
 
 void offer_handler::on(const dependencies& d, const join_waiting_list& c) {
-  list_user listing{d.ctx.user, c};
+  list_user listing{d.ctx.user, c, std::nullopt, d.groups.names()};
   if (c.wish.reservation) {
     auto divided = d.exchanger.split(exchange_for(c.wish, c.hold), c.wish.give);
     if (const auto* why = std::get_if<refusal>(&divided))

@@ -8,6 +8,7 @@
 
 namespace sluice::domain {
 
+class group_membership;
 class hold_placer;
 class item_exchanger;
 class offer_table;
@@ -25,6 +26,7 @@ public:
     offer_table& offers;
     const hold_placer& placer;
     const item_exchanger& exchanger;
+    const group_membership& groups;
   };
 
   static void on(const dependencies& d, const join_waiting_list& c);

@@ -38,6 +38,7 @@ public:
   void step(const screen& why_refused, turns_taken& taken);
   void reconsider(const waiting_entry& e, const screen& why_refused);
   void reconsider_skipped(errc why);
+  void reconsider_skipped_in(stock_pool& p, errc why);
   void refused(stock_pool& p, const waiting_entry& e, errc why);
 
 private:

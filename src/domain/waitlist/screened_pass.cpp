@@ -58,6 +58,8 @@ void waiting_lists::screened_pass::advance(stock_pool& p, std::size_t& rows, std
       p.turns.is_long = true;
       return;
     }
+    if (p.has_shares && left < p.available)
+      return;
     --rows;
     auto found = lists_.entries_.find(number);
     if (found == lists_.entries_.end() ||
@@ -111,13 +113,17 @@ void waiting_lists::screened_pass::reconsider(const waiting_entry& e, const scre
 void waiting_lists::screened_pass::reconsider_skipped(errc why) {
   auto& index = lists_.indexed();
   for (const auto& id : std::exchange(index.transient[why], {}))
-    if (auto* p = lists_.change_pool(id); p->turns.transient_reasons.erase(why) > 0)
-      start_over(*p);
+    reconsider_skipped_in(*lists_.change_pool(id), why);
   if (index.skipped[why].empty())
     return;
   for (auto& p : lists_.pools_)
     if (!p.next && p.available > 0 && p.turns.cursors.empty()) // its last pass may have been below this level
       begin(p);
+}
+
+void waiting_lists::screened_pass::reconsider_skipped_in(stock_pool& p, errc why) {
+  if (p.turns.transient_reasons.erase(why) > 0)
+    start_over(p);
 }
 
 void waiting_lists::screened_pass::refused(stock_pool& p, const waiting_entry& e, errc why) {

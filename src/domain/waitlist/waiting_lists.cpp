@@ -94,10 +94,11 @@ void waiting_lists::begin_pass(stock_pool& p) {
   with_pass([&](auto pass) { pass.begin(p); });
 }
 
-void waiting_lists::set_available(const list_id& id, std::uint32_t available) {
+void waiting_lists::set_available(const list_id& id, std::uint32_t available, bool has_shares) {
   auto* p = change_pool(id);
   if (p == nullptr)
     return;
+  p->has_shares = has_shares;
   // Stock that no attempt has taken is gone, as after a lower capacity. It must not count as reserved any longer.
   if (available < std::exchange(p->available, available) && attempts_.empty())
     p->considered = std::min(p->considered, available);
@@ -131,6 +132,11 @@ void waiting_lists::reconsider_skipped(errc why) {
     with_pass([why](auto pass) { pass.reconsider_skipped(why); });
 }
 
+void waiting_lists::reconsider_skipped_in(const list_id& pool, errc why) {
+  if (auto* p = change_pool(pool))
+    screened_pass{*this}.reconsider_skipped_in(*p, why);
+}
+
 void waiting_lists::rewind(stock_pool& p, entry_number to) {
   indexed().passing.insert(p.id);
   p.next = p.next ? std::min(p.next, to) : to;
@@ -159,9 +165,11 @@ bool waiting_lists::is_awaited(const stock_pool& p) const {
   return bool{next_waiting(p, first_entry)};
 }
 
-bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity) const {
-  return std::any_of(pools_.begin(), pools_.end(),
-                     [&](const stock_pool& p) { return !p.next && p.available >= quantity && p.serves(list); });
+bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity,
+                               const std::function<std::uint32_t(const stock_pool&)>& usable) const {
+  return std::ranges::any_of(pools_, [&](const stock_pool& p) {
+    return !p.next && p.serves(list) && (usable ? usable(p) : p.available) >= quantity;
+  });
 }
 
 std::uint64_t waiting_lists::reserved() const {

@@ -25,11 +25,13 @@ struct stock_pool {
   std::uint32_t considered = 0; // the entries before `next` could not use this much
   entry_number next = {};       // where the pass goes on; 0: there is none, and the stock is public
   pool_turns turns = {};        // from `screening_level` on, this has the pass's position
+  bool has_shares = false;      // what one entry can use depends on how the attempts before it end
 
   bool serves(const list_id& list) const { return std::ranges::find(lists, list) != lists.end(); }
 
   static void fields(auto& m, auto& f) {
-    f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next).unless(pool_turns{}, 6, m.turns);
+    f(1, m.id)(2, m.lists)(3, m.available)(4, m.considered)(5, m.next).unless(pool_turns{}, 6, m.turns)(7,
+                                                                                                        m.has_shares);
   }
 
   friend bool operator==(const stock_pool&, const stock_pool&) = default;
@@ -65,15 +67,17 @@ public:
   /// The feature level of the entry that is being executed. It is not part of the state.
   void set_level(std::uint32_t level) { level_ = level; }
 
-  /// Replaces the pools; only `id`, `lists` and `available` are read. Everybody is considered again.
+  /// Replaces the pools; only `id`, `lists`, `available` and `has_shares` are read. Everybody is considered again.
   void define(std::vector<stock_pool> pools);
-  void set_available(const list_id& pool, std::uint32_t available);
+  void set_available(const list_id& pool, std::uint32_t available, bool has_shares = false);
   /// Considers the user's entries again for the stock that is public.
   void reconsider(const std::string& user, const screen& why_refused);
   /// Keeps it while the user waits, and reconsiders the user.
   void set_standing(const buyer_standing& buyer, const screen& why_refused);
   /// The same for the entries whose last turn was refused for this reason.
   void reconsider_skipped(errc why);
+  /// Only in one pool. Needs `screening_level`.
+  void reconsider_skipped_in(const list_id& pool, errc why);
 
   /// Whether there is room for another entry of this user.
   bool has_room_for(const std::string& user) const;
@@ -104,8 +108,9 @@ public:
   const stock_pool* pool(const list_id& id) const;
   bool exists(const list_id& list) const;
   bool is_awaited(const stock_pool& pool) const;
-  /// Whether the public could hold so much of the list's stock.
-  bool is_on_sale(const list_id& list, std::uint32_t quantity) const;
+  /// Whether a buyer could hold so much of the list's stock. `usable`: how much of a pool; empty: all that is available.
+  bool is_on_sale(const list_id& list, std::uint32_t quantity,
+                  const std::function<std::uint32_t(const stock_pool&)>& usable = {}) const;
   /// Available stock that only the lists can have.
   std::uint64_t reserved() const;
 

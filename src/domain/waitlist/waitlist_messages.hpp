@@ -80,6 +80,7 @@ struct list_user {
   std::string user;
   join_waiting_list command;
   std::optional<error> cannot_give = std::nullopt; // a repeat is answered in spite of it
+  std::vector<std::string> groups = {};            // the buyer's
 };
 
 /// Command to the event: ends an entry and its offer. Answered with `done`, also if the entry has ended.

@@ -27,6 +27,7 @@ struct written_area {
     f(1, m.state.target)(2, m.state.held)(3, m.state.confirmed)(4, m.state.category)(5, m.state.price)(6, m.holds);
     f(7, m.state.sale_open)(8, m.state.terms.currency)(9, m.state.terms.limit_per_user)(10, m.state.stopped);
     f(11, m.state.terms.payment)(12, m.state.terms.cancelled)(100, m.state.terms.routed)(240, m.state.off_sale);
+    domain::share_ledger::fields(m.state.shares, f);
   }
 };
 

@@ -21,7 +21,8 @@ struct written_head {
     auto& payments = h.payments;
     auto& terms = h.blocks.terms;
     f.fixed(2, h.placement.index_seed)(3, schedule.opened_by_hand)(4, schedule.closed_by_hand)(5, schedule.paused);
-    f(6, h.blocks.is_open)(7, schedule.text)(8, h.stock)(9, sales.sold).zigzag(10, sales.revenue)(11, sales.last_sale);
+    f(6, h.blocks.is_open)(7, schedule.text)(8, h.stock.blocks)(9, sales.sold)
+        .zigzag(10, sales.revenue)(11, sales.last_sale);
     f(12, h.ranking.sequence)(13, h.ranking.acknowledged)(14, h.ranking.is_changed).zigzag(15, payments.charges_open);
     f.unless(domain::request_memory{}, 16, h.requests)(17, schedule.draining);
     f(18, terms.currency)(19, terms.limit_per_user);
@@ -43,6 +44,8 @@ struct written_head {
     f(225, h.retention).unless(domain::owner_index{}, 240, h.owners.index);
     f.unless(domain::holder_messenger::stored{}, 241, h.messages);
     f(242, payments.payouts_due)(243, payments.payout_amount)(244, payments.rebookings_failed);
+    f(245, schedule.phase_id)(246, schedule.is_clearing)(247, h.raffle.past)(248, h.raffle.last_before_phase);
+    f(249, h.stock.reserved)(250, h.waitlists.last_share_end)(251, h.waitlists.next_share_end);
   }
 };
 

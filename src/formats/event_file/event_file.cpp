@@ -7,6 +7,7 @@
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_billing.hpp"
+#include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_seats.hpp"
 #include "formats/event_file/event_file_shapes.hpp"
@@ -147,10 +148,12 @@ public:
     if (auto at = time(r, "startsAt", true))
       d_.starts_at = *at;
     d_.local_date = json::local_date(d_.starts_at, d_.time_zone);
+    const json::document* phases = nullptr;
     if (const auto* sale = r.take("sale", kind::object)) {
       json::object_reader s{*sale, "/sale", errors_};
       d_.sale_opens_at = sale_time(s, "opensAt");
       d_.sale_closes_at = sale_time(s, "closesAt");
+      phases = s.take("phases", kind::array);
       s.finish();
     }
     read_cancel_policy(r);
@@ -164,6 +167,9 @@ public:
     read_sale_lists(r, d_, prices_, from_, errors_, doubts_);
     prices_.add_doubts(doubts_);
     read_settings(r);
+    if (phases != nullptr)
+      read_phases(*phases, d_, sale_time_, errors_);
+    resolve_references(d_);
     d_.credit_decimals = domain::credit_decimals_max;
     domain::reduce_credit_decimals(d_);
     refuse_unexpanded(r);
@@ -314,6 +320,7 @@ private:
     json::object_reader r{d, "/identityProvider", errors_};
     r.read("issuer", p.issuer).read("jwksUrl", p.jwks_url).read("userClaim", p.user_claim).read("login", p.login);
     p.audiences = texts(r, "audience");
+    p.report_claims = texts(r, "reportClaims");
     for (const auto& key : texts(r, "keys"))
       p.keys.push_back(tidy_pem(key));
     r.finish();
@@ -396,6 +403,7 @@ private:
         item.read("capacity", area.capacity, 0, u32_max, true);
         area.category = category(item, {}, true);
         read_area_rules(item, area);
+        area.reserved = read_shares(item, sale_time_, errors_);
         item.finish();
         d_.areas.push_back(std::move(area));
       }
@@ -616,6 +624,7 @@ private:
   std::vector<json::document_error>& errors_;
   std::vector<domain::definition_error>& doubts_;
   file_of from_;
+  const time_reader sale_time_ = [this](json::object_reader& r, std::string_view name) { return sale_time(r, name); };
   bool is_gate_ = false;
   bool has_zone_ = true;
   bool has_categories_ = false;

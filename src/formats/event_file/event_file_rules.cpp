@@ -16,35 +16,6 @@ namespace {
 
 constexpr std::int64_t count_max = 10'000'000;
 
-/// A list, or one value alone.
-std::span<const json::document> items_of(const json::document* value) {
-  if (value == nullptr || value->is == json::document::kind::null)
-    return {};
-  return value->is == json::document::kind::array ? std::span{value->items} : std::span{value, 1};
-}
-
-std::vector<std::string> read_words(json::object_reader& r, std::string_view name) {
-  std::vector<std::string> words;
-  for (const auto& item : items_of(r.take(name))) {
-    words.push_back(item.is == json::document::kind::boolean ? (item.boolean ? "true" : "false") : scalar_text(item));
-    if (words.back().empty()) {
-      r.fail(name, "must be a list of names, such as [first, second]");
-      return {};
-    }
-  }
-  return words;
-}
-
-/// Also takes yes, no, on and off, as the event's own flags do.
-void read_flag(json::object_reader& r, std::string_view name, bool& to) {
-  const auto* value = r.take(name);
-  auto word = value != nullptr ? ascii_lower_case(value->text) : std::string{};
-  if (word == "yes" || word == "on" || word == "true")
-    to = true;
-  else if (word != "no" && word != "off" && word != "false")
-    r.read(name, to);
-}
-
 /// Elsewhere 0 stops a sale, so it must not silently mean "no limit" here.
 void read_user_limit(json::object_reader& r, std::uint32_t& limit) {
   constexpr std::string_view name = "limitPerUser";
@@ -82,27 +53,6 @@ public:
 private:
   std::map<std::string, std::string> ids_;
 };
-
-void resolve_references(domain::event_definition& d) {
-  id_resolver buyer_groups{d.buyer_groups};
-  id_resolver types{d.ticket_types};
-  id_resolver groups{d.groups};
-  id_resolver categories{d.categories};
-  for (auto& type : d.ticket_types) {
-    buyer_groups.resolve(type.eligible);
-    for (auto& entry : type.prices)
-      categories.resolve(entry.category);
-    std::ranges::sort(type.prices, {}, &domain::category_price::category); // the order of keys means nothing
-  }
-  for (auto& category : d.categories) {
-    buyer_groups.resolve(category.eligible);
-    types.resolve(category.ticket_types);
-  }
-  for (auto& area : d.areas) {
-    buyer_groups.resolve(area.eligible);
-    groups.resolve(area.groups);
-  }
-}
 
 /// Reads the id and name of each entry of a list, and the rest with `read_rest`.
 template <class Item, class ReadRest>
@@ -156,6 +106,35 @@ void read_series_link(json::object_reader& r, domain::series_link& series, std::
 }
 
 } // namespace
+
+std::span<const json::document> items_of(const json::document* value) {
+  if (value == nullptr || value->is == json::document::kind::null)
+    return {};
+  return value->is == json::document::kind::array ? std::span{value->items} : std::span{value, 1};
+}
+
+std::vector<std::string> read_words(json::object_reader& r, std::string_view name) {
+  std::vector<std::string> words;
+  for (const auto& item : items_of(r.take(name))) {
+    words.push_back(item.is == json::document::kind::boolean ? (item.boolean ? "true" : "false") : scalar_text(item));
+    if (words.back().empty()) {
+      r.fail(name, "must be a list of names, such as [first, second]");
+      return {};
+    }
+  }
+  return words;
+}
+
+void read_flag(json::object_reader& r, std::string_view name, bool& to) {
+  const auto* value = r.take(name);
+  auto word = value != nullptr ? ascii_lower_case(value->text) : std::string{};
+  if (word == "yes" || word == "on" || word == "true")
+    to = true;
+  else if (word == "no" || word == "off" || word == "false")
+    to = false;
+  else
+    r.read(name, to);
+}
 
 std::optional<std::uint32_t> read_credits(json::object_reader& r, std::string_view name) {
   const auto* value = r.take(name);
@@ -217,7 +196,33 @@ void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_
                  read_user_limit(entry, group.limit_per_user);
                });
   read_series_link(r, d.series, errors);
-  resolve_references(d);
+}
+
+void resolve_references(domain::event_definition& d) {
+  id_resolver buyer_groups{d.buyer_groups};
+  id_resolver types{d.ticket_types};
+  id_resolver groups{d.groups};
+  id_resolver categories{d.categories};
+  for (auto& type : d.ticket_types) {
+    buyer_groups.resolve(type.eligible);
+    for (auto& entry : type.prices)
+      categories.resolve(entry.category);
+    std::ranges::sort(type.prices, {}, &domain::category_price::category); // the order of keys means nothing
+  }
+  for (auto& category : d.categories) {
+    buyer_groups.resolve(category.eligible);
+    types.resolve(category.ticket_types);
+  }
+  for (auto& area : d.areas) {
+    buyer_groups.resolve(area.eligible);
+    groups.resolve(area.groups);
+    for (auto& share : area.reserved) {
+      buyer_groups.resolve(share.groups);
+      std::ranges::sort(share.groups); // they identify the share
+    }
+  }
+  for (auto& phase : d.phases)
+    buyer_groups.resolve(phase.eligible);
 }
 
 } // namespace sluice::event_file

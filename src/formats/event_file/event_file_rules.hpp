@@ -4,10 +4,18 @@
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 
+#include <span>
+
 namespace sluice::event_file {
 
 /// Stands for the access codes of a buyer group in a file that a node wrote for a viewer.
 inline const std::vector<std::string> hidden_codes{""};
+
+/// A list, or one value alone.
+std::span<const json::document> items_of(const json::document* value);
+std::vector<std::string> read_words(json::object_reader& r, std::string_view name);
+/// Also takes yes, no, on and off, as the event's own flags do.
+void read_flag(json::object_reader& r, std::string_view name, bool& to);
 
 /// With `credit_decimals_max`. Empty: absent, or a mistake.
 std::optional<std::uint32_t> read_credits(json::object_reader& r, std::string_view name);
@@ -15,9 +23,11 @@ std::optional<std::uint32_t> read_credits(json::object_reader& r, std::string_vi
 void read_category_rules(json::object_reader& r, domain::category_definition& category);
 void read_area_rules(json::object_reader& r, domain::area_definition& area);
 
-/// Reads `buyerGroups`, `ticketTypes`, `groups` and `series`. Call it after categories and areas were read: it also turns
-/// their references by name into ids.
+/// Reads `buyerGroups`, `ticketTypes`, `groups` and `series`.
 void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
                      std::vector<json::document_error>& errors, std::vector<domain::definition_error>& doubts);
+
+/// Turns references by name into ids, once everything is read.
+void resolve_references(domain::event_definition& d);
 
 } // namespace sluice::event_file

@@ -3,6 +3,7 @@
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_billing.hpp"
+#include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 
 #include <span>
@@ -36,12 +37,9 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
   w.begin_object();
   w.field("id", d.id).field("name", d.name).field("venue", d.venue);
   w.field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone);
-  if (d.sale_opens_at || d.sale_closes_at) {
-    w.key("sale").begin_object();
-    if (d.sale_opens_at)
-      w.field("opensAt", json::to_text(*d.sale_opens_at));
-    if (d.sale_closes_at)
-      w.field("closesAt", json::to_text(*d.sale_closes_at));
+  auto time_text = [](wall_time t) { return json::to_text(t); };
+  if (d.sale_opens_at || d.sale_closes_at || !d.phases.empty()) {
+    write_sale_times(w.key("sale").begin_object(), d, time_text);
     w.end_object();
   }
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
@@ -95,6 +93,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     w.field("category", category(area.category)).field("capacity", area.capacity);
     write_area_rules(w, d, area);
     write_area_slots(w, area);
+    write_shares(w, area.reserved, time_text);
     w.end_object();
   }
   w.end_array();
@@ -117,6 +116,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
         w.string(item);
       w.end_array();
     }
+    write_texts(w, "reportClaims", p.report_claims);
     w.end_object();
   }
   if (!d.raffle_value.empty())

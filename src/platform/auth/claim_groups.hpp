@@ -1,7 +1,8 @@
-// Buyer groups by the claims of a signed identity.
+// What the claims of a signed identity say: buyer groups, and values for reports.
 #pragma once
 
 #include "base/json/document.hpp"
+#include "domain/definition/identity_provider.hpp"
 #include "domain/definition/sale_settings.hpp"
 
 #include <span>
@@ -17,5 +18,8 @@ bool has_claim_value(const json::document& claims, std::string_view claim, const
 /// The ids of the groups whose claim has one of their values.
 std::vector<std::string> groups_by_claims(const json::document& claims,
                                           std::span<const domain::buyer_group_definition> groups);
+
+/// The named claims that have a value, as short texts without control characters. The items of a list are joined by commas.
+std::vector<domain::claim_value> claim_values(const json::document& claims, const std::vector<std::string>& names);
 
 } // namespace sluice::auth

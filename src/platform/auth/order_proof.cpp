@@ -47,8 +47,8 @@ std::string order_secrets::mark_of(event_number event, std::string_view event_id
   return joined.mark.empty() ? receipt_for(event, joined.ticket, joined.user).mark(event_id) : joined.mark;
 }
 
-std::string order_secrets::raffle_secret(event_number event) {
-  auto tag = mac_.sign("raffle/" + std::to_string(event.value));
+std::string order_secrets::raffle_secret(event_number event, const std::string& phase_id) {
+  auto tag = mac_.sign("raffle/" + std::to_string(event.value) + (phase_id.empty() ? "" : "/" + phase_id));
   return hex_of(sha256({tag.data(), tag.size()}));
 }
 

@@ -37,7 +37,7 @@ public:
   std::string mark_of(event_number event, std::string_view event_id, const domain::user_joined& joined);
 
   /// What the draw of a raffle follows from, beside what nobody knows before: 64 digits. Its SHA-256 is public from the beginning.
-  std::string raffle_secret(event_number event);
+  std::string raffle_secret(event_number event, const std::string& phase_id);
 
 private:
   crypto::hmac_sha256 mac_;

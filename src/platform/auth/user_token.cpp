@@ -141,7 +141,9 @@ user_claim read_user_token(std::string_view token, std::span<const verification_
   auto why = jwt.wrong.empty() ? complaint_about_claims(jwt.claims, provider, event) : jwt.wrong;
   if (!why.empty())
     return {{}, "X-User-Token " + why, jwt.is_key_unknown};
-  return {.user = user_id_in(jwt.claims, provider.claim_of_user()), .groups = groups_by_claims(jwt.claims, groups)};
+  return {.user = user_id_in(jwt.claims, provider.claim_of_user()),
+          .groups = groups_by_claims(jwt.claims, groups),
+          .claims = claim_values(jwt.claims, provider.report_claims)};
 }
 
 } // namespace sluice::auth

@@ -17,10 +17,11 @@ namespace sluice::auth {
 
 struct user_claim {
   std::string user = {};
-  std::string wrong = {};               // set: the token is not accepted, and why
-  bool is_key_unknown = false;          // a newer key set might verify it
-  std::vector<std::string> groups = {}; // ids of buyer groups
-  login_ref login = {};                 // if the user has signed in at Sluice
+  std::string wrong = {};                       // set: the token is not accepted, and why
+  bool is_key_unknown = false;                  // a newer key set might verify it
+  std::vector<std::string> groups = {};         // ids of buyer groups
+  login_ref login = {};                         // if the user has signed in at Sluice
+  std::vector<domain::claim_value> claims = {}; // for reports
 };
 
 struct checked_jwt {

@@ -217,6 +217,7 @@ void event_view::apply(log_index version, const domain::block_update& u) {
       return; // a delayed update from a former leader
     block.version = version;
     block.counts = u.counts;
+    block.reserved = u.reserved;
     if (u.full)
       block.seats.clear();
     for (const auto& [seat, status] : u.seats) {

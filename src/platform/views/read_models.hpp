@@ -116,6 +116,7 @@ struct block_view {
   log_index version = 0;
   domain::stock_counts counts;
   std::vector<domain::seat_status> seats;
+  domain::area_shares reserved = {}; // what members have not taken
 };
 
 /// One event as published to this node. Thread-safe.

@@ -100,12 +100,16 @@ void order_watch::draw(const indexing::event_feed& feed, const views::event_view
   auto plan = event.plan();
   if (!secrets || !plan)
     return;
+  auto [raffle, phase] = event.with_board([](const views::serving_board& b) {
+    return std::pair{b.figures().raffle, b.figures().phase_id};
+  });
+  if (raffle.at != domain::raffle_state::stage::closed)
+    return;
   const auto& l = read_on(feed, *secrets, plan->definition().id);
-  auto raffle = event.with_board([](const views::serving_board& b) { return b.figures().raffle; });
   auto entrants = std::upper_bound(l.tickets.begin(), l.tickets.end(), raffle.entrants) - l.tickets.begin();
   auto root = hex_of(l.marks.root(static_cast<std::size_t>(entrants)));
-  auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event);
-  parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root});
+  auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event, phase);
+  parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root, phase});
 }
 
 void order_watch::state(const indexing::event_feed& feed, const views::event_view& event) {

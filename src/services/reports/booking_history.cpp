@@ -198,7 +198,7 @@ void booking_history::on(wall_time at, const domain::payment_noted& m) {
 }
 
 void booking_history::on(wall_time, const domain::contact_noted& m) {
-  contact_ = {m.email, false, m.name};
+  contact_ = {m.email, false, m.name, m.claims};
 }
 
 booking_history::amounts booking_history::value_of(const item_list& items) const {

@@ -48,8 +48,8 @@ std::string value_text(const std::string& pointer, const std::string& value, con
                   value.size() < 16 && value.find_first_not_of("0123456789") == std::string::npos;
   if (is_price)
     return money(std::stoll(value), d.currency) + " (price: " + value + ")";
-  bool is_time =
-      pointer == "/startsAt" || pointer == "/sale/opensAt" || pointer == "/sale/closesAt" || pointer == "/cancelUntil";
+  bool is_time = pointer == "/startsAt" || pointer == "/cancelUntil" || pointer.ends_with("/opensAt") ||
+                 pointer.ends_with("/closesAt") || pointer.ends_with("/until");
   std::int64_t ms = 0;
   if (!is_time || std::from_chars(value.data(), value.data() + value.size(), ms).ptr != value.data() + value.size())
     return value;

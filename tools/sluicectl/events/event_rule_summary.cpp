@@ -1,5 +1,6 @@
 #include "sluicectl/events/event_rule_summary.hpp"
 
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "sluicectl/cli/output.hpp"
 
@@ -9,15 +10,6 @@
 namespace sluice::ctl {
 
 namespace {
-
-/// The first few items, with commas.
-std::string short_list(const std::vector<std::string>& items) {
-  constexpr std::size_t shown = 6;
-  std::string text;
-  for (std::size_t i = 0; i < items.size() && i < shown; ++i)
-    text.append(i == 0 ? "" : ", ").append(items[i]);
-  return items.size() > shown ? text + " and " + std::to_string(items.size() - shown) + " more" : text;
-}
 
 std::string only_for(const std::vector<std::string>& eligible) {
   return eligible.empty() ? std::string{} : "; only for " + short_list(eligible);
@@ -67,6 +59,14 @@ void add_seat_lines(const domain::event_definition& d, std::vector<std::string>&
 
 } // namespace
 
+std::string short_list(const std::vector<std::string>& items) {
+  constexpr std::size_t shown = 6;
+  std::string text;
+  for (std::size_t i = 0; i < items.size() && i < shown; ++i)
+    text.append(i == 0 ? "" : ", ").append(items[i]);
+  return items.size() > shown ? text + " and " + std::to_string(items.size() - shown) + " more" : text;
+}
+
 std::vector<std::string> rule_summary(const domain::event_definition& d) {
   std::vector<std::string> lines;
   lines.reserve(d.ticket_types.size() + d.buyer_groups.size());
@@ -105,9 +105,13 @@ std::string area_rule_summary(const domain::event_definition& d, const domain::a
   slots.reserve(area.slots.size());
   for (const auto& slot : area.slots)
     slots.push_back(text_of(slot));
+  std::string reserved;
+  for (const auto& share : area.reserved)
+    reserved += "; " + std::to_string(share.places) + " reserved for " + short_list(share.groups) +
+                (share.until ? " until " + json::local_text(*share.until, d.time_zone) : "");
   return (area.cancelled ? "; cancelled" : "") + (slots.empty() ? std::string{} : "; " + short_list(slots)) +
          (area.credits != 0 ? "; credits: " + domain::credits_text(area.credits, d.credit_decimals) : "") +
-         buyer_rules(area);
+         buyer_rules(area) + reserved;
 }
 
 } // namespace sluice::ctl

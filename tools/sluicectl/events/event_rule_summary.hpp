@@ -8,6 +8,9 @@
 
 namespace sluice::ctl {
 
+/// The first few items, with commas.
+std::string short_list(const std::vector<std::string>& items);
+
 /// One line for each setting that the event uses. The text is not escaped for a terminal.
 std::vector<std::string> rule_summary(const domain::event_definition& definition);
 

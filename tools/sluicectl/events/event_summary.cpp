@@ -20,14 +20,25 @@ std::string count_text(std::uint64_t count, const char* one, const char* many) {
   return grouped(static_cast<std::int64_t>(count)) + (count == 1 ? one : many);
 }
 
+std::string window_text(const std::optional<wall_time>& opens, const std::optional<wall_time>& closes,
+                        const std::string& zone) {
+  return "from " + (opens ? json::local_text(*opens, zone) : std::string{"the start"}) + " until " +
+         (closes ? json::local_text(*closes, zone) : std::string{"it is closed"});
+}
+
 /// How people are let in, where that is not simply in order from the beginning of the sale.
 std::vector<std::string> line_of(const domain::event_definition& d) {
   std::vector<std::string> lines;
-  if (d.sale_opens_at && d.pre_queue_seconds > 0)
-    lines.push_back("people can join from " +
-                    json::local_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}, d.time_zone) +
-                    (d.raffle ? ", and are admitted by raffle" : ", and are admitted in order of arrival"));
-  if (d.raffle && !d.raffle_value.empty())
+  for (const auto& phase : domain::phases_of(d)) {
+    if (!phase.id.empty())
+      lines.push_back("phase " + phase.name + ": " + window_text(phase.opens_at, phase.closes_at, d.time_zone) +
+                      ", for " + (phase.eligible.empty() ? "everybody" : short_list(phase.eligible)));
+    if (phase.opens_at && phase.pre_queue_seconds > 0)
+      lines.push_back((phase.id.empty() ? "people can join from " : "  people can join from ") +
+                      json::local_text(*phase.queue_opens_at(), d.time_zone) +
+                      (phase.raffle ? ", and are admitted by raffle" : ", and are admitted in order of arrival"));
+  }
+  if (d.has_raffle() && !d.raffle_value.empty())
     lines.push_back("the raffle is drawn once `sluicectl event draw " + d.id +
                     " --value ...` submits: " + d.raffle_value);
   for (const auto& lane : d.lanes)
@@ -73,9 +84,7 @@ std::string summary_of(const domain::event_definition& d) {
   std::string text;
   auto line = [&](const std::string& what) { text += "  " + printable(what) + "\n"; };
   line(d.name + (d.venue.empty() ? "" : ", " + d.venue) + ", " + json::local_text(d.starts_at, d.time_zone));
-  line("on sale from " +
-       (d.sale_opens_at ? json::local_text(*d.sale_opens_at, d.time_zone) : std::string{"the start"}) + " until " +
-       (d.sale_closes_at ? json::local_text(*d.sale_closes_at, d.time_zone) : std::string{"it is closed"}));
+  line("on sale " + window_text(d.sale_opens_at, d.sale_closes_at, d.time_zone));
   if (auto deadline = d.cancel_deadline(); d.sells())
     line(deadline ? "buyers can cancel until " + json::local_text(*deadline, d.time_zone) : "buyers cannot cancel");
   if (d.pays_externally())
@@ -122,26 +131,27 @@ std::string summary_of(const domain::event_definition& d) {
 
 namespace {
 
-std::string phase_state(const domain::event_definition& d, std::string_view phase, wall_time now) {
+std::string phase_state(const domain::event_definition& d, const domain::sale_phase& due, std::string_view phase,
+                        wall_time now) {
   auto when = [&](const std::optional<wall_time>& t) { return json::local_text(*t, d.time_zone); };
-  bool opens_later = d.sale_opens_at && now < *d.sale_opens_at;
-  bool closes_later = d.sale_closes_at && now < *d.sale_closes_at;
+  bool opens_later = due.opens_after(now);
+  bool closes_later = due.closes_at && now < *due.closes_at;
   bool takes_nobody = d.admission.mode == domain::admission_mode::reject;
   if (d.warm_up == domain::warm_up_policy::require && !opens_later &&
-      (phase == "SCHEDULED" || (phase == "PREQUEUE" && !d.raffle)))
+      (phase == "SCHEDULED" || (phase == "PREQUEUE" && !due.raffle)))
     return "not on sale until its warm-up passes: `sluicectl event warm-up " + d.id +
            "` shows what is missing, and `sluicectl event open` opens it anyway";
-  if (phase == "SCHEDULED" && d.sale_opens_at)
-    return "not on sale yet: opens " + when(d.sale_opens_at);
+  if (phase == "SCHEDULED" && due.opens_at)
+    return "not on sale yet: opens " + when(due.opens_at);
   if (phase == "PREQUEUE" && !opens_later)
     return d.raffle_value.empty() ? "the raffle is about to be drawn"
                                   : "nobody is admitted before the raffle is drawn: submit " + d.raffle_value +
                                         " with `sluicectl event draw " + d.id + " --value ...`";
-  if (phase == "PREQUEUE" && d.sale_opens_at)
-    return "people can join the queue; admission starts " + when(d.sale_opens_at);
+  if (phase == "PREQUEUE" && due.opens_at)
+    return "people can join the queue; admission starts " + when(due.opens_at);
   if (phase == "CLOSED")
-    return d.sale_closes_at && !closes_later ? "closed since " + when(d.sale_closes_at) + ", as scheduled"
-                                             : "closed manually: `sluicectl event open` opens it again";
+    return due.closes_at && !closes_later ? "closed since " + when(due.closes_at) + ", as scheduled"
+                                          : "closed manually: `sluicectl event open` opens it again";
   std::string text =
       phase == "PAUSED"     ? "paused manually: nobody is admitted until `sluicectl event resume`"
       : phase == "DRAINING" ? "on sale for those in the queue: new joins are rejected until `sluicectl event resume`"
@@ -150,17 +160,20 @@ std::string phase_state(const domain::event_definition& d, std::string_view phas
                            " --mode auto`"
                      : "on sale";
   if (opens_later)
-    text += ", opened manually before " + when(d.sale_opens_at);
-  return text + (closes_later ? "; closes " + when(d.sale_closes_at) : "; no closing time");
+    text += ", opened manually before " + when(due.opens_at);
+  return text + (closes_later ? "; closes " + when(due.closes_at) : "; no closing time");
 }
 
 } // namespace
 
 std::string sale_state(const domain::event_definition& d, std::string_view phase, std::string_view stopped,
                        wall_time now) {
+  auto due = domain::phase_at(d, now);
+  auto state =
+      (due.id.empty() || phase == "CLOSED" ? "" : "phase " + due.name + ": ") + phase_state(d, due, phase, now);
   if (stopped.empty())
-    return phase_state(d, phase, now);
-  return (phase_shown(phase, stopped) == phase ? phase_state(d, phase, now) + "; " : "") + stop_text(d.id, stopped);
+    return state;
+  return (phase_shown(phase, stopped) == phase ? state + "; " : "") + stop_text(d.id, stopped);
 }
 
 std::string phase_shown(std::string_view phase, std::string_view stopped) {

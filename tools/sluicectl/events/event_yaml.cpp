@@ -3,6 +3,7 @@
 #include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_billing.hpp"
+#include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/events/event_text.hpp"
@@ -119,7 +120,8 @@ public:
                                 {"userClaim", &p.user_claim}})
         if (!text->empty())
           line(1, std::string{name} + ": " + scalar(*text));
-      for (auto [name, texts] : {std::pair{"audience:", &p.audiences}, {"keys:", &p.keys}}) {
+      for (auto [name, texts] :
+           {std::pair{"audience:", &p.audiences}, {"keys:", &p.keys}, {"reportClaims:", &p.report_claims}}) {
         if (!texts->empty())
           line(1, name);
         for (const auto& text : *texts)
@@ -147,13 +149,9 @@ public:
     }
     line(0, "startsAt: " + when(d_.starts_at));
     line(0, "timeZone: " + scalar(d_.time_zone));
-    if (d_.sale_opens_at || d_.sale_closes_at) {
+    if (d_.sale_opens_at || d_.sale_closes_at || !d_.phases.empty())
       line(0, "sale:");
-      if (d_.sale_opens_at)
-        line(1, "opensAt: " + when(*d_.sale_opens_at));
-      if (d_.sale_closes_at)
-        line(1, "closesAt: " + when(*d_.sale_closes_at));
-    }
+    write_fields(1, json_fields([this](auto& w) { event_file::write_sale_times(w, d_, time_text_); }));
     if (const auto& policy = d_.cancel_until; !policy.is_default())
       line(0, "cancelUntil: " + (policy.at ? when(*policy.at) : domain::relative_text(policy)));
     if (d_.retention_seconds > 0)
@@ -168,7 +166,8 @@ public:
                                             : ", price: " + std::to_string(c.price) + rules + "}"));
     }
     write_places();
-    write_sale_lists();
+    write_fields(
+        0, json_fields([this](auto& w) { event_file::write_sale_lists(w, d_, event_file::access_codes::shown); }));
     if (!d_.lanes.empty())
       line(0, "lanes:");
     for (const auto& lane : d_.lanes) {
@@ -210,13 +209,13 @@ private:
            (row.omits_usual || (row.name == "notices" && d_.contact == domain::contact_policy::off));
   }
 
-  void write_sale_lists() {
-    for (const auto& [name, value] :
-         json_fields([this](auto& w) { event_file::write_sale_lists(w, d_, event_file::access_codes::shown); })) {
+  /// A list of objects gets one line for each.
+  void write_fields(std::size_t depth, const std::vector<json::document_field>& fields) {
+    for (const auto& [name, value] : fields) {
       bool is_list = !value.items.empty() && value.items.front().is == json::document::kind::object;
-      line(0, is_list ? name + ":" : name + ": " + flow(value));
+      line(depth, is_list ? name + ":" : name + ": " + flow(value));
       for (std::size_t i = 0; is_list && i < value.items.size(); ++i)
-        line(1, "- " + flow(value.items[i]));
+        line(depth + 1, "- " + flow(value.items[i]));
     }
   }
 
@@ -239,6 +238,7 @@ private:
       auto rules = flow_entries([&](auto& w) {
         event_file::write_area_slots(w, area);
         event_file::write_area_rules(w, d_, area);
+        event_file::write_shares(w, area.reserved, time_text_);
       });
       line(1, "- {id: " + scalar(area.id) + name_beside(area.id, area.name) + ", category: " + category(area.category) +
                   ", capacity: " + std::to_string(area.capacity) + after_commas(rules) + "}");
@@ -329,6 +329,7 @@ private:
   }
 
   const event_definition& d_;
+  const event_file::time_writer time_text_ = [this](wall_time t) { return json::editable_text(t, d_.time_zone); };
   const std::set<std::string>& unpriced_;
   std::string out_;
 };

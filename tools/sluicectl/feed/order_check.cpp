@@ -111,16 +111,16 @@ void order_check::take_let_in(const json::document& tickets, const std::string& 
 
 /// Everybody who waits gets a new ticket: those who took part by the hash of seed and ticket, the others behind them.
 void order_check::take_drawn(const json::document& line) {
-  seed_ = text_in(line, "seed");
-  root_ = text_in(line, "root");
-  value_ = text_in(line, "publicValue");
+  draw made{text_in(line, "seed"), text_in(line, "root"), text_in(line, "publicValue")};
+  if (!unchecked_.emplace(text_in(line, "salePhase"), made).second)
+    say("a raffle was drawn twice, the second time with a secret that was public");
   auto last_entrant = static_cast<std::uint32_t>(number_in(line, "lastEntrant"));
   auto waiting = away_;
   for (const auto& [lane, tickets] : present_)
     waiting.insert(tickets.begin(), tickets.end());
   std::vector<std::pair<std::string, std::uint32_t>> lots;
   for (auto t : waiting)
-    lots.emplace_back(t <= last_entrant ? hex_of(sha256(seed_ + ":" + std::to_string(t))) : "later", t);
+    lots.emplace_back(t <= last_entrant ? hex_of(sha256(made.seed + ":" + std::to_string(t))) : "later", t);
   std::sort(lots.begin(), lots.end());
   const auto& told = list_in(line, "drawn");
   bool is_same = std::equal(lots.begin(), lots.end(), told.begin(), told.end(),
@@ -129,7 +129,7 @@ void order_check::take_drawn(const json::document& line) {
     say("the places that were drawn do not follow from the seed");
   auto entrants =
       static_cast<std::size_t>(std::upper_bound(tickets_.begin(), tickets_.end(), last_entrant) - tickets_.begin());
-  if (hex_of(marks_.root(entrants)) != root_)
+  if (hex_of(marks_.root(entrants)) != made.root)
     say("the raffle's entrants differ from the users who had joined");
   for (const auto& item : told) {
     auto former = static_cast<std::uint32_t>(item.integer);
@@ -139,7 +139,7 @@ void order_check::take_drawn(const json::document& line) {
     present_with(former).erase(former);
     away_.erase(former) > 0 ? void(away_.insert(last_)) : void(present_with(last_).insert(last_));
   }
-  drawn_ = static_cast<std::size_t>(
+  drawn_ += static_cast<std::size_t>(
       std::count_if(told.begin(), told.end(), [last_entrant](const auto& t) { return t.integer <= last_entrant; }));
 }
 
@@ -174,15 +174,26 @@ std::string order_check::look_for(const std::string& receipt) {
              : "ticket " + parts[0] + " is somebody else's in the log";
 }
 
+void order_check::check_raffles(const json::document& order) {
+  for (const auto& raffle : list_in(order, "raffles"))
+    check_raffle(raffle);
+  if (const auto* raffle = order.find("raffle"); raffle != nullptr && order.find("raffles") == nullptr)
+    check_raffle(*raffle);
+  if (!unchecked_.empty())
+    say("the secret of a draw is not published");
+}
+
 void order_check::check_raffle(const json::document& raffle) {
   if (text_in(raffle, "state") == "REMOVED" && !is_raffle_removed_) // below feature level 5, the log does not say so
     say("the raffle was removed after entry had closed and before the draw");
-  if (seed_.empty())
+  auto found = unchecked_.extract(text_in(raffle, "salePhase"));
+  if (!found)
     return;
+  const auto& [seed, root, value] = found.mapped();
   auto secret = text_in(raffle, "secret");
   if (hex_of(sha256(secret)) != text_in(raffle, "commitment"))
     say("the raffle's secret is not the one that was committed to");
-  if (hex_of(sha256(secret + ":" + root_ + ":" + value_)) != seed_)
+  if (hex_of(sha256(secret + ":" + root + ":" + value)) != seed)
     say("the raffle's seed does not follow from the secret, those who joined and the public value");
 }
 

@@ -25,8 +25,8 @@ public:
   /// The receipt's ticket is in the log, with its owner's mark. Says what is wrong; empty: nothing.
   std::string look_for(const std::string& receipt);
 
-  /// Checks a raffle against what `GET …/order` says of it.
-  void check_raffle(const json::document& raffle);
+  /// Checks the draws against what `GET …/order` says of their raffles.
+  void check_raffles(const json::document& order);
 
   const std::vector<std::string>& wrong() const { return wrong_; }
 
@@ -47,6 +47,13 @@ public:
   std::string let_in_at(std::uint32_t ticket) const;
 
 private:
+  struct draw {
+    std::string seed;
+    std::string root;
+    std::string value;
+  };
+
+  void check_raffle(const json::document& raffle);
   void say(const std::string& what);
   std::set<std::uint32_t>& present_with(std::uint32_t ticket);
   void take_joined(std::uint32_t ticket, const std::string& mark);
@@ -73,9 +80,7 @@ private:
   std::size_t reopened_ = 0;
   std::uint32_t last_undrawn_ = 0; // tickets up to this one were owed a draw when entry reopened
   bool is_raffle_removed_ = false;
-  std::string seed_;
-  std::string root_;
-  std::string value_;
+  std::map<std::string, draw> unchecked_; // by sale phase
   std::vector<std::string> wrong_;
 };
 

@@ -29,8 +29,7 @@ void verify_order(const settings& s, const std::string& event, const std::string
   auto summary = api.get(path).body;
   order_check check{event, api.get("/.well-known/jwks.json").body};
   read_log(api, path, check);
-  if (const auto* raffle = summary.find("raffle"))
-    check.check_raffle(*raffle);
+  check.check_raffles(summary);
   auto wrong = check.wrong();
   auto own = receipt.empty() ? std::string{} : check.look_for(receipt);
   if (!own.empty())

@@ -110,6 +110,7 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
   if (d.identity == signed_)
     j.user = signed_user.user;
   j.groups = signed_user.groups;
+  j.claims = signed_user.claims;
   j.login = signed_user.login ? signed_user.login : portal_login(b, *c);
   if (is_valid_user(j.user))
     return j;
@@ -246,7 +247,7 @@ void propose_join(bridge& b, const call_ptr& c, const joiner& j, rpc::requester:
         !known || known->user != j.user) // a visitor already in line needs no more memory
       return done(domain::refusal{errc::overloaded, std::string{whose} + " is nearly used up; try again later", {}}, 0);
   bool is_proven = c->plan->definition().identity != domain::identity_mode::trusted;
-  b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code, j.groups},
+  b.partitions().propose(event_of(c), domain::join{j.user, is_proven, j.party, j.access_code, j.groups, j.claims},
                          std::move(done));
 }
 

@@ -15,7 +15,8 @@ namespace {
 bool shows_order(bridge& b, const call_ptr& c) {
   // Taking the raffle out of the file must not hide what became of it.
   auto had_raffle = [](const views::serving_board& board) {
-    return board.figures().raffle.entrants || board.figures().raffle_was_closed;
+    return board.figures().raffle.entrants || board.figures().raffle_was_closed ||
+           !board.figures().past_raffles.empty();
   };
   if (c->plan->definition().shows_order() || c->event->with_board(had_raffle))
     return true;
@@ -24,11 +25,15 @@ bool shows_order(bridge& b, const call_ptr& c) {
   return false;
 }
 
-void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const domain::raffle_state& r) {
+void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const std::string& phase_id,
+                  const domain::raffle_state& r) {
   const auto& d = c->plan->definition();
   using enum domain::raffle_state::stage;
-  auto secret = b.auth().order().raffle_secret(c->event->number());
-  w.key("raffle").begin_object().field("commitment", hex_of(sha256(secret)));
+  auto secret = b.auth().order().raffle_secret(c->event->number(), phase_id);
+  w.begin_object();
+  if (!phase_id.empty())
+    w.field("salePhase", phase_id);
+  w.field("commitment", hex_of(sha256(secret)));
   const char* outcome = r.replaced ? "DRAWN" : r.entrants ? "REMOVED" : "EMPTY";
   w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : outcome);
   if (!d.raffle_value.empty())
@@ -42,20 +47,41 @@ void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const doma
   w.end_object();
 }
 
+/// Those that were entered, also if the file no longer has their phase, and then the commitments of all others.
+void write_raffles(json::json_writer& w, bridge& b, const call_ptr& c, const domain::board_update& board) {
+  auto all = board.past_raffles;
+  if (board.raffle.entrants)
+    all.push_back({board.phase_id, board.raffle});
+  domain::raffle_state unentered;
+  unentered.at = domain::raffle_state::stage::over; // until the current phase
+  for (const auto& phase : c->plan->definition().phases) {
+    bool is_current = phase.id == board.phase_id;
+    if (phase.raffle && std::ranges::count(all, phase.id, &domain::past_raffle::phase_id) == 0)
+      all.push_back({phase.id, is_current ? board.raffle : unentered});
+    if (is_current)
+      unentered = {};
+  }
+  w.key("raffles").begin_array();
+  for (const auto& [phase_id, raffle] : all)
+    write_raffle(w, b, c, phase_id, raffle);
+  w.end_array();
+}
+
 void order(bridge& b, const call_ptr& c) {
   if (!shows_order(b, c) || !b.has_secrets(c))
     return;
-  auto [phase, raffle, statement] = c->event->with_board([](const views::serving_board& board) {
-    const auto& f = board.figures();
-    return std::tuple{f.phase, f.raffle, f.order_statement};
-  });
+  const auto& d = c->plan->definition();
+  auto board = c->event->with_board([](const views::serving_board& serving) { return serving.figures(); });
+  const auto& statement = board.order_statement;
   net::response r;
   json::json_writer w{r.body};
-  w.begin_object().field("event", c->plan->definition().id).field("phase", word_of(phase));
+  w.begin_object().field("event", d.id).field("phase", word_of(board.phase));
   if (!statement.empty())
     w.field("statement", statement).key("says").raw(auth::text_of_statement(statement));
-  if (c->plan->definition().raffle || raffle.entrants)
-    write_raffle(w, b, c, raffle);
+  if (domain::phase_named(d, board.phase_id).raffle || board.raffle.entrants)
+    write_raffle(w.key("raffle"), b, c, board.phase_id, board.raffle);
+  if (!d.phases.empty() || !board.past_raffles.empty())
+    write_raffles(w, b, c, board);
   w.end_object();
   r.cacheable = true;
   r.field("Cache-Control", "public, max-age=1");
@@ -82,9 +108,16 @@ void order_log(bridge& b, const call_ptr& c) {
   auto after = query_number(c->req, "after", 0);
   if (!after)
     return b.fail(c, after.why());
-  auto phase = c->event->with_board([](const views::serving_board& board) { return board.figures().phase; });
-  if (phase != domain::event_phase::closed && phase != domain::event_phase::sold_out)
-    return b.fail(c, errc::action_not_allowed, "the queue log is published when the sale is over");
+  bool is_over = c->event->with_board([](const views::serving_board& board) {
+    using enum domain::event_phase;
+    const auto& f = board.figures();
+    return f.phase == closed || f.phase == sold_out || (f.phase == scheduled && !f.phase_id.empty() && f.waiting == 0);
+  });
+  if (!is_over)
+    return b.fail(c, errc::action_not_allowed,
+                  c->plan->definition().phases.empty()
+                      ? "the queue log is published when the sale is over"
+                      : "the queue log is published between phases and after the last");
   b.services().node.reports->order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
 }
 

@@ -315,9 +315,9 @@ void line(bridge& b, const call_ptr& c) {
     return ask_for_script(b, c);
   if (auto why = d.sells() ? std::nullopt : c->event->with_board(why_nobody_joins)) {
     page.paragraph(reason_for(page, *why));
-    if (*why == errc::event_not_open && d.sale_opens_at)
+    if (auto opens = domain::phase_at(d, b.clock().wall()).opens_at; *why == errc::event_not_open && opens)
       page.add("<dl class=\"facts\">")
-          .fact(page.say("The sale opens", "판매 시작"), page.time(*d.sale_opens_at, d.time_zone))
+          .fact(page.say("The sale opens", "판매 시작"), page.time(*opens, d.time_zone))
           .add("</dl>");
     page.paragraph(
         page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));

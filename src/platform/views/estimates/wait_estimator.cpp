@@ -1,5 +1,7 @@
 #include "platform/views/estimates/wait_estimator.hpp"
 
+#include "domain/definition/lookups.hpp"
+
 #include <algorithm>
 #include <bit>
 #include <cmath>
@@ -48,13 +50,21 @@ std::string_view word_of(unknown_wait why) {
 }
 
 sale_outline sale_outline::of(const domain::event_definition& d) {
-  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate, domain::lane_weights(d)};
+  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate, domain::lane_weights(d), d.phases};
+}
+
+void sale_outline::enter(std::string_view phase_id) {
+  if (const auto* phase = domain::find_by_id(phases, phase_id)) {
+    opens_at = phase->opens_at;
+    has_raffle = phase->raffle;
+  }
 }
 
 // ---- measuring -------------------------------------------------------------------------------------------------------
 
 void wait_estimator::set_outline(sale_outline outline) {
   outline_ = std::move(outline);
+  outline_.enter(phase_id_);
   cache_.reset();
 }
 
@@ -112,8 +122,9 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
   seen_.lanes.resize(std::max<std::size_t>(present.size(), 1));
   if (observed_)
     pass(seen_, time - *observed_);
-  // A draw gives everybody a new ticket, and a closed sale counts nobody: neither is a move of the crowd.
-  bool is_closed = u.phase == domain::event_phase::closed || phase_ == domain::event_phase::closed;
+  // A draw gives everybody a new ticket, and a closed sale or phase counts nobody: neither is a move of the crowd.
+  bool is_closed =
+      u.phase == domain::event_phase::closed || phase_ == domain::event_phase::closed || u.phase_id != phase_id_;
   if (observed_ && !u.full && u.raffle.given == raffle_.given && !is_closed)
     count_crowd(u, present);
   if (u.admitted_total - u.active != admitted_total_ - active_ + u.vacated.size())
@@ -132,6 +143,11 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
   phase_ = u.phase;
   settings_ = u.admission;
   raffle_ = u.raffle;
+  if (u.phase_id != phase_id_) {
+    phase_id_ = u.phase_id;
+    outline_.enter(phase_id_);
+    cache_.reset();
+  }
   present_ = std::move(present);
   last_ticket_ = u.last_ticket;
   admitted_total_ = u.admitted_total;

@@ -49,8 +49,12 @@ struct sale_outline {
   bool has_raffle = false;
   domain::gate_mode gate{};
   std::vector<std::uint32_t> lane_weights{1};
+  std::vector<domain::sale_phase> phases = {};
 
   static sale_outline of(const domain::event_definition& d);
+
+  /// Gives `opens_at` and `has_raffle` the values of this phase, if there is one.
+  void enter(std::string_view phase_id);
 };
 
 /// Where somebody stands.
@@ -151,6 +155,7 @@ private:
   domain::event_phase phase_{};
   domain::admission_settings settings_;
   domain::raffle_state raffle_;
+  std::string phase_id_;
   std::vector<std::uint32_t> present_;
   ticket_number last_ticket_;
   std::uint64_t admitted_total_ = 0;

@@ -56,6 +56,21 @@ void doubt_taken_off_sale(const event_view& event, const plan_view& plan, const 
                                       "): they stay with their buyers, and go off sale only if they are returned"});
 }
 
+void doubt_second_draws(const event_view& event, const domain::event_definition& next, wall_time now,
+                        std::vector<domain::definition_error>& doubts) {
+  auto raffles = event.with_board([](const serving_board& board) {
+    auto all = board.figures().past_raffles;
+    all.push_back({board.figures().phase_id, board.figures().raffle});
+    return all;
+  });
+  for (const auto& phase : domain::phases_of(next))
+    if (auto known = std::ranges::find(raffles, phase.id, &domain::past_raffle::phase_id);
+        phase.raffle && phase.opens_after(now) && known != raffles.end() && known->progress.replaced)
+      doubts.push_back({domain::pointer_in_phase(next, phase, "raffle"),
+                        "was drawn already, so the later opening has no draw, and admits people in order of arrival. "
+                        "For another draw, make it an entry of `sale.phases` with a new id"});
+}
+
 } // namespace
 
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
@@ -110,10 +125,13 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   std::string phase{event.with_board([](const serving_board& board) { return word_of(board.figures().phase); })};
   bool is_closed_early = phase == "CLOSED" && (!current.sale_closes_at || now < *current.sale_closes_at);
   std::string command = phase == "PAUSED" ? "pause" : phase == "DRAINING" ? "drain" : is_closed_early ? "close" : "";
-  if (!command.empty() && next.sale_opens_at != current.sale_opens_at && next.sale_opens_at > now)
-    doubts.push_back({"/sale/opensAt", "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
-                                           json::local_text(*next.sale_opens_at, next.time_zone) +
-                                           ". Choose a time at which it may open"});
+  auto due = domain::phase_at(next, now);
+  bool moves_opening = due.opens_at != domain::phase_at(current, now).opens_at;
+  if (!command.empty() && moves_opening && due.opens_after(now))
+    doubts.push_back({domain::pointer_in_phase(next, due, "opensAt"),
+                      "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
+                          json::local_text(*due.opens_at, next.time_zone) + ". Choose a time at which it may open"});
+  doubt_second_draws(event, next, now, doubts);
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
     doubts.push_back({"/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +
@@ -123,7 +141,8 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   bool has_queue =
       event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
-  bool tells_queue = has_queue && (next.starts_at != current.starts_at || next.sale_opens_at != current.sale_opens_at);
+  bool tells_queue = has_queue && (next.starts_at != current.starts_at ||
+                                   (moves_opening && due.id == domain::phase_at(current, now).id));
   if (next.notices != domain::notice_languages::off && feature_level >= domain::queue_rules_level &&
       (tells_buyers || tells_queue))
     doubts.push_back({"/notices", std::string{"sends the new time to everybody "} +

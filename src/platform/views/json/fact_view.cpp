@@ -19,6 +19,7 @@ namespace {
 constexpr std::string_view fact_types[] = {"event.changed",
                                            "event.rescheduled",
                                            "event.message",
+                                           "event.moved",
                                            "cluster.changed",
                                            "ticket.joined",
                                            "ticket.admitted",
@@ -190,6 +191,19 @@ struct data_writer {
     w.field("subject", f.subject).field("text", f.text);
   }
 
+  void operator()(const domain::areas_moved& f) const {
+    w.field("userId", buyer_of(f.user)).field("reservationId", to_text(f.reservation)).key("areas").begin_array();
+    for (const auto& move : f.moves) {
+      w.begin_object();
+      block(move.block);
+      w.key("slotsBefore").begin_array();
+      for (const auto& slot : move.before)
+        w.string(text_of(slot));
+      w.end_array().end_object();
+    }
+    w.end_array();
+  }
+
   void operator()(const domain::group_grant_changed& f) const {
     w.field("userId", f.user).field("by", f.by);
     write_buyer_groups(w, {f.group});
@@ -206,6 +220,8 @@ struct data_writer {
 
   void operator()(const domain::places_drawn& f) const {
     w.field("seed", f.seed).field("root", f.root).field("value", f.value).field("entrants", f.entrants.value);
+    if (!f.phase_id.empty())
+      w.field("salePhase", f.phase_id);
     tickets("ticketNumbers", f.tickets);
   }
 
@@ -385,6 +401,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::user_called&) { return "ticket.called"; },
           [](const domain::user_rescheduled&) { return "event.rescheduled"; },
           [](const domain::holder_messaged&) { return "event.message"; },
+          [](const domain::areas_moved&) { return "event.moved"; },
           [](const domain::turn_claimed&) { return "ticket.claimed"; },
           [](const domain::ticket_ended&) { return "ticket.ended"; },
           [](const domain::presence_changed&) { return "ticket.presence"; },

@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
+#include "platform/views/json/sale_window_view.hpp"
 
 #include <algorithm>
 
@@ -112,6 +113,9 @@ void write_broken_rule(json::json_writer& w, const plan_view& plan, const domain
       event_file::write_credits(w, "limit", *rule.limit, plan.definition().credit_decimals);
     else if (rule.limit)
       w.field("limit", *rule.limit);
+    if (const auto* phase = domain::find_by_id(plan.definition().phases, rule.id);
+        phase != nullptr && rule.kind == domain::rule_kind::phase)
+      write_phase_times(w, *phase);
     w.end_object();
   }
   auto write_ref = [&](std::string_view key, const std::optional<domain::item_ref>& item) {

@@ -1,7 +1,9 @@
 #include "platform/views/json/sale_settings_view.hpp"
 
+#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file_billing.hpp"
+#include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 
 namespace sluice::views {
@@ -43,6 +45,8 @@ void write_public_ticket_types(json::json_writer& w, const domain::event_definit
 } // namespace
 
 void write_sale_settings(json::json_writer& w, const domain::event_definition& d) {
+  if (d.wording != domain::wording_style::tickets)
+    w.field("wording", domain::wording_words[static_cast<std::size_t>(d.wording)]);
   if (d.tickets)
     w.field("tickets", true);
   if (d.contact != domain::contact_policy::off)
@@ -66,6 +70,7 @@ void write_sale_settings(json::json_writer& w, const domain::event_definition& d
 
 void write_area_settings(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area) {
   event_file::write_area_rules(w, d, area);
+  event_file::write_shares(w, area.reserved, [](wall_time t) { return json::to_text(t); });
   if (area.slots.empty())
     return;
   w.key("slots").begin_array();

@@ -6,10 +6,12 @@
 #include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file_billing.hpp"
+#include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "platform/views/json/change_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
+#include "platform/views/json/sale_window_view.hpp"
 
 #include <algorithm>
 #include <map>
@@ -239,6 +241,8 @@ std::string status_json(const event_view& event, const plan_view& plan) {
       w.field("suspended", true);
     if (auto opens = board.opens_at())
       w.field("opensAt", json::to_text(*opens));
+    if (!f.phase_id.empty())
+      w.field("currentPhase", f.phase_id);
     if (f.servable > 0)
       w.field("standbyFrom", f.servable);
     if (plan.definition().shows_order() && !f.order_statement.empty())
@@ -272,8 +276,10 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
   log_index version = 0;
   for (const auto& block : plan.placed().blocks) {
     domain::stock_counts counts;
+    domain::area_shares reserved;
     event.with_block(block.number, [&](const block_view& b) {
       counts = plan.listed(block.number, b.counts);
+      reserved = b.reserved;
       version = std::max(version, b.version);
       if (block.area)
         counts_of(block.category) += b.counts;
@@ -289,6 +295,8 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
     auto& w = block.area ? in_areas : in_blocks;
     w.begin_object().field("id", block.id);
     write_counts(w, counts);
+    event_file::write_shares(
+        w, reserved, [](wall_time t) { return json::to_text(t); }, "untaken");
     w.end_object();
   }
   in_blocks.end_array();
@@ -405,14 +413,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
     w.end_object();
     return;
   }
-  w.key("saleWindow").begin_object();
-  if (d.sale_opens_at)
-    w.field("opensAt", json::to_text(*d.sale_opens_at));
-  if (d.sale_opens_at && d.pre_queue_seconds > 0)
-    w.field("lineOpensAt", json::to_text(*d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds}));
-  if (d.sale_closes_at)
-    w.field("closesAt", json::to_text(*d.sale_closes_at));
-  w.end_object();
+  event.with_board([&](const serving_board& b) { write_sale_window(w, d, b.figures()); });
   write_cancel_deadline(w, d, d.pays_externally());
   write_payment_offer(w, d, payment);
   w.field("holdTtlSeconds", d.hold_ttl_seconds).field("limitPerUser", d.limit_per_user);
@@ -421,8 +422,6 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
     w.field("login", d.provider.login);
   if (d.shows_order())
     w.field("receipts", true);
-  if (d.raffle)
-    w.field("raffle", true);
   if (takes_access_codes(d))
     w.field("accessCodes", true);
   bool counts_devices =
@@ -474,6 +473,7 @@ std::string event_revision(const event_view& event) {
   return event.with_board([](const serving_board& board) {
     const auto& f = board.figures();
     std::string revision{word_of(f.phase)};
+    revision.append(f.raffle.replaced ? "+" : "-").append(f.phase_id);
     if (f.cancellation)
       revision += '!';
     if (board.is_suspended())

@@ -44,6 +44,8 @@ void append(std::string& page, const indexing::told_fact& f, event_number number
             list(w, "drawn", m.tickets);
             w.field("lastEntrant", m.entrants.value).field("seed", m.seed).field("root", m.root);
             w.field("publicValue", m.value);
+            if (!m.phase_id.empty())
+              w.field("salePhase", m.phase_id);
           },
           [&](const domain::order_stated& m) { w.field("statement", m.statement); },
           [&](const domain::event_changed& m) {
