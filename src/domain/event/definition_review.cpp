@@ -24,6 +24,9 @@ std::string harm_to_phase(const event_definition& d, const event_definition& nex
                     !from.schedule.state().closed_by_hand;
   if (!has_people || phase_at(next, now).id == current.id || (edited != nullptr && edited->has_closed_by(now)))
     return {};
+  if (auto due = phase_at(next, now); edited != nullptr && find_by_id(d.phases, due.id) != nullptr)
+    return "/sale/phases would reopen '" + due.id + "', and end the queue of '" + current.id + "'. Give '" + due.id +
+           "' a `closesAt` in the past: without one, a phase lasts until the next begins";
   return "/sale/phases would end the queue that people are in now" +
          (current.id.empty() ? std::string{}
                              : ", that of '" + current.id + "'. Keep that phase, and put no open one before it") +

@@ -80,7 +80,7 @@ void event::finish(const moment& at, effects& out) {
 
 void event::follow_schedule(event_context& ctx) {
   if (auto former = schedule_.follow_clock(ctx))
-    raffle_.change_phase(std::move(*former), schedule_.phase_id(), queue_.book().last());
+    raffle_.change_phase(ctx, std::move(*former), schedule_.phase_id(), queue_.book().last());
   if (schedule_.is_clearing() && queue_.clear(ctx, waitlists_))
     schedule_.note_cleared();
   if (!schedule_.is_clearing())

@@ -63,7 +63,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   auto revoked = known && !live ? groups_without_codes(d) : std::vector<std::string>{};
   if (!groups.empty() || !revoked.empty())
     ctx.send_to_session(c.user, groups_granted{groups, std::move(revoked)});
-  if (!c.claims.empty())
+  if (!c.claims.empty() || !d.provider.report_claims.empty())
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
     ctx.record(user_joined{joined.ticket, c.user, c.party, lane.value_or(0), groups});

@@ -7,9 +7,13 @@
 
 namespace sluice::domain {
 
-void queue_raffle::change_phase(std::string from, const std::string& to, ticket_number last_entry) {
+void queue_raffle::change_phase(event_context& ctx, std::string from, const std::string& to, ticket_number last_entry) {
   if (is_planted(planted::phase_skips_draw) && progress().replaced)
     return;
+  if (is_closed()) {
+    record_undrawn(ctx, "raffle_removed");
+    state_.progress.at = raffle_state::stage::over;
+  }
   if (auto ended = std::exchange(state_.progress, {}); ended.entrants)
     state_.past.push_back({std::move(from), std::move(ended)});
   if (auto known = std::ranges::find(state_.past, to, &past_raffle::phase_id); known != state_.past.end()) {

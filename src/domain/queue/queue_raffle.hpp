@@ -37,7 +37,7 @@ public:
   bool is_pending(const sale_phase& phase) const { return phase.raffle && progress().at != raffle_state::stage::over; }
 
   /// A phase that returns, after an edit or a correction of the clock, is not drawn again: its secret is public.
-  void change_phase(std::string from, const std::string& to, ticket_number last_entry);
+  void change_phase(event_context& ctx, std::string from, const std::string& to, ticket_number last_entry);
   /// Closes entry when the phase opens, and reopens it if the phase is postponed.
   void follow_schedule(event_context& ctx, const sale_phase& phase, bool has_opened, const waiting_room& room);
   /// Returns why the value is refused; empty: it was taken.

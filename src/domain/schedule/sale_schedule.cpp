@@ -84,12 +84,9 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     if (due.has_closed_by(now))
       return "the sale window is over; move sale.closesAt first";
     // Reopening a sale between two phases must not skip the pre-queue of the next.
-    if (state_.closed_by_hand && !d.phases.empty() && due.opens_after(now)) {
-      clear_overrides();
-      break;
-    }
-    clear_overrides();
-    state_.opened_by_hand = true;
+    if (!state_.closed_by_hand || d.phases.empty() || !due.opens_after(now))
+      state_.opened_by_hand = true;
+    state_.closed_by_hand = state_.paused = state_.draining = false;
     break;
   case event_action::pause:
     if (current == event_phase::closed)
@@ -110,7 +107,7 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     state_.draining = true;
     break;
   case event_action::close:
-    if (!has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
+    if (d.phases.empty() && !has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
       return "the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens";
     state_.closed_by_hand = true;
     if (ctx.is_active(schedule_level) && d.phases.empty() && due.opens_after(now) &&
@@ -128,15 +125,19 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
 }
 
 void sale_schedule::follow_definition(const event_context& ctx, const event_definition& before) {
-  auto now = ctx.now().wall;
-  auto due = phase_at(ctx.definition(), now);
   if (ctx.is_active(schedule_level) && !is_planted(planted::opened_for_good) &&
-      phase_at(before, now).opens_at != due.opens_at && due.opens_after(now))
+      schedules_opening(before, ctx.definition(), ctx.now().wall))
     clear_overrides();
 }
 
 void sale_schedule::clear_overrides() {
   state_.opened_by_hand = state_.closed_by_hand = state_.paused = state_.draining = false;
+}
+
+bool schedules_opening(const event_definition& before, const event_definition& after, wall_time now) {
+  auto due = phase_at(after, now);
+  auto former = phase_named(before, due.id);
+  return due.opens_after(now) && (former.id != due.id || former.opens_at != due.opens_at);
 }
 
 std::optional<refusal> why_needs_visit(const event_definition& d, event_phase phase) {

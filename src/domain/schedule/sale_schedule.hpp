@@ -85,6 +85,9 @@ constexpr bool is_before_opening(event_phase phase) {
   return phase == event_phase::scheduled || phase == event_phase::prequeue;
 }
 
+/// Whether the edit gives the phase that is due a new opening in the future.
+bool schedules_opening(const event_definition& before, const event_definition& after, wall_time now);
+
 /// Why somebody without a visit can neither exchange nor join a waiting list; empty: there is no queue to bypass.
 std::optional<refusal> why_needs_visit(const event_definition& d, event_phase phase);
 

@@ -26,7 +26,7 @@ bool shows_order(bridge& b, const call_ptr& c) {
 }
 
 void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const std::string& phase_id,
-                  const domain::raffle_state& r) {
+                  const domain::raffle_state& r, bool is_past) {
   const auto& d = c->plan->definition();
   using enum domain::raffle_state::stage;
   auto secret = b.auth().order().raffle_secret(c->event->number(), phase_id);
@@ -36,7 +36,7 @@ void write_raffle(json::json_writer& w, bridge& b, const call_ptr& c, const std:
   w.field("commitment", hex_of(sha256(secret)));
   const char* outcome = r.replaced ? "DRAWN" : r.entrants ? "REMOVED" : "EMPTY";
   w.field("state", r.at == gathering ? "OPEN" : r.at == closed ? "CLOSED" : outcome);
-  if (!d.raffle_value.empty())
+  if (!d.raffle_value.empty() && !is_past) // the file may describe another value for each phase
     w.field("publicValueIs", d.raffle_value);
   if (r.entrants)
     w.field("lastEntrant", r.entrants.value);
@@ -63,7 +63,8 @@ void write_raffles(json::json_writer& w, bridge& b, const call_ptr& c, const dom
   }
   w.key("raffles").begin_array();
   for (const auto& [phase_id, raffle] : all)
-    write_raffle(w, b, c, phase_id, raffle);
+    write_raffle(w, b, c, phase_id, raffle,
+                 phase_id != board.phase_id && raffle.at == domain::raffle_state::stage::over);
   w.end_array();
 }
 
@@ -79,7 +80,7 @@ void order(bridge& b, const call_ptr& c) {
   if (!statement.empty())
     w.field("statement", statement).key("says").raw(auth::text_of_statement(statement));
   if (domain::phase_named(d, board.phase_id).raffle || board.raffle.entrants)
-    write_raffle(w.key("raffle"), b, c, board.phase_id, board.raffle);
+    write_raffle(w.key("raffle"), b, c, board.phase_id, board.raffle, false);
   if (!d.phases.empty() || !board.past_raffles.empty())
     write_raffles(w, b, c, board);
   w.end_object();
