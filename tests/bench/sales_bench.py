@@ -1,18 +1,19 @@
-"""The three demo sales at full size on three nodes, each with a leader killed halfway and judged by its feed. Not a test: figures
+"""The three demo sales and a whole university, at full size on three nodes, each with a leader killed halfway and judged by its feed. Not a test: figures
 for a quiet machine. sales_test.py runs the same sales in small.
 
-    tests/e2e/run sales_bench [theatre] [university] [flash-sale] [--scale 0.1]"""
+    tests/e2e/run sales_bench [theatre] [university] [flash-sale] [campus] [--scale 0.1]"""
 import argparse
 import pathlib
 import tempfile
 
 from cluster import Cluster
 from programs import Provider
+from sales.campus import Campus
 from sales.flash_sale import FlashSale
 from sales.theatre import Theatre
 from sales.university import University
 
-SALES = {"theatre": Theatre, "university": University, "flash-sale": FlashSale}
+SALES = {"theatre": Theatre, "university": University, "flash-sale": FlashSale, "campus": Campus}
 
 
 def measure(name, folder, scale):

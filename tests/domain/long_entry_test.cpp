@@ -46,7 +46,7 @@ TEST_CASE("long entry: holds wait for three edits, and one of them wins", "[doma
   CHECK(std::all_of(replies.begin(), replies.begin() + 3, is_a<event_reply>));
   CHECK(is_a<hold_reply>(replies[3]));
   CHECK(is_a<refusal>(replies[4]));
-  CHECK(g.the_event().head().stock.at({1}).held == 1);
+  CHECK(g.the_event().head().stock.blocks.at({1}).held == 1);
 }
 
 TEST_CASE("long entry: a seat that an edit puts back on sale has that edit's price", "[domain][supersteps]") {

@@ -89,4 +89,34 @@ TEST_CASE("announcements: holders hear of a new venue", "[announcements]") {
   CHECK_FALSE(told[0].change.start_moved());
 }
 
+TEST_CASE("moved areas: their holders are told once, with all that they have booked", "[announcements]") {
+  theatre g;
+  g.area_at(g.lab).slots = {g.hours(9, 10)};
+  g.apply();
+  g.buys("ann", {g.one(g.lab)});
+  g.buys("ann", {g.one(g.art)});
+  g.buys("bob", {g.one(g.maths)});
+  g.area_at(g.lab).slots = {g.hours(11, 12)};
+  g.area_at(g.maths).description = "Room 2";
+  g.apply();
+  g.settles();
+  auto told = g.all<areas_moved>();
+  REQUIRE(told.size() == 1);
+  CHECK(told[0].user == "ann");
+  CHECK(told[0].moves == std::vector<area_move>{{{g.lab}, {g.hours(9, 10)}}});
+  CHECK(told[0].booked == std::vector<block_number>{{g.lab}, {g.art}});
+}
+
+TEST_CASE("claims: every booking gets those of the latest join", "[announcements]") {
+  theatre g;
+  auto earlier = g.buys("ann", {g.one(g.lab)});
+  const std::vector<claim_value> claims{{"department", "Physics"}};
+  g.enter(join{.user = "ann", .claims = claims});
+  auto later = g.book("ann", g.holds("ann", {g.one(g.art)}));
+  auto noted = g.all<contact_noted>();
+  REQUIRE(noted.size() == 2);
+  CHECK(std::pair{*noted[0].reservation, noted[0].claims} == std::pair{earlier, claims});
+  CHECK(std::pair{*noted[1].reservation, noted[1].claims} == std::pair{later, claims});
+}
+
 } // namespace announcements_test

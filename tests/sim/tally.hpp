@@ -255,6 +255,11 @@ enum class deed : std::uint8_t {
   signed_out,
   selection_saved,
   group_granted,
+  ended_with_phase, // a queue entry
+  phase_drawn,
+  phase_refused,
+  share_refused,
+  area_moved,
   // only with disasters
   backup_restored,
   restored_to_time,
@@ -373,6 +378,11 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "signed_out",
                                                                                           "selection_saved",
                                                                                           "group_granted",
+                                                                                          "ended_with_phase",
+                                                                                          "phase_drawn",
+                                                                                          "phase_refused",
+                                                                                          "share_refused",
+                                                                                          "area_moved",
                                                                                           "backup_restored",
                                                                                           "restored_to_time",
                                                                                           "backup_gap",

@@ -119,6 +119,7 @@ std::string words_for(const domain::fact& f) {
           [](const domain::payment_stepped& x) { return "a step of payment " + brief(x.reservation); },
           [](const domain::user_called& x) { return x.user + " is called"; },
           [](const domain::holder_messaged& x) { return x.user + " gets a message"; },
+          [](const domain::areas_moved& x) { return x.user + " is told of other times"; },
           [](const domain::user_rescheduled& x) { return x.user + " is told of the new schedule"; },
           [](const domain::sale_checked& x) { return "check: " + x.what; },
           [](const domain::visits_renewed& x) {
@@ -144,6 +145,10 @@ std::string words_for(const test::any_message& m) {
           text += " opens " + std::to_string(to_ms(*opens));
         if (const auto& closes = x.definition.sale_closes_at)
           text += " closes " + std::to_string(to_ms(*closes));
+        for (const auto& phase : x.definition.phases)
+          text += " [" + phase.id + (phase.raffle ? " raffle " : " ") +
+                  std::to_string(to_ms(phase.opens_at.value_or(wall_time{}))) + ".." +
+                  std::to_string(to_ms(phase.closes_at.value_or(wall_time{}))) + "]";
         return text + (x.definition.payment.empty() ? "" : " payment " + x.definition.payment) +
                rule_words(x.definition);
       },

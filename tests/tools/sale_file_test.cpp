@@ -126,6 +126,35 @@ TEST_CASE_METHOD(event_files, "sale settings: half credits, dates and claims sur
   CHECK_THAT(mistakes(with(file, "claims:", "claim: a, values: b, claims:")), Contains("cannot be combined"));
 }
 
+TEST_CASE_METHOD(event_files, "sale settings: phases and reserved places survive every form", "[tools][sale_file]") {
+  auto file =
+      with(plain, "capacity: 5", "capacity: 5, reserved: {for: [Seniors], places: 2, until: 2030-03-02T09:00}") + R"(
+buyerGroups: [{id: y4, name: Seniors}]
+raffle: true
+preQueueSeconds: 600
+wording: courses
+sale:
+  phases:
+    - {name: Day 1, opensAt: 2030-03-01T10:00, eligible: Seniors}
+    - {id: all, opensAt: 2030-03-02T10:00, closesAt: startsAt, raffle: no}
+)";
+  auto d = definition(file);
+  REQUIRE(d.phases.size() == 2);
+  CHECK(d.phases[0].closes_at == *d.phases[1].opens_at - std::chrono::minutes{10});
+  CHECK(std::tuple{d.phases[0].raffle, d.phases[1].raffle, d.sale_closes_at} == std::tuple{true, false, d.starts_at});
+  CHECK(d.phases[0].eligible == d.areas[0].reserved.at(0).groups);
+  CHECK(domain::needs_registration_level(d));
+  CHECK(definition(ctl::write_yaml(d)) == d);
+  std::vector<json::document_error> errors;
+  CHECK(from_json(event_file::write_event_file(d), event_file::file_of::people, errors) == d);
+  CHECK_THAT(ctl::summary_of(d), Contains("phase Day 1: from") && Contains("2 reserved for y4 until"));
+  CHECK_THAT(mistakes(with(file, "eligible: Seniors", "closesAt: 2030-03-02T09:55")), Contains("cannot overlap"));
+  CHECK_THAT(mistakes(with(file, "eligible: Seniors", "eligible: y5")), Contains("not in `buyerGroups`"));
+  CHECK_THAT(mistakes(with(file, "opensAt: 2030-03-02T10:00, ", "")), Contains("is required in every phase"));
+  CHECK_THAT(mistakes(with(file, "sale:", "sale:\n  opensAt: 2030-03-01T10:00")), Contains("cannot be combined"));
+  CHECK_THAT(mistakes(with(file, "places: 2", "places: 6")), Contains("reserve fewer"));
+}
+
 TEST_CASE_METHOD(event_files, "sale settings: a viewer's copy has no codes, and cannot be applied",
                  "[tools][sale_file]") {
   auto json = event_file::write_event_file(definition(full), event_file::access_codes::hidden);

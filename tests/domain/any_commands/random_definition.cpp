@@ -121,9 +121,32 @@ std::optional<wall_time> random_time(dice& d, const entry_time& now) {
   return now.wall + milliseconds{d.one_of<std::int64_t>({-1'000, 1, 2'000, 30'000, 86'400'000})};
 }
 
+/// Uses what needs `registration_level`.
+void edit_registration(dice& d, const entry_time& now, event_definition& definition) {
+  std::vector<std::string> groups(definition.buyer_groups.empty() ? 0 : 1, "g0");
+  for (auto& area : definition.areas)
+    area.reserved.assign(d.below(2) * groups.size(), {groups, d.below(area.capacity + 1), random_time(d, now)});
+  definition.phases.clear();
+  auto opens = now.wall - milliseconds{d.below(2) * 3'000};
+  for (auto count = d.below(4); count > 0; --count, opens += milliseconds{d.one_of({3'000, 30'000})})
+    definition.phases.push_back({"p" + std::to_string(count),
+                                 {},
+                                 opens,
+                                 opens + milliseconds{2'000},
+                                 d.below(2),
+                                 d.chance(30),
+                                 d.chance(30) ? groups : std::vector<std::string>{}});
+  if (!definition.phases.empty())
+    definition.phases.back().closes_at.reset();
+  definition.sale_opens_at = definition.phases.empty() ? std::nullopt : definition.phases.front().opens_at;
+  definition.sale_closes_at.reset();
+}
+
 } // namespace
 
 void edit_definition(dice& d, const entry_time& now, event_definition& definition) {
+  if (now.level >= domain::registration_level && d.chance(6))
+    return edit_registration(d, now, definition);
   if (now.level >= domain::billing_level && d.chance(12))
     return edit_billing(d, definition);
   if (now.level >= domain::sale_settings_level && d.chance(40))

@@ -54,21 +54,22 @@ TEST_CASE_METHOD(component_fixture, "queue_raffle: entry closes when the sale op
   for (const char* user : {"ann", "bob"})
     queue.on(next_entry(), sale, join{user, true});
   queue_raffle raffle;
-  CHECK_FALSE(raffle.set_public_value(definition, sale.phase, "7").empty());
-  raffle.follow_schedule(next_entry(), true, queue.room());
+  auto phase = phases_of(definition).front();
+  CHECK_FALSE(raffle.set_public_value(phase, sale.phase, "7").empty());
+  raffle.follow_schedule(next_entry(), phase, true, queue.room());
   REQUIRE(raffle.is_closed());
 
   SECTION("a postponed sale reopens it, on the record") {
-    raffle.follow_schedule(next_entry(), false, queue.room());
+    raffle.follow_schedule(next_entry(), phase, false, queue.room());
     CHECK_FALSE(raffle.is_closed());
     CHECK(raffle.state().was_closed);
     CHECK(count<fact>() == 1);
   }
   SECTION("a repeated draw changes nothing") {
-    CHECK(raffle.set_public_value(definition, sale.phase, "7").empty());
+    CHECK(raffle.set_public_value(phase, sale.phase, "7").empty());
     for (int i = 0; i < 2; ++i)
-      raffle.draw(next_entry(), draw_places{"seed", "root"}, queue);
-    CHECK_FALSE(raffle.is_pending(definition));
+      raffle.draw(next_entry(), phase, draw_places{"seed", "root"}, queue);
+    CHECK_FALSE(raffle.is_pending(phase));
     CHECK(queue.book().last() == ticket_number{4});
   }
 }

@@ -4,6 +4,7 @@ import copy
 from cluster import ClusterCase
 from harness import main
 from sales.feed_checker import FeedChecker, read_feed
+from sales.campus import Campus
 from sales.flash_sale import FlashSale
 from sales.sale import DEMOS
 from sales.theatre import Theatre
@@ -43,6 +44,18 @@ class DemoSales(ClusterCase):
                               ("off sale", lambda records: records.remove(first(records, "stock.released"))),
                               ("wrong price", lambda records: first(records, "reservation.confirmed")["data"]["items"][0].update(price=1))):
             self.assert_found(fault, sale.terms, sale.first, tamper)
+
+    def test_campus(self):
+        sale, checker = self.run_sale(Campus, 0.02)
+        self.assertEqual(checker.seen["order.drawn"], 4)
+        self.assertTrue(sale.crowd.responses["RESERVED_FOR_GROUP"])
+
+        def no_first_years(records):
+            for record in records:
+                if record["type"] == "ticket.joined":
+                    record["data"]["buyerGroups"] = ["year4"]
+        for fault in "wrong phase", "reserved place taken":
+            self.assert_found(fault, sale.terms, "campus", no_first_years)
 
     def test_university(self):
         sale, checker = self.run_sale(University, 0.03)

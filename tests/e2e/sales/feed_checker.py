@@ -43,6 +43,8 @@ class FeedChecker:
         self.version = 0
         self.admitted = 0
         self.buyer_groups = {}
+        self.phase = None
+        self.outsiders = collections.defaultdict(set)  # by area: holds of buyers for whom it reserves nothing
         self.off_sale = set(terms.off_sale)
         self.capacity, self.taken = {}, Counter()  # by block or area
         self.seat_holder = {}
@@ -73,6 +75,9 @@ class FeedChecker:
     def end_entry(self):
         for block in self.changed_blocks:
             self.require(0 <= self.taken[block] <= self.capacity[block], f"oversold: {block}")
+            if block in self.outsiders:
+                taken = sum(self.holds[hold][block] for hold in self.outsiders[block])
+                self.require(taken <= self.capacity[block] - self.terms.areas[block].reserved[1], f"reserved place taken: {block}")
         for hold in self.changed_holds:
             self.require(hold in self.holder or not +self.holds[hold], f"no owner: {hold}")
         for user in {self.holder[hold] for hold in self.changed_holds if hold in self.holder}:
@@ -84,8 +89,12 @@ class FeedChecker:
 
     # ---- the queue ----
 
+    def on_event_changed(self, data):
+        self.phase = data["detail"] if data["what"] == "phase" else self.phase
+
     def on_ticket_joined(self, data):
-        self.buyer_groups[data["userId"]] = data.get("buyerGroups", ())
+        groups = self.buyer_groups[data["userId"]] = data.get("buyerGroups", ())
+        self.require(not self.terms.phases or self.terms.phases[self.phase] in groups, f"wrong phase: {data}")
 
     def on_ticket_admitted(self, data):
         for number in data["ticketNumbers"]:
@@ -104,6 +113,9 @@ class FeedChecker:
         self.holder[data["holdId"]] = data["userId"]
         self.holds_of[data["userId"]].add(data["holdId"])
         self.check_prices(data["items"])
+        for area in {item.get("area") for item in data["items"]} & self.terms.areas.keys():
+            if (reserved := self.terms.areas[area].reserved) and reserved[0] not in self.buyer_groups[data["userId"]]:
+                self.outsiders[area].add(data["holdId"])
         if data["purpose"].lower() == "hold":
             for area in {item.get("area") for item in data["items"]}:
                 self.require(not self.unconsidered.get(area), f"waiting list passed: {area}, by {data['userId']}")

@@ -10,6 +10,7 @@ class Area:
     credits: int = 0
     slots: tuple = ()  # (from, until), in minutes of the week
     eligible: str = ""
+    reserved: tuple = None  # buyer group, places
 
 
 @dataclasses.dataclass
@@ -20,6 +21,7 @@ class Terms:
     credits: int = 0
     quotas: dict = dataclasses.field(default_factory=dict)
     off_sale: frozenset = frozenset()
+    phases: dict = dataclasses.field(default_factory=dict)  # the buyer group of each
 
     def broken_by(self, places, buyer_groups=()):
         """The first rule that these places break, or None. `places` counts them by area or block."""

@@ -9,10 +9,8 @@ from sales.terms import Area, Terms
 
 EVENT = "registration"
 STUDENTS = 20_000
-COURSES_EACH = 5
 DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri"]
 REFUSALS = {"group": "LIMIT_PER_USER", "credits": "CREDITS_EXCEEDED", "eligibility": "NOT_ELIGIBLE", "clash": "TIME_CLASH"}
-FULL = ("SEAT_NOT_AVAILABLE", "RESERVED_FOR_WAITING_LIST")
 
 
 def slots_of(text):
@@ -27,6 +25,9 @@ def items(courses):
 
 
 class University(Sale):
+    COURSES_EACH = 5
+    FULL = ("SEAT_NOT_AVAILABLE", "RESERVED_FOR_WAITING_LIST")
+
     def prepare(self):
         with open(DEMOS / "courses.csv", newline="") as file:
             rows = list(csv.DictReader(file))
@@ -63,19 +64,23 @@ class University(Sale):
         raise AssertionError(f"no timetable is left for {student.user}")
 
     def note_full(self, response):
-        self.full.add(response.json["item"]["area"])
+        if "item" in response.json:
+            self.full.add(response.json["item"]["area"])
 
     async def register(self, http, student):
         await student.join(http, self.key)
         await student.claim(http)
         if self.random.random() < 0.2:
-            careless = self.random.sample(list(self.terms.areas), COURSES_EACH)
+            careless = self.random.sample(list(self.terms.areas), self.COURSES_EACH)
             if self.broken_by(student, careless):
                 await http.call("POST", student.path + "/holds", student.admission, {"items": items(careless)}, REFUSALS.values())
-        while (hold := await student.hold(http, {"items": items(self.choose(student, [], COURSES_EACH))}, *FULL)).code:
+        await self.book(http, student)
+        await student.leave(http)
+
+    async def book(self, http, student):
+        while (hold := await student.hold(http, {"items": items(self.choose(student, [], self.COURSES_EACH))}, *self.FULL)).code:
             self.note_full(hold)
         await student.pay(http, hold.json["holdId"], {"method": "free"})
-        await student.leave(http)
 
     @staticmethod
     def courses_of(student):
@@ -90,7 +95,7 @@ class University(Sale):
             wanted = next(fitting, given)  # every other course that fits may be full
             if wanted != given:
                 body = {"give": items([given]), "take": items([wanted])}
-                response = await http.call("POST", student.booking_path + "/exchange", student.token, body, (200, *FULL))
+                response = await http.call("POST", student.booking_path + "/exchange", student.token, body, (200, *self.FULL))
                 student.booking = student.booking if response.code else response.json
             return
         gives_up, is_careless = self.random.random() < 0.3, self.random.random() < 0.2

@@ -103,6 +103,7 @@ block_definition definition_book::new_block() {
 event_definition definition_book::first() {
   draw_event();
   sales_.begin(now_);
+  phases_.vary(now_);
   return now_;
 }
 
@@ -173,6 +174,7 @@ event_definition definition_book::next() {
     draw_payment();
   queue_.vary(now_, 8);
   sales_.change(now_);
+  phases_.vary(now_);
   if (now_.sale_opens_at || now_.sale_closes_at)
     now_.warm_up = warm_up_policy::warn; // no fact tells line_checker whether the hour or the definition came first
   if (now_.raffle && edits_.below(8) == 0)
@@ -185,12 +187,15 @@ event_definition definition_book::next() {
 
 event_definition definition_book::postponed() {
   queue_.postpone(now_);
+  phases_.postpone(now_);
   now_.admission.users_per_minute = fresh_rate(60, 6'000);
   return now_;
 }
 
 event_definition definition_book::without_raffle() {
   now_.raffle = false;
+  for (auto& phase : now_.phases)
+    phase.raffle = phase.raffle && phase.opens_after(run_.wall());
   now_.admission.users_per_minute = fresh_rate(60, 6'000);
   return now_;
 }
@@ -205,6 +210,7 @@ event_definition definition_book::tightened() {
   for (auto& area : now_.areas)
     area.capacity -= area.capacity > 1 ? 1 : 0;
   sales_.change(now_);
+  phases_.vary(now_);
   return renamed();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/clients/queue_settings.hpp"
+#include "sim/sales/phase_settings.hpp"
 #include "sim/sales/sale_definitions.hpp"
 #include "sim/scene.hpp"
 
@@ -18,10 +19,11 @@ class definition_book {
 public:
   definition_book(scene& run, std::string slug)
       : run_{run}, slug_{std::move(slug)}, edits_{mix(run.options.seed ^ hash_of(slug_))},
-        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)}, accounts_{mix(run.options.seed ^ hash_of(slug_) ^
-                                                                                     0xACC2)},
-        queue_{run, mix(run.options.seed ^ hash_of(slug_) ^ 0x9E0E)}, sales_{run, mix(run.options.seed ^
-                                                                                      hash_of(slug_) ^ 0x5A1E)} {}
+        deadlines_{mix(run.options.seed ^ hash_of(slug_) ^ 0xCA2CE1)},
+        accounts_{mix(run.options.seed ^ hash_of(slug_) ^ 0xACC2)}, queue_{run, mix(run.options.seed ^ hash_of(slug_) ^
+                                                                                    0x9E0E)},
+        sales_{run, mix(run.options.seed ^ hash_of(slug_) ^ 0x5A1E)}, phases_{run, mix(run.options.seed ^
+                                                                                       hash_of(slug_) ^ 0xFA5E)} {}
 
   domain::event_definition first();
   /// One or a few changes: seats, areas, prices, rates, times, limits.
@@ -77,6 +79,7 @@ private:
   chance accounts_;  // likewise
   queue_settings queue_;
   sale_definitions sales_;
+  phase_settings phases_;
   domain::event_definition now_;
   std::optional<domain::event_definition> accepted_;
   std::uint32_t seats_made_ = 0;

@@ -20,6 +20,8 @@ void operator_client::begin() {
   for (std::size_t i = 0; i < shows_.size(); ++i)
     enrol(i);
   think();
+  if (run_.settings.kind == scenario::sales)
+    draw_phases();
   if (run_.options.level_max >= queue_rules_level && !run_.options.speed && run_.options.spike == 0 &&
       queue_dice_.coin())
     interrupt_sales();
@@ -31,6 +33,17 @@ void operator_client::think() {
       return;
     act(static_cast<std::size_t>(run_.dice.below(shows_.size())));
     think();
+  });
+}
+
+void operator_client::draw_phases() {
+  run_.time.after(700 * ms, [this] {
+    if (!run_.stormy)
+      return;
+    for (std::size_t i = 0; i < shows_.size(); ++i)
+      if (const auto& d = shows_[i].book->current(); shows_[i].defined && !d.phases.empty() && d.has_raffle())
+        draw(i);
+    draw_phases();
   });
 }
 
@@ -49,9 +62,10 @@ void operator_client::interrupt_sales() {
 void operator_client::postpone(std::size_t which) {
   auto d = shows_[which].book->postponed();
   define(which, d);
-  if (!d.raffle)
+  auto due = domain::phase_at(d, run_.wall());
+  if (!due.raffle || !due.opens_after(run_.wall()))
     return;
-  auto wait = ((*d.sale_opens_at - run_.wall()).count() + queue_dice_.between(0, 800)) * ms;
+  auto wait = ((*due.opens_at - run_.wall()).count() + queue_dice_.between(0, 800)) * ms;
   later(which, wait, [this, which] {
     auto choice = queue_dice_.below(6);
     if (choice < 2)
@@ -160,8 +174,8 @@ void operator_client::draw(std::size_t which) {
   auto seed = std::to_string(run_.dice.next());
   net_.call(
       entity_ref::of_event(shows_[which].number),
-      [seed] {
-        return domain::draw_places{seed, "root"};
+      [seed, phase = domain::phase_at(shows_[which].book->current(), run_.wall()).id] {
+        return domain::draw_places{seed, "root", phase};
       },
       [](const outcome&) {});
 }
@@ -170,7 +184,7 @@ void operator_client::act(std::size_t which) {
   auto& s = shows_[which];
   if (!s.number)
     return enrol(which);
-  if (s.book->current().raffle)
+  if (s.book->current().has_raffle())
     draw(which);
   if (!s.defined)
     return define(which, s.book->next());
@@ -216,7 +230,7 @@ void operator_client::rename(std::size_t which) {
 void operator_client::settle() {
   for (std::size_t i = 0; i < shows_.size(); ++i)
     if (shows_[i].defined) {
-      if (shows_[i].book->current().raffle)
+      if (shows_[i].book->current().has_raffle())
         draw(i);
       control(i, event_action::resume); // of a pause, and of a drain behind it
       control(i, event_action::resume);

@@ -41,6 +41,8 @@ public:
 
 private:
   void think();
+  /// As the node would that leads the event: a phase is too short to wait for `act`.
+  void draw_phases();
   /// From feature level 5: postponements and pauses that end within the run.
   void interrupt_sales();
   void postpone(std::size_t which);

@@ -1,21 +1,10 @@
 #include "sim/sales/check_items.hpp"
 
-#include "sim/sales/sale_definitions.hpp"
-
 #include "base/core/text/text_id.hpp"
 
 namespace sluice::simulation {
 
 using domain::hold_purpose;
-
-group_ids item_checker::most_groups(const entry_stamp& at, event_number event, const std::string& user) const {
-  group_ids groups;
-  for (const auto& group : simulated_buyer_groups())
-    if (asked_.showed(event, user, group.id) || asked_.showed(event, user, group.codes.front()) ||
-        model_.may_have_grant(at, event, user, group.id))
-      groups.push_back(group.id);
-  return groups;
-}
 
 void item_checker::end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired) {
   auto rules = acquired.empty() ? std::vector<naive_rules>{} : model_.rules(at, event);
@@ -114,7 +103,7 @@ void item_checker::check_default_types(const entry_stamp& at, event_number event
 
 void item_checker::check_rules(const entry_stamp& at, event_number event, const acquisition& a,
                                const naive_rules& rules) {
-  auto groups = most_groups(at, event, a.user);
+  auto groups = model_.most_groups(at, event, a.user);
   if (a.groups && !std::ranges::all_of(*a.groups, [&groups](const auto& id) { return is_admissible({id}, groups); }))
     return fail_at(run_, "rules", at, event, a.user + " is in a buyer group without its code or claim");
   auto has = beyond(model_.items_of_user(event, a.user), a.replaces);
@@ -156,7 +145,9 @@ void item_checker::compare(const entry_stamp& at, const domain::board_update& bo
 void item_checker::check_refusal(const entry_stamp& at, const entity_ref& to,
                                  const std::vector<domain::wanted_part>& wanted, const items& gave,
                                  const domain::refusal& r) {
-  if (!r.rule || r.rule->kind == domain::rule_kind::event || r.rule->kind == domain::rule_kind::stock)
+  run_.counts[deed::share_refused] += r.why == errc::reserved_for_group ? 1 : 0;
+  if (!r.rule || r.rule->kind == domain::rule_kind::event || r.rule->kind == domain::rule_kind::phase ||
+      r.rule->kind == domain::rule_kind::stock)
     return;
   ++run_.counts[deed::rule_refused];
   auto rules = model_.rules(at, to.event);

@@ -33,8 +33,6 @@ private:
   void check_rules(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
   void check_refusal(const entry_stamp& at, const entity_ref& to, const std::vector<domain::wanted_part>& wanted,
                      const items& gave, const domain::refusal& r);
-  /// Every group that the user's joins may have given.
-  group_ids most_groups(const entry_stamp& at, event_number event, const std::string& user) const;
 
   scene& run_;
   const history& asked_;

@@ -22,14 +22,21 @@ void message_checker::on(const entry_stamp&, event_number event, const domain::e
 void message_checker::on(const entry_stamp& at, event_number event, const domain::holder_messaged& f) {
   auto& s = sales_[event];
   ++run_.counts[deed::holder_messaged];
-  if (f.number == 0 || f.number > s.messages.size())
+  if (s.checked == s.messages.size())
     return fail_at(run_, "messages", at, event, f.user + " gets a message that nobody wrote");
-  auto& sent = s.messages[f.number - 1];
+  auto& sent = s.messages[s.checked];
   if (!sent.told.insert(f.reservation).second)
     return fail_at(run_, "messages", at, event, f.user + " gets a message twice");
   auto holder = s.holders.find(f.reservation);
   const auto& user = holder == s.holders.end() ? f.user : holder->second; // an erasure changes the one in the record
   std::erase_if(sent.owed, [&user](const auto& owed) { return owed.second == user; });
+}
+
+void message_checker::on(const entry_stamp& at, event_number event, const domain::areas_moved& f) {
+  ++run_.counts[deed::area_moved];
+  auto is_booked = [&f](const domain::area_move& move) { return std::ranges::count(f.booked, move.block) == 1; };
+  if (f.moves.empty() || !std::ranges::all_of(f.moves, is_booked))
+    fail_at(run_, "messages", at, event, f.user + " is told of other times for an area that they have not booked");
 }
 
 void message_checker::end_entry(const entry_stamp& at, event_number event) {

@@ -14,6 +14,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::event_changed& f);
   void on(const entry_stamp& at, event_number event, const domain::holder_messaged& f);
+  void on(const entry_stamp& at, event_number event, const domain::areas_moved& f);
   void end_entry(const entry_stamp& at, event_number event);
 
 private:
@@ -24,7 +25,7 @@ private:
 
   struct sale {
     std::map<reservation_id, std::string> holders;
-    std::deque<message> messages; // by number, from 1
+    std::deque<message> messages; // in the order in which they are sent
     std::size_t finished = 0;
     std::size_t checked = 0;
   };

@@ -72,6 +72,9 @@ void waiting_list_checker::on(const entry_stamp& at, event_number event, const d
       return fail(at, event, f.entry, "is the second of " + f.user + " on its list");
   ++run_.counts[deed::listed];
   l.entries.emplace(f.entry, entry{f.user, f.wish, f.state, at.index});
+  // It may have joined beside free places that are reserved for others.
+  l.entries.at(f.entry).was_skipped = std::ranges::any_of(
+      lines_.in_force(event, at.index), [](const auto* d) { return domain::has_reserved_places(*d); });
 }
 
 void waiting_list_checker::move(const entry_stamp& at, event_number event, entry& e,
@@ -181,6 +184,13 @@ bool waiting_list_checker::may_be_refused(event_number event, const entry& e, co
   for (auto& i : took)
     i.type = e.wish.ticket_type;
   auto groups = model_.least_groups(event, e.user);
+  std::size_t reserved = 0;
+  if (const auto* area = with_id(rules.definition().areas, p.area))
+    for (const auto& share : area->reserved)
+      if (share.applies_at(events_.at(event).wall) && !is_admissible(share.groups, groups))
+        reserved += share.places;
+  if (p.free.size() < reserved + e.wish.quantity)
+    return true;
   auto types = rules.types_for(category, groups);
   std::erase_if(types, [&e](const auto* t) { return !e.wish.ticket_type.empty() && t->id != e.wish.ticket_type; });
   auto all = merged(model_.items_of_user(event, e.user), took);
@@ -195,6 +205,7 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
   if (known == events_.end())
     return;
   auto& l = known->second;
+  l.wall = at.wall;
   if (at.log > l.next_step)
     l.attempted = 0;
   auto all = pools(event);
@@ -204,7 +215,7 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
   for (const auto& [number, why] : std::exchange(l.skipped, {})) {
     auto& e = l.entries.at(number);
     bool is_by_rule = why == errc::limit_per_user || why == errc::credits_exceeded || why == errc::time_clash ||
-                      why == errc::not_eligible || why == errc::ticket_type_sold_out;
+                      why == errc::not_eligible || why == errc::ticket_type_sold_out || why == errc::reserved_for_group;
     bool is_unfounded = is_by_rule && is_settled && model_.is_idle(at, event, e.user) && acquired.empty();
     bool has_pool = false;
     for (const auto& p : all)

@@ -66,6 +66,7 @@ private:
     std::uint64_t reserved = 0;                                 // by the event's own account, after the faults
     bool makes_offers = false;                                  // by the last board
     log_time last_entry{};
+    wall_time wall{};            // of the last entry
     std::uint64_t attempted = 0; // stock of the last step's attempts, which can count as reserved until the next step
     log_time next_step{};
     micros redefined_at = -1; // in virtual time: the new seats are published only after the whole batch of entries

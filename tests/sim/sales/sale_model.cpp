@@ -1,5 +1,7 @@
 #include "sim/sales/sale_model.hpp"
 
+#include "sim/sales/sale_definitions.hpp"
+
 #include "base/core/text/text_id.hpp"
 
 #include <utility>
@@ -249,11 +251,15 @@ group_ids sale_model::least_groups(event_number event, const std::string& user) 
   return groups;
 }
 
-bool sale_model::may_have_grant(const entry_stamp& at, event_number event, const std::string& user,
-                                const std::string& group) const {
-  const auto& b = buyer_of(event, user);
-  auto found = b.grants.find(group);
-  return found != b.grants.end() && found->second.value_or(at.index) == at.index;
+group_ids sale_model::most_groups(const entry_stamp& at, event_number event, const std::string& user) const {
+  const auto& grants = buyer_of(event, user).grants;
+  group_ids groups;
+  for (const auto& group : simulated_buyer_groups())
+    if (auto grant = grants.find(group.id); asked_.showed(event, user, group.id) ||
+                                            asked_.showed(event, user, group.codes.front()) ||
+                                            (grant != grants.end() && grant->second.value_or(at.index) == at.index))
+      groups.push_back(group.id);
+  return groups;
 }
 
 bool sale_model::was_in_party(event_number event, const std::string& user) const {

@@ -77,9 +77,8 @@ public:
   items items_of_hold(const hold_id& hold) const;
   /// The user is certainly in these; a later join with a live queue entry may have added more.
   group_ids least_groups(event_number event, const std::string& user) const;
-  /// Whether staff had granted it at any point of this entry.
-  bool may_have_grant(const entry_stamp& at, event_number event, const std::string& user,
-                      const std::string& group) const;
+  /// Every group that the user's joins may have given, or that staff had granted at any point of this entry.
+  group_ids most_groups(const entry_stamp& at, event_number event, const std::string& user) const;
   bool was_in_party(event_number event, const std::string& user) const;
 
 private:

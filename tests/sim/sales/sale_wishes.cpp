@@ -39,6 +39,8 @@ void sale_wishes::vary_join(domain::join& wish, const domain::event_definition& 
     wish.access_code = d.buyer_groups.front().codes.front();
   if (has / 3 % 2 == 0)
     wish.groups = {d.buyer_groups.back().id};
+  if (has / 6 % 2 == 0 && run_.level() >= domain::registration_level)
+    wish.claims = {{"name", wish.user}};
 }
 
 std::string sale_wishes::some_type(const domain::event_definition& d) {

@@ -24,6 +24,7 @@ void sales_checkers::on(const entry_stamp& at, event_number event, const domain:
         tell(messages, f);
         tell(changes, f);
         tell(rebookings, f);
+        tell(groups, f);
       },
       fact);
 }
@@ -39,6 +40,7 @@ void sales_checkers::end_entry(const entry_stamp& at, event_number event) {
   lists.end_entry(at, event, acquired);
   messages.end_entry(at, event);
   changes.end_entry(at, event, acquired);
+  groups.end_entry(at, event, acquired);
 }
 
 void sales_checkers::compare(const entry_stamp& at, const domain::board_update& board) {
@@ -79,12 +81,14 @@ void sales_checkers::answered_as(const entry_stamp& at, const entity_ref& to, co
   tell(lists);
   tell(tickets);
   tell(changes);
+  tell(groups);
 }
 
 void sales_checkers::answered(const entry_stamp& at, const entity_ref& to, const test::any_message& m,
                               const domain::reply& r) {
   if (!is_active() || run_.failed() || lines_.removed(to.event))
     return;
+  answered_as<domain::join, domain::refusal>(at, to, m, r);
   answered_as<domain::request_hold, domain::refusal>(at, to, m, r);
   answered_as<domain::exchange_items, domain::refusal>(at, to, m, r);
   answered_as<domain::ask_hold, domain::hold_reply>(at, to, m, r);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/sales/check_changes.hpp"
+#include "sim/sales/check_groups.hpp"
 #include "sim/sales/check_items.hpp"
 #include "sim/sales/check_messages.hpp"
 #include "sim/sales/check_rebookings.hpp"
@@ -19,10 +20,10 @@ class sales_checkers {
 public:
   sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock,
                  const money_checker& money)
-      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model}, purchases{run, asked, model,
-                                                                                             seating},
-        lists{run, asked, lines, stock, model, seating}, tickets{run}, messages{run}, changes{run, model, seating},
-        rebookings{run, asked, lines, model, money}, run_{run}, lines_{lines}, stock_{stock} {}
+      : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model},
+        purchases{run, asked, model, seating}, lists{run, asked, lines, stock, model, seating}, tickets{run},
+        messages{run}, changes{run, model, seating}, rebookings{run, asked, lines, model, money},
+        groups{run, asked, lines, stock, model}, run_{run}, lines_{lines}, stock_{stock} {}
 
   sale_model model;
   seating_checker seating;
@@ -32,6 +33,7 @@ public:
   message_checker messages;
   change_checker changes;
   rebooking_checker rebookings;
+  group_checker groups;
 
   bool is_active() const { return run_.settings.kind == scenario::sales; }
 

@@ -64,8 +64,10 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   follow_schedule(at, event, l);
   l.flags_before = l.flags;
   l.was_cancelled = l.cancelled_at.has_value();
-  l.opens_before = l.definition->sale_opens_at;
-  l.closes_before = l.definition->sale_closes_at;
+  l.phases_before = domain::phases_of(*l.definition);
+  l.phase_id_before = l.phase_id;
+  if (l.is_clearing)
+    fail(at, event, "queue entries outlast their phase", "phases");
   l.available = available(event);
 }
 

@@ -164,12 +164,16 @@ private:
     /// The sale opened or ended in the entry of a new definition. One that asks the blocks first takes effect after that, any
     /// other before; facts do not tell which it was, the next board does.
     bool may_be_cold = false;
-    bool is_warm = false;                                 // by the last warm-up of its definition
-    bool was_selling = false;                             // after the last entry
-    std::optional<wall_time> opens_before, closes_before; // as of the last entry
-    wall_time seen{};                                     // the last entry that addressed the event
-    std::uint32_t seen_level = 0;                         // of that entry
-    std::vector<ticket> tickets;                          // by number - 1
+    bool is_warm = false;                          // by the last warm-up of its definition
+    bool was_selling = false;                      // after the last entry
+    std::vector<domain::sale_phase> phases_before; // as of the last entry
+    std::string phase_id, phase_id_before;         // by the records
+    bool is_clearing = false;                      // entries of the phase before have yet to end
+    std::set<std::string> drawn_phases;
+    bool drops_raffle = false;    // this entry ended a phase that awaited its draw
+    wall_time seen{};             // the last entry that addressed the event
+    std::uint32_t seen_level = 0; // of that entry
+    std::vector<ticket> tickets;  // by number - 1
     std::map<std::string, ticket_number> latest;
     std::map<std::string, ticket_number> shares;  // who came in somebody's party
     std::map<std::string, log_index> party_ended; // of its members
@@ -252,6 +256,16 @@ private:
   static bool has_lanes(const line& l);
   static void begin_lane(line& l, std::uint32_t lane);
   void check_order(const entry_stamp& at, event_number event, line& l, ticket_number t);
+
+  // check_line_phases.cpp
+  /// The first that has not closed, or the last.
+  static domain::sale_phase due(const domain::event_definition& d, wall_time now);
+  /// Whether the queue does not yet belong to the phase that is due.
+  static bool is_changing(const line& l, wall_time now);
+  /// Whether the phase that has the queue has a raffle.
+  static bool has_raffle(const line& l);
+  void phase_began(const entry_stamp& at, event_number event, line& l, const std::string& id);
+  static void follow_clearing(const entry_stamp& at, line& l);
 
   // check_line_raffle.cpp
   void raffle_withdrawn(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);

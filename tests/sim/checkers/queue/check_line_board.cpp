@@ -32,6 +32,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
   if (std::exchange(l.may_be_cold, false) && board.phase == domain::event_phase::scheduled)
     l.was_selling = false;
   using domain::event_phase;
+  auto due_id = line_checker::due(*l.definition, at.wall).id;
   auto due = phase(board.event, l, at.wall);
   if (board.phase == event_phase::sold_out &&
       (due == event_phase::open || due == event_phase::queueing || due == event_phase::draining) &&
@@ -57,6 +58,8 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
            "gates let " + std::to_string(l.inside.size()) + " people pass, inside are " +
                std::to_string(inside.size()));
   }
+  if (board.phase_id != due_id)
+    fail(at, board.event, "the board says phase '" + board.phase_id + "', it is '" + due_id + "'", "phases");
   differs("waiting", board.waiting, board.phase == domain::event_phase::closed ? 0 : l.waiting);
   differs("active", board.active, l.active);
   differs("last ticket", board.last_ticket.value, l.tickets.size());

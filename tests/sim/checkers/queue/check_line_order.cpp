@@ -14,6 +14,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
   ++run_.counts[deed::joined];
   if (!asked_.joined(event, f.user))
     return fail(at, event, f.user + " joined without asking");
+  if (is_changing(*l, at.wall))
+    return fail(at, event, f.user + " joined between two phases", "phases");
   if (l->flags.draining)
     return fail(at, event, f.user + " joined while it drains");
   if (l->definition->admission.mode == domain::admission_mode::reject)

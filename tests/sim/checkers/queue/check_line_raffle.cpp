@@ -12,14 +12,15 @@ using domain::ticket_state;
 
 void line_checker::time_raffle(const entry_stamp& at, line& l) {
   using raffle = raffle_stage;
-  const auto& d = *l.definition;
-  bool has_opened = l.flags.opened || ((!d.sale_opens_at || at.wall >= *d.sale_opens_at) && !is_cold(l));
+  if (is_changing(l, at.wall))
+    return;
+  bool has_opened = l.flags.opened || (!due(*l.definition, at.wall).opens_after(at.wall) && !is_cold(l));
   if (!has_opened)
     l.raffle = l.raffle == raffle::drawn ? raffle::drawn : raffle::gathering;
-  else if (l.raffle == raffle::awaits_draw && !d.raffle)
+  else if (l.raffle == raffle::awaits_draw && !has_raffle(l))
     l.raffle = raffle::over;
   else if (l.raffle == raffle::gathering)
-    l.raffle = d.raffle && l.waiting > 0 ? raffle::awaits_draw : raffle::over;
+    l.raffle = has_raffle(l) && l.waiting > 0 ? raffle::awaits_draw : raffle::over;
 }
 
 /// Computed again: those who took part by the hash of seed and ticket, the others behind them as they came.
@@ -29,7 +30,10 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
     return;
   if (l->raffle != raffle_stage::awaits_draw)
     return fail(at, event, "lots were drawn, though the event has no raffle, or people can still enter it");
+  if (f.phase_id != l->phase_id)
+    return fail(at, event, "lots were drawn for another phase", "phases");
   ++run_.counts[deed::drawn];
+  run_.counts[deed::phase_drawn] += f.phase_id.empty() ? 0 : 1;
   std::vector<std::pair<std::string, ticket_number>> lots;
   for (std::uint32_t t = 1; t <= l->tickets.size(); ++t)
     if (l->at({t})->state == ticket_state::waiting)
@@ -62,7 +66,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
 
 void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, line& l,
                                     const domain::event_changed& f) {
-  bool is_known = f.what == "raffle_reopened" || (f.what == "raffle_removed" && !l.definition->raffle);
+  if (f.what == "raffle_removed" && std::exchange(l.drops_raffle, false))
+    return;
+  bool is_known = f.what == "raffle_reopened" || (f.what == "raffle_removed" && !has_raffle(l));
   if (!is_known || at.level < queue_rules_level || l.raffle == raffle_stage::drawn)
     return fail(at, event, "'" + f.what + "' does not fit the event's raffle");
   ++run_.counts[deed::raffle_withdrawn];
@@ -73,7 +79,7 @@ void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, l
 /// Once entry has closed, the operator can predict the result. So the feed must show a raffle that is not drawn then.
 void line_checker::check_raffle_record(const entry_stamp& at, event_number event, line& l) {
   bool is_withdrawn = l.raffle == raffle_stage::gathering || l.raffle == raffle_stage::over;
-  if (std::exchange(l.owes_raffle_record, false) && is_withdrawn && !l.removed)
+  if (((std::exchange(l.owes_raffle_record, false) && is_withdrawn) || l.drops_raffle) && !l.removed)
     fail(at, event, "the raffle was removed or reopened after its entry had closed, and no record says so");
 }
 

@@ -91,7 +91,8 @@ void line_checker::check_progress(const entry_stamp& at, event_number event, lin
   auto first = l.could_pass_since;
   if (first && !l.admissions.empty())
     first = std::max(*first, l.admissions.back());
-  if (l.closes_before && *l.closes_before <= at.wall)
+  auto has_ended = [&](const auto& p) { return p.id == l.phase_id_before && p.has_closed_by(at.wall); };
+  if (std::ranges::any_of(l.phases_before, has_ended))
     first.reset(); // the hour came meanwhile, which no fact tells
   auto enough =
       milliseconds{60'000 / l.rates.back().users_per_minute + 1 + 2 * a.batch_ms} + line_patience(run_, event);

@@ -23,6 +23,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     return capped(at, event, l, f);
   if (f.what.starts_with("raffle_"))
     return raffle_withdrawn(at, event, l, f);
+  if (f.what == "phase")
+    return phase_began(at, event, l, f.detail);
   if (f.what == "area_cancelled")
     return area_cancelled(at, event, l, f.detail);
   if (f.what == "area_cancellation_finished" || f.what == "release" || f.what == "withhold" ||
@@ -60,11 +62,14 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     const auto& before = *l.definition;
     if (d->warm_up == domain::warm_up_policy::require && is_selling(event, l, at.wall) != l.was_selling)
       l.may_be_cold = l.was_selling = true;
-    bool moves_opening = d->sale_opens_at != before.sale_opens_at;
-    if (moves_opening && d->sale_opens_at && at.wall < *d->sale_opens_at)
+    auto former = due(before, at.wall);
+    auto next = due(*d, at.wall);
+    bool moves_opening = next.opens_at != former.opens_at;
+    auto has_this_opening = [&next](const auto& p) { return p.id == next.id && p.opens_at == next.opens_at; };
+    if (next.opens_after(at.wall) && std::ranges::none_of(domain::phases_of(before), has_this_opening))
       back_to_schedule(at, l);
     if (at.level >= queue_rules_level) {
-      l.owes_rescheduled = moves_opening || d->starts_at != before.starts_at ||
+      l.owes_rescheduled = (moves_opening && next.id == former.id) || d->starts_at != before.starts_at ||
                            (at.level >= domain::announcements_level && d->venue != before.venue);
       l.owes_raffle_record = l.owes_raffle_record || l.raffle == raffle_stage::awaits_draw;
     }
@@ -94,8 +99,10 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
   if (!asked_.controlled(event, f.what))
     return fail(at, event, "'" + f.what + "', which nobody asked for");
   ++run_.counts[deed::controlled];
+  bool opens_later = due(*l.definition, at.wall).opens_after(at.wall);
+  bool has_phases = !l.definition->phases.empty();
   if (f.what == "open")
-    l.flags = {true, false, false, false};
+    l.flags = {l.flags.opened || !(has_phases && l.flags.closed && opens_later), false, false, false};
   else if (f.what == "pause")
     l.flags.paused = true;
   else if (f.what == "resume")
@@ -104,7 +111,7 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
     l.flags.draining = true;
   else if (f.what == "close") {
     l.flags.closed = true;
-    if (auto opens = l.definition->sale_opens_at; opens && at.wall < *opens)
+    if (opens_later && !has_phases)
       back_to_schedule(at, l);
   } else if (f.what == "cancelled") {
     if (std::exchange(l.cancelled_at, at.index))
@@ -157,26 +164,28 @@ bool line_checker::is_selling(event_number event, const line& l, wall_time now) 
 }
 
 bool line_checker::may_pass(const line& l, wall_time now) {
-  const auto& d = *l.definition;
-  bool closed = l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now);
-  bool scheduled = !l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at;
-  bool awaits_draw = d.raffle && l.raffle == raffle_stage::awaits_draw;
+  auto p = due(*l.definition, now);
+  bool closed = l.cancelled_at || l.flags.closed || p.has_closed_by(now);
+  bool scheduled = is_changing(l, now) || (!l.flags.opened && p.opens_after(now));
+  bool awaits_draw = p.raffle && l.raffle == raffle_stage::awaits_draw;
   return !closed && !scheduled && !l.flags.paused && !awaits_draw && !is_cold(l);
 }
 
 domain::event_phase line_checker::phase(event_number event, const line& l, wall_time now) const {
   using domain::event_phase;
-  const auto& d = *l.definition;
-  if (l.cancelled_at || l.flags.closed || (d.sale_closes_at && *d.sale_closes_at <= now))
+  auto p = due(*l.definition, now);
+  if (l.cancelled_at || l.flags.closed || p.has_closed_by(now))
     return event_phase::closed;
-  if (!l.flags.opened && d.sale_opens_at && now < *d.sale_opens_at)
-    return now < *d.sale_opens_at - std::chrono::seconds{d.pre_queue_seconds} ? event_phase::scheduled
-                                                                              : event_phase::prequeue;
+  if (is_changing(l, now))
+    return event_phase::scheduled;
+  if (!l.flags.opened && p.opens_after(now))
+    return now < *p.opens_at - std::chrono::seconds{p.pre_queue_seconds} ? event_phase::scheduled
+                                                                         : event_phase::prequeue;
   if (is_cold(l))
     return event_phase::scheduled;
   if (l.flags.paused)
     return event_phase::paused;
-  if (d.raffle && l.raffle == raffle_stage::awaits_draw)
+  if (p.raffle && l.raffle == raffle_stage::awaits_draw)
     return event_phase::prequeue;
   if (sold_out(event))
     return event_phase::sold_out;
@@ -206,15 +215,17 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
   if (before ? l.was_cancelled : l.cancelled_at.has_value())
     return false;
   const auto& flags = before ? l.flags_before : l.flags;
-  auto opens = before ? l.opens_before : l.definition->sale_opens_at;
-  auto closes = before ? l.closes_before : l.definition->sale_closes_at;
-  // Blocks hear of a closing hour from the event, hence when it is next addressed: `seen` is when it last was.
-  bool closed = flags.closed || (closes && *closes <= std::min(l.seen, now));
-  bool scheduled = !flags.opened && opens && std::max(l.seen, now) < *opens; // the same after wall time fell
-  bool awaits_draw = l.definition->raffle && (before ? l.awaited_draw : l.raffle == raffle_stage::awaits_draw);
-  if (flags.paused && l.seen_level < queue_rules_level)
-    awaits_draw = false; // at level 4, a pause lets admitted people buy before the draw
-  return !closed && !scheduled && !awaits_draw && !is_cold(l);
+  const auto& current = before ? l.phase_id_before : l.phase_id;
+  auto is_open = [&](const domain::sale_phase& p) {
+    // Blocks hear of a closing hour from the event, hence when it is next addressed: `seen` is when it last was.
+    bool closed = flags.closed || p.has_closed_by(std::min(l.seen, now));
+    bool scheduled = !flags.opened && p.opens_after(std::max(l.seen, now)); // the same after wall time fell
+    bool awaits_draw = p.raffle && (before ? l.awaited_draw : l.raffle == raffle_stage::awaits_draw);
+    if (flags.paused && l.seen_level < queue_rules_level)
+      awaits_draw = false; // at level 4, a pause lets admitted people buy before the draw
+    return p.id == current && !closed && !scheduled && !awaits_draw && !is_cold(l);
+  };
+  return std::ranges::any_of(before ? l.phases_before : domain::phases_of(*l.definition), is_open);
 }
 
 } // namespace sluice::simulation

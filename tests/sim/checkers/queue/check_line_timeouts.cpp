@@ -12,8 +12,7 @@ using domain::ticket_state;
 bool line_checker::is_postponed(event_number event, const line& l, wall_time now) const {
   using enum domain::event_phase;
   auto p = phase(event, l, now);
-  return p == scheduled || p == prequeue ||
-         (p == paused && l.definition->raffle && l.raffle == raffle_stage::awaits_draw);
+  return p == scheduled || p == prequeue || (p == paused && has_raffle(l) && l.raffle == raffle_stage::awaits_draw);
 }
 
 void line_checker::follow_suspensions(const entry_stamp& at, event_number event, line& l) {
@@ -189,7 +188,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   if (f.state == ticket_state::left &&
       !asked_with(*l, f.ticket, [&](auto t) { return asked_.left(event, t, k->user); }))
     return fail(at, event, name + " left without asking");
-  if (f.state == ticket_state::expired)
+  if (f.state == ticket_state::expired && l->is_clearing)
+    ++run_.counts[deed::ended_with_phase];
+  else if (f.state == ticket_state::expired)
     check_expiry(at, event, *l, f.ticket);
   if (f.state == ticket_state::completed) {
     ++l->completed_total;
@@ -213,6 +214,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   k->state = f.state;
   k->since = at.log;
   l->visit_changed[k->user] = at.index;
+  follow_clearing(at, *l);
 }
 
 void line_checker::at_the_end(const std::function<std::optional<log_time>(event_number)>& now_of) {
