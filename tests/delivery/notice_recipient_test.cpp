@@ -1,6 +1,6 @@
 // Which notices ask for a buyer's address, and how much mail an address gets.
 #include "services/delivery/delivery_policy.hpp"
-#include "services/delivery/notice_recipient.hpp"
+#include "services/delivery/notices/notice_recipient.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -98,6 +98,26 @@ TEST_CASE("mail: one mailbox gets 20 free mails a day, however its address is sp
   CHECK_FALSE(budget.take(start + 24h, "ann@example.org", notice_cause::buyer, "newer"));
 }
 
+TEST_CASE("mail: offers have a limit of their own, and none for a user who is vouched for", "[delivery]") {
+  mail_budget budget;
+  std::uint32_t records = 0;
+  auto mails_of = [&](notice_cause cause, bool is_vouched, bool is_muted) {
+    int sent = 0;
+    for (int i = 0; i < 30; ++i) {
+      auto line = line_for("ann", is_vouched);
+      line.id.index = ++records;
+      line.for_customer->cause = cause;
+      auto addressed = address_notice(line, true, domain::contact_reply{{"ann@example.org", is_muted}}, budget, {});
+      sent += std::holds_alternative<delivery::feed_line>(addressed) ? 1 : 0;
+    }
+    return sent;
+  };
+  CHECK(mails_of(notice_cause::offer, true, true) == 30);
+  CHECK(mails_of(notice_cause::buyer, true, false) == 20);
+  CHECK(mails_of(notice_cause::offer, false, true) == 0);
+  CHECK(mails_of(notice_cause::offer, false, false) == 20);
+}
+
 TEST_CASE("notices: only those about a booking or an offer ask for an address, and have a link", "[delivery]") {
   domain::reservation_moved booked{{}, {}, "<ann>", domain::reservation_state::confirmed, 2, 0, {}, "EUR", lab()};
   CHECK(told(booked).asks_contact);
@@ -118,6 +138,7 @@ TEST_CASE("notices: only those about a booking or an offer ask for an address, a
   entry.state = domain::waiting_state::offered;
   entry.parts = lab();
   CHECK(told(entry).asks_contact);
+  CHECK(told(entry).cause == notice_cause::offer);
   CHECK_THAT(told(entry).text, Contains("Accept before") && Contains("https://t.example/#/waiting/term"));
   CHECK_THAT(told(domain::items_exchanged{reservation_id{}, {}, "ann", {}, {}, lab()}).text,
              Contains("exchanged") && Contains("lab × 2") && Contains("LINK"));

@@ -5,7 +5,7 @@
 #include "formats/event_file/event_file.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/viewer_redaction.hpp"
-#include "services/delivery/notice.hpp"
+#include "services/delivery/notices/notice.hpp"
 
 #include <catch2/catch.hpp>
 

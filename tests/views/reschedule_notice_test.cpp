@@ -1,4 +1,4 @@
-#include "services/delivery/notice.hpp"
+#include "services/delivery/notices/notice.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -7,6 +7,7 @@
 #include "formats/tickets/ticket_codes.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "services/delivery/feed_text.hpp"
+#include "services/delivery/notices/notice_items.hpp"
 
 #include <algorithm>
 
@@ -23,6 +24,13 @@ bool is_of_an_event(const feed::found_fact& f) {
 bool is_internal(const domain::fact& f) {
   return std::holds_alternative<domain::contact_noted>(f) || std::holds_alternative<domain::users_erased>(f) ||
          std::holds_alternative<domain::selection_saved>(f);
+}
+
+/// Whether the plan can be the one that the record was written under, or a later one.
+bool has_reached(const views::plan_view& plan, const domain::fact& f) {
+  const auto* moved = std::get_if<domain::areas_moved>(&f);
+  return views::can_name(plan, f) &&
+         (moved == nullptr || standing_moves(*moved, plan.placed()).size() == moved->moves.size());
 }
 
 /// Sets the fields by which a webhook orders records and drops outdated notices.
@@ -82,7 +90,7 @@ const feed_lines::event_names& feed_lines::names_of(event_number event) {
 bool feed_lines::is_early(const feed::found_fact& f, const event_names& names,
                           const std::optional<domain::fact>& what) const {
   constexpr std::chrono::seconds spreads_within{5};
-  bool lacks_names = names.plan ? what && !views::can_name(*names.plan, *what) : names.id.empty();
+  bool lacks_names = names.plan ? what && !has_reached(*names.plan, *what) : names.id.empty();
   return is_of_an_event(f) && (names.is_listed || (lacks_names && std::chrono::abs(now_ - f.at) < spreads_within));
 }
 

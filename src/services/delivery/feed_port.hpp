@@ -3,7 +3,7 @@
 
 #include "base/core/result.hpp"
 #include "platform/feed/merge.hpp"
-#include "services/delivery/notice.hpp"
+#include "services/delivery/notices/notice.hpp"
 
 #include <functional>
 #include <memory>

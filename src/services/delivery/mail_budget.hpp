@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/core/time/time.hpp"
-#include "services/delivery/notice.hpp"
+#include "services/delivery/notices/notice.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -19,7 +19,9 @@ public:
   static constexpr std::size_t mails_remembered = 200'000;
 
   /// For one mailbox in any `period`. Separate, so that a flood of free bookings cannot keep out a paid one's mail.
-  static constexpr std::size_t limit_of(notice_cause cause) { return cause == notice_cause::buyer ? 20 : 100; }
+  static constexpr std::size_t limit_of(notice_cause cause) {
+    return cause == notice_cause::buyer || cause == notice_cause::offer ? 20 : 100;
+  }
 
   /// Whether the mail for this feed record may go out. A retry is not counted again.
   bool take(host_time now, std::string_view address, notice_cause cause, std::string_view record);

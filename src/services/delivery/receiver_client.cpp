@@ -8,7 +8,7 @@
 #include "platform/version/version.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/mail_message.hpp"
-#include "services/delivery/notice_mail.hpp"
+#include "services/delivery/notices/notice_mail.hpp"
 #include "services/delivery/webhook.hpp"
 
 #include <algorithm>

@@ -9,8 +9,8 @@
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "services/delivery/feed_text.hpp"
-#include "services/delivery/notice_mail.hpp"
-#include "services/delivery/notice_recipient.hpp"
+#include "services/delivery/notices/notice_mail.hpp"
+#include "services/delivery/notices/notice_recipient.hpp"
 #include "services/delivery/receiver_client.hpp"
 #include "services/delivery/webhook_sender.hpp"
 

@@ -1,5 +1,6 @@
 #include "api/http/public/plain_page.hpp"
 
+#include "api/http/public/plain_words.hpp"
 #include "base/core/text/markup.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
@@ -22,28 +23,8 @@ plain_page::plain_page(const call_ptr& c) : call_{c} {
 }
 
 std::string_view plain_page::say(std::string_view english, std::string_view korean) const {
-  constexpr std::string_view at_a_site[][3] = {
-      {"Positions are drawn when the sale opens.", "Positions are drawn when entry begins.",
-       "순서는 입장이 시작되면 추첨으로 정합니다."},
-      {"The sale is paused. You keep your position.", "Entry is paused. You keep your position.",
-       "입장이 잠시 멈췄습니다. 내 순서는 유지됩니다."},
-      {"The opening is delayed. You keep your position.", "Entry is delayed. You keep your position.",
-       "입장 시작이 늦어지고 있습니다. 내 순서는 유지됩니다."},
-      {"People are let in when the sale opens.", "People are let in when entry begins.",
-       "입장이 시작되면 차례대로 들어갑니다."},
-      {"The sale opens", "Entry begins", "입장 시작"},
-      {"Your turn is kept until the sale opens. This page refreshes itself.",
-       "Your turn is kept until entry begins. This page refreshes itself.",
-       "입장이 시작될 때까지 내 차례가 유지됩니다. 이 화면은 자동으로 새로 고쳐집니다."},
-      {"The sale is postponed", "Entry is postponed", "입장이 연기되었습니다"},
-      {"Nobody can join yet: the sale opens later.", "Nobody can join yet: entry begins later.",
-       "아직 줄을 설 수 없습니다. 입장은 나중에 시작됩니다."},
-      {"The sale has ended, or takes nobody new.", "Nobody else is let in at the moment.",
-       "지금은 더 이상 입장할 수 없습니다."}};
-  if (call_->plan && !call_->plan->definition().sells())
-    for (const auto& words : at_a_site)
-      if (words[0] == english)
-        return words[is_korean_ ? 2 : 1];
+  if (const auto* other = call_->plan ? rewording_for(call_->plan->definition(), english) : nullptr)
+    return is_korean_ ? other->korean : other->english;
   return is_korean_ ? korean : english;
 }
 

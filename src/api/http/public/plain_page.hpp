@@ -16,7 +16,7 @@ class plain_page {
 public:
   explicit plain_page(const call_ptr& c);
 
-  /// A queue that only protects a site gets other words for the sentences that speak of a sale.
+  /// Some events get other words for the sentences that speak of a sale: see `rewording_for`.
   std::string_view say(std::string_view english, std::string_view korean) const;
 
   std::string time(wall_time t, const std::string& time_zone) const;

@@ -8,6 +8,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -267,11 +268,41 @@ std::string_view reason_for(const plain_page& page, errc why) {
                     "아직 줄을 설 수 없습니다. 판매는 나중에 시작됩니다.");
   case errc::event_closed:
     return page.say("The sale has ended, or takes nobody new.", "판매가 끝났거나 더 이상 줄을 설 수 없습니다.");
+  case errc::not_eligible:
+    return page.say("None of the remaining phases of the sale is open to you.",
+                    "남은 판매 기간 중에는 참여할 수 있는 기간이 없습니다.");
   case errc::sold_out:
     return page.say("Everything is sold.", "매진되었습니다.");
   default:
     return page.say("Try again in a moment.", "잠시 후 다시 시도해 주세요.");
   }
+}
+
+void tell_of_own_phase(bridge& b, const call_ptr& c, const domain::sale_phase& phase) {
+  plain_page page{c};
+  const auto& zone = c->plan->definition().time_zone;
+  page.paragraph(page.say("Your phase has not begun yet.", "아직 내가 참여할 수 있는 기간이 아닙니다."));
+  page.add("<dl class=\"facts\">")
+      .fact(page.say("Your phase", "내 참여 기간"), phase.name.empty() ? phase.id : phase.name);
+  if (phase.opens_at && phase.pre_queue_seconds > 0)
+    page.fact(page.say("The line opens", "줄 서기 시작"), page.time(*phase.queue_opens_at(), zone));
+  if (phase.opens_at)
+    page.fact(page.say("The sale opens", "판매 시작"), page.time(*phase.opens_at, zone));
+  page.add("</dl>");
+  offer_to_join(page, c, page.say("Try again", "다시 시도"));
+  page.answer(b, page.say("You cannot join yet", "아직 줄을 설 수 없습니다"));
+}
+
+void tell_of_refusal(bridge& b, const call_ptr& c, const domain::refusal& refused) {
+  if (refused.rule && refused.rule->kind == domain::rule_kind::phase)
+    if (const auto* phase = domain::find_by_id(c->plan->definition().phases, refused.rule->id))
+      return tell_of_own_phase(b, c, *phase);
+  plain_page page{c};
+  page.paragraph(reason_for(page, refused.why));
+  if (refused.why == errc::not_eligible)
+    return page.answer(b, page.say("You cannot join", "줄을 설 수 없습니다"));
+  offer_to_join(page, c, page.say("Try again", "다시 시도"));
+  page.answer(b, page.say("Nobody can join just now", "지금은 줄을 설 수 없습니다"), 30);
 }
 
 std::optional<errc> why_nobody_joins(const views::serving_board& board) {
@@ -358,10 +389,7 @@ void join_line(bridge& b, const call_ptr& c) {
   propose_join(b, c, j, [&b, c, j](const domain::reply& reply, log_index) {
     if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
       return go_to_line(b, c, queue_token(b, c, j, ticket->ticket));
-    plain_page page{c};
-    page.paragraph(reason_for(page, std::get<domain::refusal>(reply).why));
-    offer_to_join(page, c, page.say("Try again", "다시 시도"));
-    page.answer(b, page.say("Nobody can join just now", "지금은 줄을 설 수 없습니다"), 30);
+    tell_of_refusal(b, c, std::get<domain::refusal>(reply));
   });
 }
 

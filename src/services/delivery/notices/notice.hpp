@@ -14,7 +14,7 @@
 namespace sluice::delivery {
 
 /// Who can cause a notice, and at what cost. Each cause has its own limit of mails to one address.
-enum class notice_cause : std::uint8_t { buyer, payment, organiser };
+enum class notice_cause : std::uint8_t { buyer, payment, organiser, offer };
 
 struct notice {
   std::string user;

@@ -1,4 +1,4 @@
-#include "services/delivery/notice_mail.hpp"
+#include "services/delivery/notices/notice_mail.hpp"
 
 #include "base/core/text/markup.hpp"
 #include "domain/billing/booking_number.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "services/delivery/mail_message.hpp"
-#include "services/delivery/notice.hpp"
+#include "services/delivery/notices/notice.hpp"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "services/delivery/notice_recipient.hpp"
+#include "services/delivery/notices/notice_recipient.hpp"
 
 #include "base/json/document.hpp"
 #include "services/delivery/delivery_policy.hpp"
@@ -15,7 +15,7 @@ std::string_view why_not_mailed(const domain::buyer_contact& contact, const feed
   const auto& n = *line.for_customer;
   if (!is_mail_address(contact.email))
     return "the buyer gave no e-mail address";
-  if (n.is_vouched && n.user == contact.email)
+  if (n.is_vouched && (n.user == contact.email || n.cause == notice_cause::offer))
     return {};
   if (contact.muted)
     return "the buyer's client had asked for too many mails";

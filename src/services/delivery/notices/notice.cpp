@@ -1,0 +1,217 @@
+#include "services/delivery/notices/notice.hpp"
+
+#include "base/json/times.hpp"
+#include "domain/billing/booking_number.hpp"
+#include "domain/billing/tax_statement.hpp"
+#include "domain/money.hpp"
+#include "domain/payment/refund_messages.hpp"
+#include "formats/tickets/document_words.hpp"
+#include "services/delivery/notices/notice_content.hpp"
+#include "services/delivery/notices/notice_items.hpp"
+
+#include <algorithm>
+
+namespace sluice::delivery {
+
+namespace {
+
+/// A refund for a cancelled area has the same source as one for a cancelled event.
+bool are_cancelled_areas(std::span<const domain::priced_part> parts, const domain::placed_event& event) {
+  return !parts.empty() && std::ranges::all_of(parts, [&](const domain::priced_part& part) {
+    const auto* area = part.area ? area_at(event, part.block) : nullptr;
+    return area != nullptr && area->cancelled;
+  });
+}
+
+std::string link_of(const notice_content& told, const domain::event_definition& d, const notice_links& links) {
+  if (links.public_url.empty())
+    return {};
+  if (told.phrase == &notice_wording::offered)
+    return links.public_url + "/#/waiting/" + d.id;
+  bool has_links = d.tickets || d.contact != domain::contact_policy::off || told.is_from_box_office;
+  return has_links && told.reservation != nullptr && told.is_booked
+             ? links.booking(*told.reservation, told.link_generation)
+             : std::string{};
+}
+
+/// The fee and the taxes in a payment, each with its label.
+std::vector<std::pair<std::string, std::int64_t>>
+included_amounts(const notice_content& told, const tickets::document_words& words, std::string_view fee) {
+  auto label = [&words](const std::string& name) { return words("Including " + name, "포함된 " + name); };
+  auto payment = domain::statement_of({told.parts.begin(), told.parts.end()}, told.amount, {}).payment;
+  std::vector<std::pair<std::string, std::int64_t>> amounts;
+  if (payment.fees() > 0)
+    amounts.emplace_back(label(words.definition().fee.name.empty() ? std::string{fee} : words.fee_name()),
+                         payment.fees());
+  for (const auto& [rate, tax] : payment.taxes)
+    if (rate > 0)
+      amounts.emplace_back(label(words.tax_name() + " " + domain::tax_rate_text(rate) + " %"), tax);
+  return amounts;
+}
+
+void add_language(notice& to, const notice_content& told, const domain::placed_event& event, const std::string& link,
+                  const notice_wording& words) {
+  const auto& d = event.definition;
+  const auto& phrase = words.*told.phrase;
+  if (told.message == nullptr) {
+    to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
+    to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
+  } else if (to.subject.empty()) { // the operator's words, once
+    to.subject = told.message->subject;
+    to.text = told.message->text;
+  } else {
+    to.text.pop_back();
+  }
+  if (const auto* moved = told.moved) {
+    to.text.append(" ").append(moved->reservation ? words.booking_stays : words.place_stays);
+    if (moved->is_readmitted || moved->is_checked_in)
+      to.text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
+  }
+  if (told.is_reissue)
+    to.text.append(" ").append(words.reissued);
+  if (told.is_refunded_by_hand)
+    to.text.append(" ").append(words.refunded_by_hand.text);
+  auto moves = told.new_times != nullptr ? describe_moves(*told.new_times, event, words) : move_texts{};
+  if (!moves.clashes.empty())
+    to.text.append(" ").append(words.clash_advice);
+  to.text.append("\n\n");
+  auto line = [&](std::string_view label, const std::string& value) {
+    if (!value.empty())
+      to.text.append(label).append(": ").append(value).append("\n");
+  };
+  auto list = [&](std::string_view label, std::span<const domain::priced_part> parts) {
+    auto texts = item_texts(parts, event, words);
+    if (d.wording == domain::wording_style::courses && texts.size() > 1)
+      to.text.append(label).append(":\n- ").append(tickets::joined_texts(texts, "\n- ")).append("\n");
+    else
+      line(label, tickets::joined_texts(texts, "; "));
+  };
+  bool has_area = std::ranges::any_of(told.parts, &domain::priced_part::area); // a course or a product is no seat
+  auto when = [&](wall_time t) { return json::local_digits(t, d.time_zone); };
+  line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
+  if (const auto* moved = told.moved) {
+    const auto& change = moved->change;
+    line(words.begins, when(change.starts_at));
+    line(words.previous_start, change.start_moved() ? when(change.starts_before) : "");
+    line(words.previous_venue, change.venue_before);
+    line(words.sale_opens, moved->ticket && change.opens_at ? when(*change.opens_at) : "");
+    line(words.booking, moved->reservation ? domain::booking_number_of(*moved->reservation) : "");
+    return line(d.tickets ? words.tickets_link : words.booking_link, link);
+  }
+  if (told.new_times != nullptr) {
+    for (const auto& area : moves.areas) {
+      to.text.append("\n").append(area.name).append("\n");
+      line(words.new_times, area.times);
+      line(words.previous_times, area.times_before);
+    }
+    to.text.append("\n");
+    for (const auto& clash : moves.clashes)
+      line(words.clash, clash);
+    return line(d.tickets ? words.tickets_link : words.booking_link, link);
+  }
+  if (told.phrase == &notice_wording::offered) {
+    line(words.begins, when(d.starts_at));
+    list(has_area ? words.items : words.seats, told.parts);
+    line(words.accept_before, when(told.claim_before));
+    return line(words.offer_link, link);
+  }
+  if (told.reservation == nullptr)
+    return line(words.enter_before, when(told.claim_before));
+  auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
+  line(words.begins, when(d.starts_at));
+  auto cancelled = has_area ? words.cancelled_items : words.cancelled_seats;
+  if (told.exchange != nullptr && !words.took.empty()) { // a student's other courses may be in other bookings
+    list(words.took, told.exchange->took);
+    list(words.gave, told.exchange->gave);
+  } else {
+    list(told.is_refund ? cancelled : has_area ? words.items : words.seats, told.parts);
+  }
+  if (told.amount > 0)
+    line(told.is_refund ? words.refund : words.amount, tickets::money_text(told.amount, currency));
+  if (told.phrase == &notice_wording::confirmed && told.amount > 0)
+    for (const auto& [label, amount] : included_amounts(told, {event, words.language}, words.fee))
+      line(label, tickets::money_text(amount, currency));
+  line(words.booking, domain::booking_number_of(*told.reservation));
+  line(d.tickets ? words.tickets_link : words.booking_link, link);
+}
+
+/// No bank has the money of a box office booking, so its refunds are told without one.
+void word_refund_by_hand(notice_content& told) {
+  using words = notice_wording;
+  for (auto [usual, without_money] : {std::pair{&words::refunded, &words::cancelled},
+                                      {&words::seats_refunded, &words::seats_cancelled},
+                                      {&words::event_refunded, &words::event_cancelled},
+                                      {&words::area_refunded, &words::area_cancelled}})
+    if (told.phrase == usual) {
+      told.phrase = without_money;
+      told.is_refunded_by_hand = true;
+    }
+  if (told.phrase == &words::rebooked)
+    told.is_refunded_by_hand = told.amount > 0;
+  if (told.phrase == &words::amount_refunded)
+    told.phrase = &words::refunded_by_hand;
+}
+
+} // namespace
+
+std::string signature_of(const tickets::document_words& words) {
+  const auto& d = words.definition();
+  std::vector lines{d.organiser.name, words.contact()};
+  lines.insert(lines.end(), d.seller.legal.begin(), d.seller.legal.end());
+  if (!d.seller.terms.empty())
+    lines.push_back(words("Terms", "이용약관") + ": " + d.seller.terms);
+  if (!d.seller.privacy.empty())
+    lines.push_back(words("Privacy", "개인정보 처리방침") + ": " + d.seller.privacy);
+  auto text = tickets::joined_texts(lines, "\n");
+  return text.empty() ? text : "\n" + text + "\n";
+}
+
+bool has_notice(const domain::fact& f) {
+  return addressed_content_of(f).phrase != nullptr;
+}
+
+std::string parts_text(std::span<const domain::priced_part> parts, const domain::placed_event& event) {
+  const auto& d = event.definition;
+  const auto& words =
+      d.notices == domain::notice_languages::korean ? korean_wording(d.wording) : english_wording(d.wording);
+  return tickets::joined_texts(item_texts(parts, event, words), "; ");
+}
+
+std::optional<notice> notice_of(const domain::fact& f, const domain::placed_event& event, const notice_links& links) {
+  const auto& d = event.definition;
+  if (d.notices == domain::notice_languages::off)
+    return std::nullopt;
+  auto told = addressed_content_of(f);
+  if (told.phrase == nullptr || (told.new_times != nullptr && standing_moves(*told.new_times, event).empty()))
+    return std::nullopt;
+  bool is_cancelled = told.phrase == &notice_wording::event_cancelled || told.phrase == &notice_wording::event_refunded;
+  if (is_cancelled && (!std::get<domain::refund_moved>(f).cancels || are_cancelled_areas(told.parts, event)))
+    told.phrase = told.amount > 0 ? &notice_wording::area_refunded : &notice_wording::area_cancelled;
+  if (told.is_from_box_office)
+    word_refund_by_hand(told);
+  auto link = link_of(told, d, links);
+  notice made;
+  made.cause = told.cause;
+  if (told.reservation != nullptr)
+    made.reservation = *told.reservation;
+  // An operator can give a booking an address even if the checkout asks for none.
+  made.asks_contact = told.phrase == &notice_wording::resent || told.is_from_box_office ||
+                      (told.reservation != nullptr &&
+                       (told.moved != nullptr || told.message != nullptr || told.new_times != nullptr)) ||
+                      (d.contact != domain::contact_policy::off &&
+                       (told.phrase == &notice_wording::offered || (told.reservation != nullptr && told.is_booked)));
+  made.has_tickets = told.has_tickets && d.tickets;
+  if (told.amount > 0 || told.phrase == &notice_wording::resent)
+    made.receipt = domain::has_billing_settings(d) ? told.receipt : std::nullopt;
+  made.user = told.user;
+  made.is_vouched = d.has_verified_users();
+  if (d.notices != domain::notice_languages::english)
+    add_language(made, told, event, link, korean_wording(d.wording));
+  if (d.notices != domain::notice_languages::korean)
+    add_language(made, told, event, link, english_wording(d.wording));
+  made.subject += ": " + d.name;
+  made.text += signature_of({event, d.notices});
+  return made;
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,151 @@
+#include "services/delivery/notices/notice_content.hpp"
+
+#include "domain/payment/refund_messages.hpp"
+
+namespace sluice::delivery {
+
+namespace {
+
+notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
+  if (source != domain::refund_source::buyer)
+    return notice_cause::organiser;
+  return amount > 0 ? notice_cause::payment : notice_cause::buyer;
+}
+
+notice_content content_of(const domain::user_called& f) {
+  return {&notice_wording::called, f.user, nullptr, f.claim_before};
+}
+
+notice_content content_of(const domain::reservation_moved& f) {
+  using state = domain::reservation_state;
+  notice_content told{nullptr, f.user, &f.reservation, {}, f.parts, f.amount, f.currency};
+  told.is_from_box_office = f.box_office.has_value();
+  if (f.state == state::confirmed) {
+    told.phrase = &notice_wording::confirmed;
+    told.has_tickets = true;
+    told.receipt = 0;
+    told.cause = f.box_office ? notice_cause::organiser : f.amount > 0 ? notice_cause::payment : notice_cause::buyer;
+  } else if (f.state == state::failed) {
+    told.is_booked = false;
+    told.phrase = f.reason == "PAYMENT_TIMED_OUT"   ? &notice_wording::timed_out
+                  : f.reason == "PAYMENT_ABANDONED" ? &notice_wording::abandoned
+                  : f.reason == "EVENT_CANCELLED"   ? &notice_wording::event_unbooked
+                                                    : &notice_wording::failed;
+  } else if (f.state == state::refunded || f.state == state::cancelled) {
+    const auto& refund = f.refund;
+    // This refund's first record had the notice, unless an operator has paid it in another way.
+    if (refund && (refund->payout ||
+                   (refund->source == domain::refund_source::event && refund->state != domain::refund_state::resolved)))
+      return {};
+    told.amount = refund ? refund->amount : f.amount;
+    told.receipt = refund ? std::optional{refund->number} : std::nullopt;
+    told.cause = cause_of(refund ? refund->source : domain::refund_source::buyer, told.amount);
+    told.phrase = refund && refund->rebooked_to ? &notice_wording::rebooked
+                  : told.amount > 0             ? &notice_wording::refunded
+                                                : &notice_wording::cancelled;
+  }
+  return told;
+}
+
+/// The refund of a whole cancellation is told with the reservation's last state, except when the event is cancelled or the
+/// money waits at the box office.
+notice_content content_of(const domain::refund_moved& f) {
+  const auto& r = f.refund;
+  notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
+  told.cause = cause_of(r.source, r.amount);
+  told.is_from_box_office = f.is_by_hand;
+  told.receipt = r.state == domain::refund_state::payout_due ? std::nullopt : std::optional{r.number};
+  if (f.is_new && r.source == domain::refund_source::event && !r.parts.empty()) {
+    told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
+    told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;
+  } else if (r.state == domain::refund_state::failed && f.before != r.state) {
+    told.phrase = f.cancels ? &notice_wording::cancelled_unrefunded : &notice_wording::refund_failed;
+  } else if (!f.before && r.state == domain::refund_state::payout_due && f.cancels && !r.parts.empty()) {
+    told.phrase = r.rebooked_to ? &notice_wording::rebooked : &notice_wording::refunded;
+  } else if (!f.before && !f.cancels && r.rebooked_to) {
+    told.phrase = &notice_wording::rebooked;
+  } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event || // a retry
+                           r.state == domain::refund_state::payout_due)) {
+    told.phrase = r.parts.empty() ? &notice_wording::amount_refunded
+                  : r.amount > 0  ? &notice_wording::seats_refunded
+                                  : &notice_wording::seats_cancelled;
+  }
+  return told;
+}
+
+notice_content content_of(const domain::user_rescheduled& f) {
+  const auto& c = f.change;
+  notice_content told{&notice_wording::rescheduled, f.user};
+  told.moved = &f;
+  told.reservation = f.reservation ? &*f.reservation : nullptr;
+  told.has_tickets = f.reservation.has_value();
+  if (c.start_moved())
+    told.phrase = c.starts_at > c.starts_before ? &notice_wording::postponed : &notice_wording::brought_forward;
+  else if (c.venue_moved())
+    told.phrase = &notice_wording::relocated;
+  else if (c.opening_moved() && f.ticket)
+    told.phrase = c.opens_at > c.opens_before ? &notice_wording::sale_postponed : &notice_wording::sale_rescheduled;
+  return told;
+}
+
+notice_content content_of(const domain::tickets_requested& f) {
+  notice_content told{&notice_wording::resent, f.user, &f.reservation, {}, f.parts};
+  told.cause = f.by.empty() ? notice_cause::buyer : notice_cause::organiser;
+  told.has_tickets = true;
+  told.receipt = 0;
+  told.is_reissue = f.is_reissue;
+  return told;
+}
+
+notice_content content_of(const domain::holder_messaged& f) {
+  notice_content told{&notice_wording::message, f.user, &f.reservation};
+  told.message = &f;
+  return told;
+}
+
+notice_content content_of(const domain::areas_moved& f) {
+  notice_content told{&notice_wording::areas_moved, f.user, &f.reservation};
+  told.new_times = &f;
+  return told;
+}
+
+notice_content content_of(const domain::items_exchanged& f) {
+  if (!f.reservation)
+    return {};
+  notice_content told{&notice_wording::exchanged, f.user, &*f.reservation, {}, f.parts};
+  told.cause = cause_of(f.source, 0);
+  told.exchange = &f;
+  told.has_tickets = true;
+  return told;
+}
+
+notice_content content_of(const domain::waiting_entry_moved& f) {
+  if (f.state != domain::waiting_state::offered || f.skipped_for != errc::ok)
+    return {};
+  notice_content told{&notice_wording::offered, f.user, nullptr, f.expires, f.parts};
+  told.cause = notice_cause::offer;
+  return told;
+}
+
+template <class Fact>
+notice_content content_of(const Fact&) {
+  return {};
+}
+
+} // namespace
+
+notice_content addressed_content_of(const domain::fact& f) {
+  auto told = std::visit(
+      [](const auto& m) {
+        auto content = content_of(m);
+        if constexpr (requires { m.link_generation; })
+          content.link_generation = m.link_generation;
+        return content;
+      },
+      f);
+  // An operator can send a restored booking to an address without assigning it.
+  bool has_no_buyer = domain::is_restored_owner(told.user) && told.phrase != &notice_wording::resent;
+  return told.user.empty() || has_no_buyer ? notice_content{} : told;
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,36 @@
+// Decides which notice a feed record has, and with which details.
+#pragma once
+
+#include "services/delivery/notices/notice.hpp"
+#include "services/delivery/notices/notice_wording.hpp"
+
+namespace sluice::delivery {
+
+/// What a record tells a buyer, in no language yet. Points into the record.
+struct notice_content {
+  notice_phrase notice_wording::*phrase = nullptr; // null: nothing
+  std::string_view user = {};
+  const reservation_id* reservation = nullptr; // null: a turn or an offer has come, or `moved` is set
+  wall_time claim_before{};
+  std::span<const domain::priced_part> parts = {};
+  std::int64_t amount = 0;
+  std::string_view currency = {};
+  bool is_refund = false;
+  const domain::user_rescheduled* moved = nullptr;
+  bool is_booked = true; // `reservation` is or was confirmed
+  notice_cause cause = notice_cause::organiser;
+  bool is_from_box_office = false;
+  bool is_refunded_by_hand = false;
+  const domain::holder_messaged* message = nullptr;
+  bool has_tickets = false;
+  std::optional<std::uint32_t> receipt = std::nullopt;
+  std::uint32_t link_generation = 0;
+  bool is_reissue = false;
+  const domain::areas_moved* new_times = nullptr;
+  const domain::items_exchanged* exchange = nullptr;
+};
+
+/// Its phrase is null also if the record has nobody to tell.
+notice_content addressed_content_of(const domain::fact& f);
+
+} // namespace sluice::delivery

@@ -1,0 +1,87 @@
+#include "services/delivery/notices/notice_items.hpp"
+
+#include "domain/definition/lookups.hpp"
+#include "domain/seating/places.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace sluice::delivery {
+
+namespace {
+
+std::string times_text(const std::vector<domain::time_slot>& slots, const notice_wording& words) {
+  std::string text;
+  for (const auto& slot : slots)
+    text.append(text.empty() ? "" : ", ").append(words.slot(slot));
+  return text.empty() ? std::string{words.no_times} : text;
+}
+
+std::string area_name(const domain::area_definition& area) {
+  return area.name.empty() ? area.id : area.name;
+}
+
+} // namespace
+
+const domain::area_definition* area_at(const domain::placed_event& event, block_number block) {
+  bool is_known = block && block.value <= event.blocks.size();
+  return is_known ? domain::find_by_id(event.definition.areas, event.blocks[block.value - 1].id) : nullptr;
+}
+
+std::vector<std::string> item_texts(std::span<const domain::priced_part> parts, const domain::placed_event& event,
+                                    const notice_wording& words) {
+  bool are_courses = event.definition.wording == domain::wording_style::courses;
+  std::vector<std::string> texts;
+  std::pair<block_number, std::string> place; // of the item before
+  for (const auto& item : domain::items_of({parts.begin(), parts.end()})) {
+    if (!item.block || item.block.value > event.blocks.size())
+      continue;
+    const auto& block = event.blocks[item.block.value - 1];
+    if (!item.area && item.seat >= block.seats.size())
+      continue;
+    if (place.first != item.block)
+      place = {item.block, domain::place_name(event, block)};
+    auto& text = texts.emplace_back(place.second);
+    if (!item.area)
+      text.append(", ").append(words.seat(block.seats[item.seat]));
+    else if (!are_courses || item.quantity > 1)
+      text.append(" × ").append(std::to_string(item.quantity));
+    if (const auto* type = domain::find_by_id(event.definition.ticket_types, item.type))
+      text.append(" (").append(type->name.empty() ? type->id : type->name).append(")");
+    if (const auto* course = are_courses && item.area ? area_at(event, item.block) : nullptr;
+        course != nullptr && !course->slots.empty())
+      text.append(" · ").append(times_text(course->slots, words));
+  }
+  return texts;
+}
+
+std::vector<domain::area_move> standing_moves(const domain::areas_moved& f, const domain::placed_event& event) {
+  auto moves = f.moves;
+  std::erase_if(moves, [&](const domain::area_move& move) {
+    const auto* area = area_at(event, move.block);
+    return area == nullptr || area->cancelled || std::ranges::is_permutation(area->slots, move.before);
+  });
+  return moves;
+}
+
+move_texts describe_moves(const domain::areas_moved& f, const domain::placed_event& event,
+                          const notice_wording& words) {
+  move_texts texts;
+  std::set<block_number> compared;
+  for (const auto& move : standing_moves(f, event)) {
+    const auto& area = *area_at(event, move.block);
+    texts.areas.push_back({area_name(area), times_text(area.slots, words), times_text(move.before, words)});
+    compared.insert(move.block);
+    for (auto block : f.booked) {
+      const auto* other = compared.contains(block) ? nullptr : area_at(event, block);
+      if (other == nullptr || other->cancelled)
+        continue;
+      if (const auto* slot = domain::first_clash(area.slots, other->slots))
+        texts.clashes.push_back(area_name(area) + " · " + words.slot(*slot) + " / " + area_name(*other) + " · " +
+                                words.slot(*domain::first_clash(other->slots, {slot, 1})));
+    }
+  }
+  return texts;
+}
+
+} // namespace sluice::delivery

@@ -1,0 +1,36 @@
+// The words of notices: one table for each language and each `wording` of an event.
+#pragma once
+
+#include "domain/publications.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace sluice::delivery {
+
+struct notice_phrase {
+  std::string_view subject;
+  std::string_view text;
+};
+
+struct notice_wording {
+  notice_phrase called, confirmed, failed, timed_out, abandoned, refunded, cancelled;
+  notice_phrase refunded_by_hand, amount_refunded, seats_refunded, seats_cancelled, refund_failed, cancelled_unrefunded;
+  notice_phrase event_cancelled, event_refunded, event_unbooked;
+  notice_phrase postponed, brought_forward, rescheduled, relocated, sale_postponed, sale_rescheduled;
+  notice_phrase resent, exchanged, rebooked, offered, area_cancelled, area_refunded, areas_moved, message;
+  std::string_view reissued, booking_link, tickets_link, offer_link, accept_before;
+  std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
+      sale_opens;
+  std::string_view event, begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking,
+      fee;
+  std::string_view new_times, previous_times, no_times, clash, clash_advice, took, gave;
+  std::string (*slot)(const domain::time_slot&);
+  std::string (*seat)(const domain::placed_seat&);
+  domain::notice_languages language;
+};
+
+const notice_wording& english_wording(domain::wording_style style);
+const notice_wording& korean_wording(domain::wording_style style);
+
+} // namespace sluice::delivery
