@@ -61,6 +61,23 @@ TEST_CASE("history: says how a place in the queue was lost", "[support]") {
   CHECK_FALSE(history_of("eve", log).is_known());
 }
 
+TEST_CASE("history: a booking's claims are part of its contact details", "[support]") {
+  reservation_id booking{hold_of(1).bytes};
+  auto history = history_of("ann", {{contact_noted{"ann", booking, "ann@example.org"},
+                                     contact_noted{"ann", booking, "ann@example.org", {}, {{"name", "Ann"}}}},
+                                    {contact_noted{"ann", booking, "ann@example.org", {}, {{"name", "Anne"}}}}});
+  CHECK(history.entries().size() == 2);
+  CHECK_THAT(support::history_json(history, "term", nullptr),
+             Catch::Contains(R"("name":"Ann","claims":{"name":"Ann"})"));
+}
+
+TEST_CASE("history: tells of the end of a phase, and of new times", "[support]") {
+  log_entries log{{user_joined{{1}, "ann"}},
+                  {event_changed{"phase", 0, 0, {}}, ticket_ended{{1}, ticket_state::expired}},
+                  {areas_moved{"ann", {}, {{{1}}}}}};
+  CHECK(codes_of("ann", log) == "queue.joined queue.phase_ended event.moved");
+}
+
 TEST_CASE("history: follows a queue entry through a raffle", "[support]") {
   log_entries log{{user_joined{{1}, "ann"}, user_joined{{2}, "bob"}, user_joined{{3}, "cy"}},
                   {ticket_ended{{3}, ticket_state::left}, places_drawn{{}, {}, {}, {3}, {{2}, {1}}}},

@@ -199,9 +199,11 @@ TEST_CASE_METHOD(provider, "login: of claims that exceed a cookie, it keeps thos
   std::string groups;
   for (int i = 0; i < 500; ++i)
     groups += "\"group-" + std::to_string(i) + "\",";
-  auto given = *json::parse_json(R"({"sub":"ann","groups":[)" + groups + R"("staff"]})");
-  auto who = login_from(settings, given, wall(), [] { return claims_in_use{{"groups", {"staff", "alumni"}}}; });
-  CHECK(json::canonical_json(who->claims) == R"({"groups":["staff"]})");
+  auto given = *json::parse_json(R"({"sub":"ann","name":"Ann","born":2009,"groups":[)" + groups + R"("staff"]})");
+  auto who = login_from(settings, given, wall(), [] {
+    return claims_in_use{{{"groups", {"staff", "alumni"}}}, {"name", "groups", "name"}};
+  });
+  CHECK(json::canonical_json(who->claims) == R"({"groups":["staff"],"name":"Ann"})");
 }
 
 } // namespace oidc_client_test

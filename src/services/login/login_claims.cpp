@@ -33,7 +33,7 @@ bool fits(const json::document& claims) {
 json::document only_used(const json::document& claims, const claims_in_use& in_use) {
   json::document kept;
   kept.is = json_kind::object;
-  for (const auto& [claim, values] : in_use) {
+  for (const auto& [claim, values] : in_use.values) {
     json::document own;
     own.is = json_kind::array;
     for (const auto& value : values)
@@ -42,6 +42,13 @@ json::document only_used(const json::document& claims, const claims_in_use& in_u
         own.items.push_back(text_value(value));
     if (!own.items.empty())
       kept.fields.push_back({claim, std::move(own)});
+  }
+  for (auto& [claim, text] : auth::claim_values(claims, in_use.reported)) {
+    if (kept.find(claim) != nullptr)
+      continue;
+    kept.fields.push_back({claim, text_value(std::move(text))});
+    if (!fits(kept)) // a report's column is no reason to refuse the login
+      kept.fields.pop_back();
   }
   return kept;
 }

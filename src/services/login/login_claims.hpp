@@ -12,8 +12,10 @@
 
 namespace sluice::login {
 
-/// The values that buyer groups or staff are known by, for each claim.
-using claims_in_use = std::map<std::string, std::vector<std::string>>;
+struct claims_in_use {
+  std::map<std::string, std::vector<std::string>> values; // that buyer groups or staff are known by, for each claim
+  std::vector<std::string> reported = {};                 // the events' `reportClaims`
+};
 
 /// Keeps all claims about the person, so that a group that is defined later applies. If they are too large, it calls
 /// `in_use` and keeps only those.

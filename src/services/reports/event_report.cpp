@@ -6,6 +6,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/places.hpp"
 #include "domain/session/reservation.hpp"
+#include "platform/views/json/claims_view.hpp"
 #include "services/reports/ledger.hpp"
 
 #include <algorithm>
@@ -85,12 +86,15 @@ private:
   std::string starts_;
 };
 
+std::string user_of(const booking_history& h) {
+  return domain::is_restored_owner(h.booking().user) ? std::string{} : h.booking().user;
+}
+
 /// `name`, `email`, `userId`, `reservationId` and `orderId`.
 void add_buyer(row& to, const booking_history& h) {
   const auto& b = h.booking();
   to.cells.insert(to.cells.end(),
-                  {h.contact().name, h.contact().email, domain::is_restored_owner(b.user) ? std::string{} : b.user,
-                   to_text(b.reservation), b.order_id});
+                  {views::shown_name(h.contact()), h.contact().email, user_of(h), to_text(b.reservation), b.order_id});
 }
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
@@ -239,8 +243,9 @@ result<page> ledger_page(const booking_source& bookings, const event_names& name
 
 class attendee_list {
 public:
-  attendee_list(const booking_source& bookings, const event_names& names, const list_position& from, std::size_t count)
-      : bookings_{bookings}, names_{names}, from_{from}, count_{count} {}
+  attendee_list(const booking_source& bookings, const event_names& names, const report_query& query,
+                const list_position& from, std::size_t count)
+      : bookings_{bookings}, names_{names}, query_{query}, from_{from}, count_{count} {}
 
   /// Call it for blocks in ascending order.
   void add_block(const domain::placed_block& block) {
@@ -276,12 +281,29 @@ private:
         made.next = cursor_at({place, next->key.serial});
         return false;
       }
-      made.rows.push_back(row_of(block, *history_, *next));
+      made.rows.push_back(query_.form == attendee_form::tickets ? ticket_row(block, *history_, *next)
+                                                                : student_row(block, *history_));
     }
     return true;
   }
 
-  row row_of(const domain::placed_block& block, const booking_history& h, const domain::issued_ticket& ticket) const {
+  void add_claims(row& to, const booking_history& h) const {
+    for (const auto& claim : query_.claims)
+      to.cells.emplace_back(views::value_of_claim(h.contact().claims, claim));
+  }
+
+  row student_row(const domain::placed_block& block, const booking_history& h) const {
+    row r;
+    if (query_.form == attendee_form::class_list_of_series)
+      r.cells.emplace_back(names_.id());
+    r.cells.insert(r.cells.end(), {block.id, place_, user_of(h), views::shown_name(h.contact())});
+    add_claims(r, h);
+    r.cells.insert(r.cells.end(), {h.contact().email, names_.time(h.booked_at())});
+    return r;
+  }
+
+  row ticket_row(const domain::placed_block& block, const booking_history& h,
+                 const domain::issued_ticket& ticket) const {
     static const domain::placed_seat no_seat;
     const auto& seat = ticket.key.seat < block.seats.size() ? block.seats[ticket.key.seat] : no_seat;
     auto item = std::ranges::find_if(h.items(), [&](const domain::line_item& i) {
@@ -294,11 +316,13 @@ private:
     r.cells.insert(r.cells.end(),
                    {std::string{h.payment()}, names_.time(h.booked_at()), std::int64_t{ticket.used ? 1 : 0},
                     ticket.used ? names_.time(ticket.used->at) : std::string{}});
+    add_claims(r, h);
     return r;
   }
 
   const booking_source& bookings_;
   const event_names& names_;
+  const report_query& query_;
   list_position from_;
   std::size_t count_;
   std::string place_; // of the current block
@@ -323,7 +347,7 @@ result<page> event_report(const booking_source& bookings, const domain::placed_e
     return refunds_page(bookings, names, *from, count);
   if (query.kind == report_kind::ledger)
     return ledger_page(bookings, names, query, *from, count);
-  attendee_list list{bookings, names, *from, count};
+  attendee_list list{bookings, names, query, *from, count};
   auto wanted = domain::blocks_named(event, query.area);
   for (const auto& block : event.blocks)
     if (block.number >= from->place.block && (query.area.empty() || std::ranges::binary_search(wanted, block.number)))

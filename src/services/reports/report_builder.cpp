@@ -97,6 +97,8 @@ void add_booking_numbers(report& r) {
     return;
   auto id_at =
       static_cast<std::size_t>(std::ranges::find(r.columns, "reservationId", &column::key) - r.columns.begin());
+  if (id_at == r.columns.size()) // a class list
+    return;
   r.columns.push_back(booking_number_column());
   for (auto& line : r.rows) {
     const auto* text = std::get_if<std::string>(&line.cells[id_at]);

@@ -1,5 +1,6 @@
 #include "services/reports/report_query.hpp"
 
+#include "base/json/document.hpp"
 #include "base/json/times.hpp"
 #include "domain/billing/tax.hpp"
 
@@ -88,6 +89,22 @@ const std::array attendees{
     column{"checkedInAt", time, "Checked in at", "입장 일시"},
 };
 
+std::vector<column> of_attendees(const report_query& query) {
+  std::vector<column> all{attendees.begin(), attendees.end()};
+  if (query.form != attendee_form::tickets)
+    all = {{"area", text, "Course ID", "과목 ID"},
+           {"areaName", text, "Course", "과목명"},
+           {"userId", text, "Student ID", "학번"},
+           name};
+  for (const auto& claim : query.claims)
+    all.push_back({"claim." + claim, text, claim, claim});
+  if (query.form != attendee_form::tickets)
+    all.insert(all.end(), {email, {"bookedAt", time, "Registered at", "신청 일시"}});
+  if (query.form == attendee_form::class_list_of_series)
+    all.insert(all.begin(), {"event", text, "Registration", "수강신청"});
+  return all;
+}
+
 std::vector<column> of_ledger(const std::vector<std::uint32_t>& rates) {
   std::vector<column> all{{"at", time, "Time", "거래 일시"},
                           {"kind", text, "Kind", "구분"},
@@ -155,6 +172,21 @@ result<report_query> with_ledger_options(report_query query, std::string_view op
   return query;
 }
 
+result<report_query> with_attendee_options(report_query query, std::string_view options) {
+  if (options.empty())
+    return query;
+  auto parsed = json::parse_json(options);
+  const auto* form = parsed ? parsed->find("form") : nullptr;
+  const auto* claims = parsed ? parsed->find("claims") : nullptr;
+  if (form == nullptr || claims == nullptr || form->integer < 0 ||
+      form->integer > static_cast<std::int64_t>(attendee_form::class_list_of_series))
+    return error{errc::bad_value, "the options of the report cannot be read"};
+  query.form = static_cast<attendee_form>(form->integer);
+  for (const auto& claim : claims->items)
+    query.claims.push_back(claim.text);
+  return query;
+}
+
 } // namespace
 
 std::string_view word_of(report_kind kind) {
@@ -168,6 +200,8 @@ result<report_query> read_query(std::string_view report, std::string_view by, st
   report_query query{static_cast<report_kind>(named - report_words.begin()), {}, std::string{area}};
   if (query.kind == report_kind::ledger)
     return with_ledger_options(std::move(query), by);
+  if (query.kind == report_kind::attendees)
+    return with_attendee_options(std::move(query), by);
   if (query.kind != report_kind::sales)
     return query;
   by = by.empty() ? dimension_words.front() : by;
@@ -192,13 +226,25 @@ std::string ledger_options(const report_query& query) {
   return text;
 }
 
+std::string attendee_options(const report_query& query) {
+  std::string text;
+  if (query.form == attendee_form::tickets && query.claims.empty())
+    return text;
+  json::json_writer w{text};
+  w.begin_object().field("form", static_cast<int>(query.form)).key("claims").begin_array();
+  for (const auto& claim : query.claims)
+    w.string(claim);
+  w.end_array().end_object();
+  return text;
+}
+
 std::vector<column> columns_of(const report_query& query) {
   if (query.kind == report_kind::ledger)
     return heading::of_ledger(query.tax_rates);
   if (query.kind == report_kind::refunds)
     return {heading::refunds.begin(), heading::refunds.end()};
   if (query.kind == report_kind::attendees)
-    return {heading::attendees.begin(), heading::attendees.end()};
+    return heading::of_attendees(query);
   std::vector<column> all;
   for (auto d : query.by)
     for (const auto& c : heading::of(d))

@@ -13,6 +13,9 @@ enum class dimension : std::uint8_t { day, hour, minute, category, ticket_type, 
 /// Of one page of a list, and of a whole sales report.
 constexpr std::size_t rows_max = 10'000;
 
+/// Which columns a list of attendees has.
+enum class attendee_form : std::uint8_t { tickets, class_list, class_list_of_series };
+
 struct report_query {
   report_kind kind{};
   std::vector<dimension> by = {}; // of sales
@@ -21,15 +24,22 @@ struct report_query {
   std::string from = {}; // its first and last local day, as "2030-06-21"; empty: no limit
   std::string until = {};
   std::vector<std::uint32_t> tax_rates = {}; // above 0, ascending; each has its columns
+  // Of attendees:
+  attendee_form form = attendee_form::tickets;
+  std::vector<std::string> claims = {}; // each has its column
 };
 
 std::string_view word_of(report_kind kind);
 
-/// `by` is a list with commas, such as "category,ticketType". Empty, it means by day. That of a ledger is `ledger_options`.
+/// `by` is a list with commas, such as "category,ticketType". Empty, it means by day. That of a ledger is `ledger_options`,
+/// and that of attendees `attendee_options`.
 result<report_query> read_query(std::string_view report, std::string_view by, std::string_view area);
 
 /// The ledger's days and rates as one text, for the way to the events' leaders.
 std::string ledger_options(const report_query& query);
+
+/// Likewise for the form and the claims of attendees. Empty for tickets without claims.
+std::string attendee_options(const report_query& query);
 
 /// In a sales report, `currency` is the last column before the figures.
 std::vector<column> columns_of(const report_query& query);

@@ -1,6 +1,7 @@
 #include "services/support/contact_index.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "platform/views/json/claims_view.hpp"
 
 #include <unicode/translit.h>
 #include <unicode/unistr.h>
@@ -43,14 +44,15 @@ std::string folded(std::string_view text) {
 }
 
 std::string text_of_contact(const domain::contact_noted& contact) {
-  return folded(contact.name) + ' ' + folded(contact.email);
+  auto claimed = views::value_of_claim(contact.claims, views::name_claim);
+  return folded(contact.name) + ' ' + folded(contact.email) + (claimed.empty() ? "" : ' ' + folded(claimed));
 }
 
 page_lines lines_of(std::span<const indexing::feed_item> items) {
   page_lines lines;
   for (const auto& item : items)
     if (const auto* contact = std::get_if<domain::contact_noted>(&item.what);
-        contact != nullptr && !(contact->name.empty() && contact->email.empty()))
+        contact != nullptr && !(views::shown_name(*contact).empty() && contact->email.empty()))
       lines.emplace(storage::with_number({}, ~(item.index / entries_per_page)),
                     text_of_contact(*contact) + '\t' + std::to_string(item.event.value) + ' ' +
                         std::to_string(item.index) + '\n');

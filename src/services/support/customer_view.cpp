@@ -4,6 +4,7 @@
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
+#include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
 
@@ -115,7 +116,8 @@ struct history_writer {
     write_text(w, "source", e.source);
     write_text(w, "by", e.by);
     write_text(w, "email", e.email);
-    write_text(w, "name", e.name);
+    write_text(w, "name", views::shown_name(e));
+    views::write_claims(w, e.claims);
     if (e.until != wall_time{})
       w.field("until", json::to_text(e.until));
     w.end_object();
@@ -147,7 +149,8 @@ struct history_writer {
       w.field("dispute", word_of(b.dispute));
     if (contact != nullptr) {
       write_text(w, "email", contact->email);
-      write_text(w, "name", contact->name);
+      write_text(w, "name", views::shown_name(*contact));
+      views::write_claims(w, contact->claims);
     }
     w.key("refunds").begin_array();
     for (const auto& one : b.refunds)

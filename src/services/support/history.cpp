@@ -6,6 +6,7 @@
 #include "services/support/search_terms.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::support {
 
@@ -170,6 +171,9 @@ void customer_history::follow(const domain::event_changed& m) {
     add("event.cancelled").reason = m.detail;
   else if (m.what == "close" && !queue_.empty())
     add("event.closed");
+  else if (m.what == "phase")
+    for (const auto& [entry, place] : std::exchange(queue_, {}))
+      add_for_queue("queue.phase_ended", entry);
 }
 
 // ---- holds ----
@@ -322,11 +326,16 @@ void customer_history::tell(const domain::tickets_requested& m) {
 
 void customer_history::tell(const domain::contact_noted& m) {
   if (m.reservation)
-    contacts_[*m.reservation] = {m.email, m.name};
-  auto& added = add("contact.noted");
+    contacts_[*m.reservation] = {m.email, m.name, m.claims};
+  // A booking gets its claims by a second record of the same log entry.
+  auto is_same = [&](const history_entry& e) { return e.code == "contact.noted" && e.reservation == m.reservation; };
+  auto same =
+      std::find_if(entries_.rbegin(), entries_.rend(), [&](const auto& e) { return e.at != at_ || is_same(e); });
+  auto& added = same != entries_.rend() && same->at == at_ ? *same : add("contact.noted");
   added.reservation = m.reservation;
   added.email = m.email;
   added.name = m.name;
+  added.claims = m.claims;
 }
 
 void customer_history::tell(const domain::group_grant_changed& m) {
@@ -337,6 +346,12 @@ void customer_history::tell(const domain::group_grant_changed& m) {
 
 void customer_history::tell(const domain::user_rescheduled& m) {
   add("event.rescheduled").until = m.change.starts_at;
+}
+
+void customer_history::tell(const domain::areas_moved& m) {
+  auto& added = add("event.moved");
+  for (const auto& move : m.moves)
+    added.parts.push_back({move.block, true, {}, 1});
 }
 
 } // namespace sluice::support

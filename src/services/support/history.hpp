@@ -27,12 +27,14 @@ struct history_entry {
   std::string by = {};     // name of the admin key
   std::string email = {};
   std::string name = {};
+  std::vector<domain::claim_value> claims = {};
   wall_time until{}; // the deadline of a turn or an offer; the new start of an event
 };
 
 struct customer_contact {
   std::string email;
   std::string name;
+  std::vector<domain::claim_value> claims;
 };
 
 /// Needs two passes, because a hold's records precede the first one that ties the hold to its buyer.
@@ -96,6 +98,7 @@ private:
   void tell(const domain::contact_noted& m);
   void tell(const domain::group_grant_changed& m);
   void tell(const domain::user_rescheduled& m);
+  void tell(const domain::areas_moved& m);
 
   std::string user_;
   bool is_known_ = false;

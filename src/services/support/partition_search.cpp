@@ -4,6 +4,7 @@
 #include "domain/billing/booking_number.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 #include "platform/indexing/feed_records.hpp"
+#include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "services/reconciliation/sale_book.hpp"
 #include "services/support/search_terms.hpp"
@@ -56,7 +57,9 @@ public:
     wanted.find(contacts, query_.event, [&](const record_pointer& pointer) {
       if (std::exchange(last, pointer) == pointer)
         return true;
-      for (const auto& item : facts_at(pointer, domain::contact_noted::wire_number))
+      auto items = facts_at(pointer, domain::contact_noted::wire_number);
+      std::ranges::reverse(items); // a booking's later record has its claims
+      for (const auto& item : items)
         if (wanted.matches(std::get<domain::contact_noted>(item.what)))
           add(item, "part", nullptr);
       return !found.is_truncated;
@@ -115,7 +118,7 @@ private:
                               reservation != nullptr ? std::optional{*reservation} : std::nullopt, item.at};
     if (const auto* contact = std::get_if<domain::contact_noted>(&item.what); contact != nullptr && query_.is_partial) {
       match.reservation = contact->reservation;
-      match.name = contact->name;
+      match.name = views::shown_name(*contact);
       match.email = contact->email;
     }
     if (!added_.emplace(match.user, match.event, match.reservation).second)

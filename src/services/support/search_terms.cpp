@@ -4,6 +4,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "platform/views/json/claims_view.hpp"
 
 #include <algorithm>
 
@@ -31,6 +32,7 @@ std::vector<search_term> terms_of(const domain::fact& f) {
                  [&](const domain::contact_noted& m) {
                    add("email", m.email, true);
                    add("name", m.name, true);
+                   add("name", views::value_of_claim(m.claims, views::name_claim), true);
                  },
                  [](const auto&) {},
              },

@@ -25,6 +25,7 @@ constexpr code_words history_sentences[] = {
     {"queue.expired", "lost their place, because they were away or had waited too long"},
     {"queue.turn_missed", "lost their turn, because they did not claim it in time"},
     {"queue.visit_expired", "ran out of time for their visit"},
+    {"queue.phase_ended", "their place in the queue or their visit ended with the phase of the sale"},
     {"hold.made", "held {items}"},
     {"hold.released", "the hold of {items} was released"},
     {"hold.lapsed", "the hold of {items} expired"},
@@ -73,6 +74,7 @@ constexpr code_words history_sentences[] = {
     {"waitlist.removed", "was removed from the waiting list for {list}"},
     {"waitlist.closed", "the waiting list for {list} was closed"},
     {"event.rescheduled", "was told of a new schedule; the event starts at {until}"},
+    {"event.moved", "was told of new times for {items}"},
     {"event.closed", "the sale was closed"},
     {"event.cancelled", "the event was cancelled"},
 };
@@ -97,6 +99,17 @@ std::string words_for(std::span<const code_words> known, const std::string& code
   return found == known.end() ? code : std::string{found->second};
 }
 
+std::string contact_in_words(const json::document& entry) {
+  std::string text;
+  auto add = [&text](const std::string& part) { text.append(text.empty() || part.empty() ? "" : ", ").append(part); };
+  add(text_in(entry, "name"));
+  add(text_in(entry, "email"));
+  if (const auto* claims = entry.find("claims"))
+    for (const auto& claim : claims->fields)
+      add(claim.value.text == text_in(entry, "name") ? "" : claim.name + ": " + claim.value.text);
+  return text.empty() ? "(erased)" : text;
+}
+
 std::string history_value(const json::document& entry, std::string_view name, const std::string& time_zone) {
   if (name == "number")
     return figure_in(entry, "ticketNumber");
@@ -110,12 +123,8 @@ std::string history_value(const json::document& entry, std::string_view name, co
     return entry.find("waitingList") != nullptr ? text_in(*entry.find("waitingList"), "name") : "";
   if (name == "group")
     return list_in(entry, "buyerGroups").empty() ? "" : list_in(entry, "buyerGroups").front().text;
-  if (name == "contact") {
-    auto person = text_in(entry, "name");
-    auto email = text_in(entry, "email");
-    return person.empty() && email.empty() ? "(erased)"
-                                           : person + (person.empty() || email.empty() ? "" : ", ") + email;
-  }
+  if (name == "contact")
+    return contact_in_words(entry);
   return items_in_words(entry, name);
 }
 

@@ -96,13 +96,17 @@ std::vector<shown_column> columns_to_show(const json::document& page, const repo
   constexpr std::array<std::string_view, 13> for_files{
       "untaxed",  "account", "providerId", "category",  "ticketType", "area", "seat",
       "startsAt", "orderId", "bookedAt",   "checkedIn", "replacedBy", "by"};
+  auto has_column = [&page](std::string_view key) {
+    return std::ranges::any_of(list_in(page, "columns"), [key](const auto& c) { return text_in(c, "key") == key; });
+  };
+  bool is_class_list = a.report == "attendees" && !has_column("checkedIn");
   std::vector<shown_column> shown;
   for (const auto& c : list_in(page, "columns")) {
     auto key = text_in(c, "key");
     bool is_implied = (key == "event" && !is_series && a.report != "sales") ||
                       (key == "reservationId" && a.report != "attendees") || key.starts_with("amountAt") ||
                       key.starts_with("taxAt");
-    if (!is_implied && std::ranges::count(for_files, key) == 0)
+    if (is_class_list || (!is_implied && std::ranges::count(for_files, key) == 0))
       shown.push_back({key, text_in(c, "type"), text_in(c, "title")});
   }
   return shown;
@@ -226,7 +230,7 @@ void add_report_command(CLI::App& app, const settings& common, std::function<voi
                    "(comma-separated)")
       ->type_name("");
   add_command("refunds", "Every refund, with its state and reason");
-  add_command("attendees", "One row for each valid ticket, with its check-in")
+  add_command("attendees", "One row for each valid ticket, with its check-in, or the class lists of courses")
       ->add_option("--area", a->area, "Only this area, section, block or floor, such as the class list of one course")
       ->type_name("ID");
   auto* ledger = add_command("ledger", "One line for each payment, refund and lost dispute, with its tax");

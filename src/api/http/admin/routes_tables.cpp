@@ -6,6 +6,7 @@
 #include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/seating/places.hpp"
+#include "platform/views/json/claims_view.hpp"
 #include "services/reports/report_text.hpp"
 #include "services/reports/xlsx.hpp"
 
@@ -43,17 +44,41 @@ result<bool> is_second_choice(const net::request& r, const char* name, std::stri
   return given && *given == second;
 }
 
-result<table_request> read_table_request(const net::request& r, report_kind kind,
-                                         std::vector<std::uint32_t> tax_rates) {
+/// The part of a query that depends on the events' definitions: their tax rates, wording and claims.
+reports::report_query query_for(bridge& b, report_kind kind, const std::vector<event_number>& events) {
+  reports::report_query query{kind};
+  std::set<std::uint32_t> rates;
+  std::set<domain::wording_style> wordings;
+  for (auto number : events) {
+    auto event = b.services().models.find(number);
+    auto plan = event ? event->summary() : nullptr;
+    if (!plan)
+      continue;
+    rates.insert(plan->placed().tax_rates.begin(), plan->placed().tax_rates.end());
+    wordings.insert(plan->definition().wording);
+    for (const auto& claim : plan->definition().provider.report_claims)
+      if (claim != views::name_claim && std::ranges::count(query.claims, claim) == 0)
+        query.claims.push_back(claim);
+  }
+  query.tax_rates = {rates.begin(), rates.end()};
+  if (wordings == std::set{domain::wording_style::courses})
+    query.form = events.size() > 1 ? reports::attendee_form::class_list_of_series : reports::attendee_form::class_list;
+  return query;
+}
+
+result<table_request> read_table_request(const net::request& r, reports::report_query defined) {
   constexpr std::uint64_t json_rows = 1'000;
+  auto kind = defined.kind;
   table_request t;
   t.grouping = r.parameter("by").value_or("");
   if (kind == report_kind::ledger) {
-    reports::report_query ledger{
-        kind, {}, {}, r.parameter("from").value_or(""), r.parameter("until").value_or(""), std::move(tax_rates)};
-    if ((ledger.from + ledger.until).find(',') != std::string::npos)
+    defined.from = r.parameter("from").value_or("");
+    defined.until = r.parameter("until").value_or("");
+    if ((defined.from + defined.until).find(',') != std::string::npos)
       return error{errc::bad_value, "from and until must be days such as 2030-06-21"};
-    t.grouping = reports::ledger_options(ledger);
+    t.grouping = reports::ledger_options(defined);
+  } else if (kind == report_kind::attendees) {
+    t.grouping = reports::attendee_options(defined);
   }
   t.after = r.parameter("after").value_or("");
   auto query = reports::read_query(word_of(kind), t.grouping, r.parameter("area").value_or(""));
@@ -163,15 +188,6 @@ bool may_have_area(bridge& b, event_number number, const std::string& area) {
   return !plan || !domain::blocks_named(plan->placed(), area).empty();
 }
 
-std::vector<std::uint32_t> tax_rates_of(bridge& b, const std::vector<event_number>& events) {
-  std::set<std::uint32_t> rates;
-  for (auto number : events)
-    if (auto event = b.services().models.find(number))
-      if (auto plan = event->summary())
-        rates.insert(plan->placed().tax_rates.begin(), plan->placed().tax_rates.end());
-  return {rates.begin(), rates.end()};
-}
-
 /// The lists name people, so each page that is read goes into the audit log and the node's log.
 void answer_table(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject,
                   table_answer made) {
@@ -202,7 +218,7 @@ void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector
   if (!has_table_parameters(b, c, kind) ||
       !b.is_active(c, kind == report_kind::ledger ? domain::billing_level : domain::reports_level))
     return;
-  auto request = read_table_request(c->req, kind, tax_rates_of(b, events));
+  auto request = read_table_request(c->req, query_for(b, kind, events));
   if (!request)
     return b.fail(c, request.why());
   request->has_booking_numbers = b.services().models.catalogue()->feature_level >= domain::billing_level;

@@ -37,15 +37,19 @@ void log_refused_sign_in(bridge& b, const std::string& provider, const std::stri
 
 login::claims_in_use claims_in_use_at(bridge& b, const std::string& provider) {
   login::claims_in_use all;
-  for (const auto& event : b.services().models.all())
-    if (auto plan = event->summary(); plan && plan->definition().provider.login == provider)
-      for (const auto& group : plan->definition().buyer_groups)
-        for (const auto& [claim, values] : group.conditions())
-          std::ranges::copy(values, std::back_inserter(all[claim]));
+  for (const auto& event : b.services().models.all()) {
+    auto plan = event->summary();
+    if (!plan || plan->definition().provider.login != provider)
+      continue;
+    for (const auto& group : plan->definition().buyer_groups)
+      for (const auto& [claim, values] : group.conditions())
+        std::ranges::copy(values, std::back_inserter(all.values[claim]));
+    std::ranges::copy(plan->definition().provider.report_claims, std::back_inserter(all.reported));
+  }
   auto catalogue = b.services().models.catalogue();
   for (const auto& key : catalogue->keys)
     if (key.terms.staff.login == provider)
-      all[key.terms.staff.claim].push_back(key.terms.staff.value);
+      all.values[key.terms.staff.claim].push_back(key.terms.staff.value);
   return all;
 }
 
