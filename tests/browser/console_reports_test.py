@@ -71,6 +71,32 @@ class Reports(ConsoleTest):
         self.browser.screenshot(OUTPUT / "console-reports-paper-ko.png")
         self.assertTrue(self.browser.text("body").startswith("Floor, Block A"), self.browser.text("body"))
 
+    def test_a_registrar_sees_the_phase_grants_a_group_and_prints_class_lists(self):
+        course = {**CONCERT["areas"][0], "id": "CS101", "name": "Algorithms"}
+        self.stack.put_event(**{**CONCERT, "id": "term", "wording": "courses", "areas": [course], "buyerGroups": [{"id": "majors", "codes": ["MAJOR-31"]}],
+                                "sale": {"phases": [{"id": "first", "name": "Majors first", "eligible": ["majors"]}]}})
+        for student in ("2027-10", "2027-9"):
+            self.post("/events/term/reservations", {"items": [{"area": "CS101"}], "payment": "cash", "userId": student})
+        self.open("/events/term/live")
+        self.browser.wait_text("Phase 1 of 1: Majors first")
+        self.browser.press("a", "Bookings")
+        self.browser.type("input[name=userId]", "2027-9")
+        for change, answer in (("grant", "is in the group"), ("revoke", "is revoked")):
+            self.choose("change", change)
+            self.browser.press("button", "Save membership")
+            self.browser.wait_text(answer, "#toast")
+        self.assertEqual([entry["code"] for entry in self.post("/customers/history", {"userId": "2027-9"})["events"][0]["history"]][-2:],
+                         ["group.granted", "group.revoked"])
+        self.look("group-grant")
+        self.browser.press("a", "Reports")
+        self.choose("report", "attendees")
+        self.browser.wait_text("Student ID")
+        self.browser.press("a", "Printable page")
+        self.browser.wait_text("Students: 2")
+        self.assertRegex(self.browser.text(".reports-sheet"), r"(?s)Algorithms.*CS101.*2027-9.*2027-10")
+        self.assertNotRegex(self.browser.text(".reports-sheet"), "(?i)ticket|checked")
+        self.look("class-list")
+
     def test_a_download_joins_its_pages(self):
         self.stack.put_event(**{**CONCERT, "id": "reports-large", "areas": [{**CONCERT["areas"][0], "capacity": 11_000}]})
         for _ in range(11):

@@ -1,5 +1,6 @@
 // An event's bookings, and the money that it owes.
-import { actionButton, actions, card, confirmAction, count, el, field, form, href, moment, money, path } from '../frame/index.js';
+import { actionButton, actions, can, card, confirmAction, count, el, field, form, href, moment, money, path } from '../frame/index.js';
+import { groupGrantCard } from './group_grant.js';
 import { stateBadge, states } from './item_words.js';
 import { owedText, settlements } from './owed.js';
 import { pagedTable } from './paged_table.js';
@@ -46,4 +47,5 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
 
   await Promise.all([showOwed(), bookings.show({ state: 'CONFIRMED' })]);
   root.append(card(t`Money owed`, owed.node), card(t`Bookings`, filter, bookings.node));
+  if (event.buyerGroups?.length && can('operator')) root.append(groupGrantCard(event));
 }

@@ -39,6 +39,7 @@ export function reasonText(/** @type {string} */ reason) {
     ['PAYMENT_ABANDONED', t`The checkout was ended without a payment.`],
     ['PAYMENT_MISMATCH', t`It did not match the order.`],
     ['EVENT_CANCELLED', t`The event was cancelled`],
+    ['RESERVED_FOR_GROUP', t`The places that are left are reserved for other buyer groups.`],
     ['RESTORED', t`It was interrupted by a restore from a backup.`],
   ]);
   return known.get(reason) ?? reason;

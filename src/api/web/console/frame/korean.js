@@ -58,4 +58,5 @@ export const korean = {
   'Sign in with {0}': '{0} 계정으로 로그인',
   'A key with the role viewer, clerk, operator or admin. The first one is in the file admin.key in the node’s data folder.': '역할이 viewer, clerk, operator 또는 admin인 키입니다. 첫 번째 키는 노드 데이터 폴더의 admin.key 파일에 있습니다.',
   'This key has expired. Ask an admin for a new one.': '만료된 키입니다. 관리자에게 새 키를 요청하세요.',
+  'The places that are left are reserved for other buyer groups.': '남은 자리는 다른 구매자 그룹에 배정되어 있습니다.',
 };

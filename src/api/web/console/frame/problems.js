@@ -11,6 +11,7 @@ export function explain(/** @type {any} */ error) {
   if (!(error instanceof Problem)) return String(error?.message ?? error);
   if (error.code === 'TLS_REQUIRED') return t`The console needs HTTPS, unless it is opened on the node’s own machine.`;
   if (error.code === 'PREVIEW_OUTDATED') return t`Something has changed since the preview, so nothing was done. Go back, and preview it again.`;
+  if (error.code === 'RESERVED_FOR_GROUP') return t`The places that are left are reserved for other buyer groups.`;
   if (error.status === 0) return t`The node does not answer. Check the connection, or open the console on another node.`;
   if (error.status === 401 && error.detail.startsWith('the key expired')) return t`This key has expired. Ask an admin for a new one.`;
   if (error.status === 401) return t`This key is not known. Check that you copied all of it.`;

@@ -38,6 +38,14 @@ function timeoutAdvice({ ttlSeconds, advisedTtlSeconds: advised }, /** @type {bo
   return t`in the last 30 s`;
 }
 
+/** @type {(event: any, id: string | undefined) => HTMLElement | null} Between two phases, it names the next. */
+function salePhaseBadge(event, id) {
+  /** @type {{id: string, name?: string}[]} */
+  const phases = event.sale?.phases ?? [];
+  const at = phases.findIndex((phase) => phase.id === id);
+  return at < 0 ? null : badge(t`Phase ${at + 1} of ${phases.length}: ${phases[at].name || id}`);
+}
+
 /**
  * @param {any} event
  * @param {boolean} sells
@@ -61,7 +69,7 @@ export function headline(event, sells) {
    */
   function showStatus(state, label, { text, tone = 'plain' }) {
     status.className = `live-status ${tone}`;
-    update(status, label, el('p', { class: 'lead', text }));
+    update(status, label, salePhaseBadge(event, stats?.currentPhase), el('p', { class: 'lead', text }));
     if (shownState && shownState !== state) say(text);
     shownState = state;
   }

@@ -19,6 +19,7 @@ export const korean = {
   'The adaptive rate limits the sale to {0} admissions a minute, instead of {1}.': '자동 조절로 입장 속도가 분당 {1}명에서 {0}명으로 낮아졌습니다.',
   'The rate of {0} a minute limits the sale, with {1} in the queue.': '분당 {0}명의 입장 속도가 판매를 제한하고 있으며, {1}명이 대기 중입니다.',
   'Nothing limits the sale: nobody has to wait.': '판매를 제한하는 요인이 없어 대기 없이 입장할 수 있습니다.',
+  'Phase {0} of {1}: {2}': '{1}단계 중 {0}단계: {2}',
   'Not live': '실시간 아님',
   'The sale stands still, because its partition has no leader. See the Cluster page.': '파티션에 리더가 없어 판매가 멈춰 있습니다. 클러스터 페이지를 확인하세요.',
   'This node has lost contact with the event’s leader, so these figures may be old. Open the console on another node.': '이 노드와 이벤트 리더의 연결이 끊겨 수치가 최신이 아닐 수 있습니다. 다른 노드에서 콘솔을 여세요.',

@@ -11,8 +11,13 @@ import { t } from './words.js';
  */
 
 /** Lists name people, so viewers get none. */
-export const reportChoices = () =>
-  [['sales', t`Sales`], can('operator') && ['refunds', t`Refunds`], can('clerk') && ['attendees', t`Attendees`], can('operator') && ['ledger', t`Ledger`]].filter(Boolean);
+export const reportChoices = (/** @type {any} */ event = {}) =>
+  [
+    ['sales', t`Sales`],
+    can('operator') && ['refunds', t`Refunds`],
+    can('clerk') && ['attendees', event.wording === 'courses' ? t`Class lists` : t`Attendees`],
+    can('operator') && ['ledger', t`Ledger`],
+  ].filter(Boolean);
 
 export const groupChoices = (/** @type {any} */ event) => [
   ['day', t`Day`],
@@ -31,7 +36,7 @@ export function areaChoices(/** @type {any} */ event) {
   const named = (/** @type {any} */ section) => section.blocks.filter((/** @type {any} */ block) => block.name && !block.name.startsWith(section.name || section.id));
   const places = (event.sections ?? []).flatMap((/** @type {any} */ section) => (named(section).length === 1 && section.blocks.length === 1 ? section.blocks : [section, ...named(section)]));
   const names = new Map([...places, ...(event.areas ?? [])].map((place) => [place.id, [place.floor, place.name || place.id].filter(Boolean).join(', ')]));
-  return [['', t`All areas`], ...names];
+  return [['', event.wording === 'courses' ? t`All courses` : t`All areas`], ...names];
 }
 
 /**

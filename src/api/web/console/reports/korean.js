@@ -78,4 +78,10 @@ export const korean = {
   'of {0} paid': '결제 금액 {0}',
   'of {0} sold': '총 판매 {0}매',
   '{0} returned': '취소 {0}매',
+  'Class lists': '수강생 명단',
+  'All courses': '전체 과목',
+  'Students: {0}': '수강생 {0}명',
+  'Nobody is registered here.': '수강신청한 학생이 없습니다.',
+  'Students appear here as soon as they register.': '수강신청이 완료되면 여기에 표시됩니다.',
+  'Course': '과목',
 };

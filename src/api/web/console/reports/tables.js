@@ -32,6 +32,8 @@ const groupColumns = ['day', 'hour', 'minute', 'startsAt', 'categoryName', 'tick
 const paidByHand = ['external', 'cash', 'terminal', 'invoice'];
 const alwaysShown = ['tickets', 'revenue', 'person', 'checkedInAt', 'amount'];
 
+export const isClassList = (/** @type {any} */ report) => report.report === 'attendees' && !report.columns.some((/** @type {Column} */ c) => c.key === 'checkedIn');
+
 /** @type {(row: any, column: Column, timeZone: string) => string} */
 export function cellText(row, { key, type }, timeZone) {
   const value = row[key];
@@ -56,10 +58,11 @@ function personCell(/** @type {any} */ row, /** @type {boolean} */ isLinked) {
  * @returns {Column[]}
  */
 export function columnsOf(report, omitted = []) {
+  if (isClassList(report)) return report.columns.filter((/** @type {Column} */ { key }) => !omitted.includes(key));
   /** @type {Column[]} */
   const all = [...report.columns, { key: 'person', type: 'text', title: t`Person` }];
   const groups = report.totals ? all.filter((c) => groupColumns.includes(c.key)) : [];
-  const wanted = [...groups, ...listColumns[report.report].flatMap((key) => all.filter((c) => c.key === key))];
+  const wanted = [...groups, ...listColumns[report.report].flatMap((key) => all.filter((c) => c.key === key)), ...all.filter((c) => c.key.startsWith('claim.'))];
   const isOnlyLabel = (/** @type {string} */ key) => groups.length === 1 && groups[0].key === key;
   return wanted.filter(({ key }) => !omitted.includes(key) && (alwaysShown.includes(key) || isOnlyLabel(key) || report.rows.some((/** @type {any} */ row) => row[key])));
 }
@@ -95,7 +98,9 @@ export const totalFigures = (/** @type {any} */ total) =>
     ...(total.disputed ? [{ label: t`Disputed`, value: money(total.disputed, total.currency), detail: t`included in the revenue`, tone: /** @type {const} */ ('warn') }] : []),
   ]);
 
-export function nothingIn(/** @type {string} */ report) {
+export function nothingIn(/** @type {any} */ made) {
+  const { report } = made;
+  if (isClassList(made)) return empty(t`Nobody is registered here.`, t`Students appear here as soon as they register.`);
   if (report === 'refunds') return empty(t`Nothing was refunded.`, t`Refunds appear here as soon as they are made.`);
   return empty(report === 'attendees' ? t`Nobody has a ticket here.` : t`Nothing is sold yet.`, t`Bookings appear here as soon as they are confirmed.`);
 }

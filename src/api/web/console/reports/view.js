@@ -30,9 +30,9 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
   const content = el('div', { class: 'stack reports-content' });
   const printable = el('a', { class: 'button', text: t`Printable page` });
   const fields = {
-    report: field(t`Report`, { name: 'report', options: reportChoices(), value: choice.report }),
+    report: field(t`Report`, { name: 'report', options: reportChoices(event), value: choice.report }),
     by: field(t`By`, { name: 'by', options: groupChoices(event), value: choice.by }),
-    area: field(t`Area`, { name: 'area', options: areaChoices(event), value: choice.area }),
+    area: field(event.wording === 'courses' ? t`Course` : t`Area`, { name: 'area', options: areaChoices(event), value: choice.area }),
     scope: field(t`Dates`, { name: 'scope', options: [['', t`This date`], ['series', t`Whole series`]], value: choice.scope }),
   };
   const separator = field(t`CSV separator`, { name: 'separator', options: [['comma', t`Comma`], ['semicolon', t`Semicolon`]], value: usualSeparator() });
@@ -62,9 +62,9 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
 
   /** @type {(report: any, cursors: string[]) => Promise<void> | void} */
   function draw(report, cursors) {
-    if (!report.rows.length && cursors.length === 1) return content.replaceChildren(card('', nothingIn(choice.report)));
-    const title = reportChoices().find(([value]) => value === choice.report)[1];
-    const omitted = [...(choice.scope || report.totals ? [] : ['event', 'startsAt']), ...(choice.area ? ['areaName'] : [])];
+    if (!report.rows.length && cursors.length === 1) return content.replaceChildren(card('', nothingIn(report)));
+    const title = reportChoices(event).find(([value]) => value === choice.report)[1];
+    const omitted = [...(choice.scope || report.totals ? [] : ['event', 'startsAt']), ...(choice.area ? ['area', 'areaName'] : [])];
     const hasTimes = report.columns.some((/** @type {any} */ column) => ['date', 'time'].includes(column.type));
     const zone = hasTimes && el('p', { class: 'muted small', text: t`Times are in ${report.timeZone}.` });
     const bars = report.totals && salesChart(report, loading.signal);

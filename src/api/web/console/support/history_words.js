@@ -6,7 +6,8 @@ import { t } from './words.js';
 /**
  * @typedef {import('../counter/item_words.js').Item} Item
  * @typedef {{at: string, code: string, reservationId?: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
- *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string, buyerGroups?: string[]}} Entry
+ *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string, buyerGroups?: string[],
+ *   claims?: Record<string, string>}} Entry
  */
 
 /**
@@ -20,7 +21,8 @@ export function sentenceOf(entry, timeZone) {
   const list = entry.waitingList?.name;
   const group = entry.buyerGroups?.[0];
   const until = entry.until && moment(entry.until, timeZone);
-  const contact = [entry.name, entry.email].filter(Boolean).join(', ') || t`(erased)`;
+  const claims = Object.entries(entry.claims ?? {}).filter(([, value]) => value !== entry.name);
+  const contact = [entry.name, entry.email, ...claims.map((claim) => claim.join(': '))].filter(Boolean).join(', ') || t`(erased)`;
   /** @type {Record<string, () => [string, import('../frame/parts.js').Tone?]>} */
   const sentences = {
     'queue.joined': () => [
@@ -37,6 +39,7 @@ export function sentenceOf(entry, timeZone) {
     'queue.expired': () => [t`Lost their place, because they were away or had waited too long`, 'bad'],
     'queue.turn_missed': () => [t`Lost their turn, because they did not claim it in time`, 'bad'],
     'queue.visit_expired': () => [t`Ran out of time for their visit`, 'warn'],
+    'queue.phase_ended': () => [t`Their place in the queue or their visit ended with the phase of the sale`],
     'hold.made': () => [t`Held ${items}`],
     'hold.released': () => [t`The hold of ${items} was released`],
     'hold.lapsed': () => [t`The hold of ${items} expired`, 'warn'],
@@ -85,6 +88,7 @@ export function sentenceOf(entry, timeZone) {
     'waitlist.removed': () => [t`Was removed from the waiting list for ${list}`],
     'waitlist.closed': () => [t`The waiting list for ${list} was closed`],
     'event.rescheduled': () => [t`Was told of a new schedule; the event starts on ${until}`],
+    'event.moved': () => [t`Was told of new times for ${items}`],
     'event.closed': () => [t`The sale was closed`],
     'event.cancelled': () => [t`The event was cancelled`, 'warn'],
   };

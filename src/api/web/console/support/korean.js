@@ -147,4 +147,6 @@ export const korean = {
   'A name or e-mail address, or part of one; or a booking number, short code, user id, reservation id, order id, provider’s id or seat.': '이름이나 이메일 주소(일부만 입력해도 됩니다), 예매 번호, 단축 코드, 사용자 ID, 예매 ID, 주문 ID, 결제 대행사 ID, 좌석으로 찾을 수 있습니다.',
   'The booking’s link and tickets were replaced': '예약 링크와 티켓이 재발급됨',
   'This is the booking that you searched for.': '검색한 예매입니다.',
+  'Their place in the queue or their visit ended with the phase of the sale': '판매 단계가 끝나 대기 또는 입장이 종료되었습니다',
+  'Was told of new times for {0}': '시간 변경 안내를 받았습니다: {0}',
 };
