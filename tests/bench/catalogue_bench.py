@@ -21,7 +21,9 @@ SEARCH = """
   field.value = arguments[0];
   field.dispatchEvent(new Event('input'));
   return new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(performance.now() - began))));"""
-BYTES = "return [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')].reduce((sum, e) => sum + e.transferSize, 0)"
+BYTES = """
+  const all = [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')];
+  return all.filter((e) => e.name.includes(arguments[0])).reduce((sum, e) => sum + e.transferSize, 0);"""
 
 
 def catalogue(event, sections, **settings):
@@ -69,14 +71,14 @@ def measure_node(node):
 
 
 def measure_page(node, browser):
-    node.put_event(catalogue("term", 4_500, identity="anonymous"))
+    node.put_event(catalogue("term", 4_500, identity="anonymous", wording="courses"))
     browser.size(390, 844, mobile=True)
     browser.cdp("Emulation.setCPUThrottlingRate", rate=4)
     browser.open(f"http://127.0.0.1:{node.port}/#/event/term")
-    browser.press("button", "Make your selection")
+    browser.press("button", "Choose your courses")
     browser.find("#search")
     time.sleep(5)
-    print(f"a first visit transfers {browser.run(BYTES) / 1000:.0f} kB")
+    print(f"a first visit transfers {browser.run(BYTES, '') / 1000:.0f} kB, of which {browser.run(BYTES, '/catalogue/') / 1000:.0f} kB are the catalogue")
     times = [browser.run(SEARCH, text) for text in ("ㄱ", "경", "경계", "ㄱㄱ", "cs0", "cs012", "학과 mon", "", "09:00")]
     print(f"a search takes {statistics.median(times):.0f} ms (longest {max(times):.0f} ms)")
 

@@ -296,6 +296,14 @@ class Walk(Running):
         self.ask("GET", "/api/v1/events/open/order", 200)
         self.ask("GET", "/api/v1/events/open/order/proof?ticket=1", 404)
         self.ask("GET", "/api/v1/events/open/gate", 401)
+        areas = [{**COURSE["areas"][0], "id": f"c{n}", "slots": ["Mon 09:00-10:00"], "reserved": [{"for": ["club"], "places": 1}]} for n in range(100)]
+        phases = [{"id": "club", "opensAt": f"{NEXT_YEAR}-03-01T09:00", "preQueueSeconds": 60, "raffle": True}]
+        self.stack.put_event(**{**COURSE, "id": "term", "wording": "courses", "areas": areas, "sale": {"phases": phases},
+                                "buyerGroups": [{"id": "club", "codes": ["CLUB-31"]}]})
+        term = "/api/v1/events/term"
+        for path in ("", "/availability", "/status", "/order", "/catalogue/" + self.ask("GET", term + "?catalogue=linked", 200)["catalogue"]):
+            self.ask("GET", term + path, 200)
+        self.ask("POST", term + "/queue", 409, {"userId": "ada"})
         event = "/api/v1/events/concert"
         for path in ("/api/v1/events", event, f"{event}/availability", f"{event}/blocks/A", f"{event}/status",
                      f"{event}/plan", f"{event}/plan/state"):

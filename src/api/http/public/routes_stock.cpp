@@ -4,6 +4,8 @@
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "base/json/times.hpp"
+#include "platform/views/gzip.hpp"
+#include "platform/views/json/catalogue_view.hpp"
 #include "platform/views/json/event_list.hpp"
 #include "platform/views/json/hall_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -98,22 +100,58 @@ void list_events(bridge& b, const call_ptr& c) {
                                    [&] { return views::event_list_json(models, *query); }}));
 }
 
-void show_event(bridge& b, const call_ptr& c) {
-  auto offer = offer_of(b.services().node.accounts, c->plan->definition());
-  auto level = std::to_string(b.services().models.catalogue()->feature_level);
-  auto revision = [&] {
-    return level + (offer.is_test ? " test " : " live ") + std::to_string(static_cast<int>(offer.method)) +
-           views::event_revision(*c->event);
-  };
+std::string description_revision(bridge& b, const call& c) {
+  auto offer = offer_of(b.services().node.accounts, c.plan->definition());
+  return std::to_string(b.services().models.catalogue()->feature_level) + (offer.is_test ? " test " : " live ") +
+         std::to_string(static_cast<int>(offer.method)) + views::event_revision(*c.event);
+}
+
+std::shared_ptr<const shared_body> description_body(bridge& b, const call& c) {
   auto build = [&] {
     std::string text;
     json::json_writer w{text};
-    views::write_event(w, *c->event, *c->plan, true, offer);
+    views::write_event(w, *c.event, *c.plan, true, offer_of(b.services().node.accounts, c.plan->definition()));
     // The last member is the cluster's: pages must not offer what its level refuses.
-    text.insert(text.size() - 1, R"(,"featureLevel":)" + level);
+    text.insert(text.size() - 1,
+                R"(,"featureLevel":)" + std::to_string(b.services().models.catalogue()->feature_level));
     return text;
   };
-  answer_shared(b, c, *cached_body(b, *c, "description", revision, build));
+  return cached_body(
+      b, c, "description", [&] { return description_revision(b, c); }, build);
+}
+
+/// For a resource that changes only with the plan.
+std::string no_revision() {
+  return {};
+}
+
+std::shared_ptr<const shared_body> catalogue_body(bridge& b, const call& c) {
+  return cached_body(b, c, "catalogue", no_revision,
+                     [&] { return views::packed_catalogue(description_body(b, c)->bytes()); });
+}
+
+void show_event(bridge& b, const call_ptr& c) {
+  if (c->req.parameter("catalogue") != "linked" ||
+      c->plan->definition().areas.size() < views::linked_catalogue_areas_min)
+    return answer_shared(b, c, *description_body(b, *c));
+  auto revision = [&] { return description_revision(b, *c); };
+  auto build = [&] {
+    return views::with_linked_catalogue(description_body(b, *c)->bytes(), catalogue_body(b, *c)->tag());
+  };
+  answer_shared(b, c, *cached_body(b, *c, "description/linked", revision, build));
+}
+
+void show_catalogue(bridge& b, const call_ptr& c) {
+  auto body = catalogue_body(b, *c);
+  if (c->parameters[1] != body->tag())
+    return b.fail(c, errc::not_found, "the event's catalogue has another tag; read the event again");
+  bool is_gzip = accepts_gzip(c->req);
+  auto compress = [&] { return views::gzipped(body->bytes(), views::gzip_effort::normal); };
+  auto r = conditional_response(c->req, body->tag(), is_gzip, [&] {
+    return is_gzip ? cached_body(b, *c, "catalogue/gzip", no_revision, compress)->bytes() : body->bytes();
+  });
+  r.field("Cache-Control", "public, max-age=86400").field("Vary", "Accept-Encoding");
+  b.answer(c, std::move(r));
 }
 
 void availability(bridge& b, const call_ptr& c) {
@@ -245,8 +283,8 @@ void logo(bridge& b, const call_ptr& c) {
   auto comma = uri.find(',');
   if (comma == std::string_view::npos)
     return b.fail(c, errc::not_found, "the event has no logo");
-  auto image = cached_body(
-      b, *c, "logo", [] { return std::string{}; }, [&] { return decoded_logo(std::string{uri.substr(comma + 1)}); });
+  auto image =
+      cached_body(b, *c, "logo", no_revision, [&] { return decoded_logo(std::string{uri.substr(comma + 1)}); });
   if (image->bytes().empty())
     return b.fail(c, errc::not_found, "the event's logo cannot be read");
   net::response r;
@@ -266,6 +304,7 @@ std::vector<route> stock_routes() {
   return {
       {get, "/api/v1/events", kind::none, {}, list_events},
       {get, "/api/v1/events/{event}", kind::none, {}, show_event, an_event},
+      {get, "/api/v1/events/{event}/catalogue/{tag}", kind::none, {}, show_catalogue, an_event},
       {get, "/api/v1/events/{event}/logo", kind::none, {}, logo, an_event},
       {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, a_current_event},
       {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, a_current_event},

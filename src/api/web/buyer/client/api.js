@@ -2,6 +2,7 @@
 import { NodeClock } from '../../connection/node_clock.js';
 import { browser } from '../../connection/platform.js';
 import { request, send } from '../../connection/request.js';
+import { unpackCatalogue } from './packed_catalogue.js';
 import { answerTo, deviceCode } from './robot_check.js';
 import * as store from './store.js';
 
@@ -14,8 +15,8 @@ let device = null;
 const troubleListeners = [];
 export const onTrouble = (listener) => troubleListeners.push(listener);
 
-// Hears of each event that a view reads.
-let eventListener = (_event) => {};
+// Hears of each event that a view reads, and prepares the page for it.
+let eventListener = async (_event) => {};
 export const onEvent = (listener) => (eventListener = listener);
 
 // Hears that the login of a request has ended, with the request's token.
@@ -52,10 +53,26 @@ export const at = (event) => `api/v1/events/${encodeURIComponent(event)}`;
 export const events = (o) => bodyOf('GET', 'api/v1/events', 'events', o).then((body) => body.events);
 export const datesOf = (series, o) =>
   bodyOf('GET', `api/v1/events?series=${encodeURIComponent(series)}`, 'events', o).then((body) => body.events.filter((e) => e.series?.id === series));
+
+let lastCatalogue = { tag: '', packed: null };
+
+/** A large catalogue comes separately, and only when it has changed. */
+async function description(id, o) {
+  const { catalogue: tag, ...body } = await bodyOf('GET', `${at(id)}?catalogue=linked`, 'categories', o);
+  if (!tag) return body;
+  try {
+    if (lastCatalogue.tag !== tag) lastCatalogue = { tag, packed: await bodyOf('GET', `${at(id)}/catalogue/${tag}`, 'areas', o) };
+  } catch (problem) {
+    if (problem.status !== 404) throw problem;
+    return bodyOf('GET', at(id), 'categories', o); // from a node with another revision or version
+  }
+  return { ...body, ...unpackCatalogue(lastCatalogue.packed) };
+}
+
 export const event = (id, o) =>
-  bodyOf('GET', at(id), 'categories', { hedge: true, ...o }).then((body) => {
+  description(id, { hedge: true, ...o }).then(async (body) => {
     if (body.looksForRobots) device ??= deviceCode();
-    eventListener(body);
+    await eventListener(body);
     if (o?.signal?.aborted) throw new DOMException('The view was replaced', 'AbortError'); // as it is for a cancelled event
     return body;
   });
