@@ -128,9 +128,9 @@ class Tutorials(readme_test.BesideToolsRun):
         shell = self.page.shell
         self.page.run("Set up")
         public_key = shell.run("openssl genpkey -algorithm ED25519 -out portal.pem && openssl pkey -in portal.pem -pubout")[1]
-        event = self.page.example("Set up", 1).replace("id: registration", "id: portal").replace("opensAt: 2030-08-12T10:00, ", "")
+        event = self.page.example("Set up", 1).replace("id: registration", "id: portal")
         event = re.sub(r"(?m)^identityProvider:.*\n", lambda _: f"identityKey: {json.dumps(public_key)}\n", event)
-        (self.data / "registration.yaml").write_text(re.sub(r"(?m)^(raffle|preQueueSeconds):.*\n", "", event))
+        (self.data / "registration.yaml").write_text(event)
         status, output = shell.run("sluicectl event apply -f var/registration.yaml")
         self.assertEqual(status, "0", output)
 
