@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { entriesOf, sizeName, typesFor } from '../../src/api/web/buyer/purchase/catalogue.js';
 import { Choice } from '../../src/api/web/buyer/purchase/choice.js';
-import { brokenRule, creditCap, creditsOf, overlap } from '../../src/api/web/buyer/purchase/rules.js';
+import { brokenRule, clashesAmong, creditCap, creditsOf, overlap } from '../../src/api/web/buyer/purchase/rules.js';
 import { matcher, searchable } from '../../src/api/web/buyer/purchase/search.js';
+import { sharesAt, usablePlaces } from '../../src/api/web/buyer/purchase/shares.js';
 import { seeded } from './world.mjs';
 
 const monday = (from, until) => [{ weekday: 0, from, until }];
@@ -123,4 +124,22 @@ test('the search finds names as people type them', () => {
   for (const query of ['자료', '잘', '자료 구조', 'ㅈㄹㄱㅈ', 'cs 102', 'ＣＳ１０２', '자료'.normalize('NFD')]) assert.deepEqual(found(query), [0], query);
   assert.deepEqual(['한국현대', '자연고', 'cafe', 'c++', 'ㄼㅅ', '물리'].map(found), [[2], [1], [3], [4], [5], []]);
   assert.equal(found(' ').length, names.length);
+});
+
+test('booked areas that clash are found in pairs, without cancelled ones', () => {
+  const pairs = clashesAmong(event, [...['maths-a', 'maths-b', 'art', 'art', 'gone'].map(one), seat('A-1-1')]);
+  assert.deepEqual(pairs.map((pair) => pair.map((area) => area.id)), [['maths-a', 'art']]);
+});
+
+test('a buyer can take the unreserved places and those of their groups', () => {
+  const shares = [{ for: ['majors', 'minors'], untaken: 3, until: '2030-08-20T00:00:00Z' }, { for: ['seniors'], untaken: 2 }];
+  const usable = (available) => [[], ['minors'], ['majors', 'seniors'], undefined].map((groups) => usablePlaces(available, shares, groups));
+  assert.deepEqual(usable(10), [5, 8, 10, 10]);
+  assert.deepEqual(usable(4), [0, 3, 4, 4], 'too few for all shares: the members who come first get them');
+  assert.deepEqual(sharesAt(shares, Date.parse(shares[0].until) - 1), shares);
+  assert.deepEqual(sharesAt(shares, Date.parse(shares[0].until)), [shares[1]]);
+});
+
+test('the sections of a course are no product with sizes', () => {
+  assert.ok(entriesOf({ ...event, wording: 'courses' }).every((entry) => !entry.group));
 });

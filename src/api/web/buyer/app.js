@@ -3,7 +3,7 @@ import { checkLogin, dropLogin } from './client/account.js';
 import { showAccount } from './account/account_bar.js';
 import { now, onEvent, onLoginEnded, onTrouble, Problem } from './client/api.js';
 import { setTitle, wear } from './ui/appearance.js';
-import { el, say, setText } from './ui/dom.js';
+import { el, say, setText, sleep } from './ui/dom.js';
 import { language, t } from './ui/format.js';
 import { takeOver } from './queue/hand_over.js';
 import { watchHealth } from './client/health.js';
@@ -11,7 +11,7 @@ import { isFree } from './items.js';
 import { offerOtherLanguage, restoreTyped } from './ui/language_switch.js';
 import { takeReturn } from './booking/pay_elsewhere.js';
 import { explain } from './ui/problems.js';
-import { loadPurchase } from './purchase_loader.js';
+import { loadPurchase, preloadPurchase } from './purchase_loader.js';
 import * as store from './client/store.js';
 import * as viewCancelled from './events/view_cancelled.js';
 import * as viewEvents from './events/view_events.js';
@@ -21,13 +21,14 @@ import * as viewJoin from './queue/view_join.js';
 import * as viewLine from './queue/view_line.js';
 import * as viewSeries from './events/view_series.js';
 import * as viewSignedIn from './account/view_signed_in.js';
-import { speakOfSite, speaksOfSite } from './ui/site_words.js';
 import { arriveFromGate, noteWayBack, wayOn } from './queue/way_back.js';
+import { useWording, wording } from './ui/wording.js';
 
 const queueViews = { join: viewJoin, line: viewLine, inside: viewInside };
 const frontView = viewGate.isUnderGate() ? viewGate : viewEvents;
 const damagedLink = { mount: () => Promise.reject(new Problem(400, { code: 'LINK_DAMAGED' })) };
-const steps = [
+const wordsWaitMax = 5_000; // nobody misses the queue for want of its words
+const steps = () => [
   ['line', t`Line`],
   ['seats', t`Choose`],
   ['checkout', t`Payment`],
@@ -43,6 +44,8 @@ const organisers = new Set(); // of the events that the view has read
 const freeEvents = new Set(); // they have no payment step
 const cancelledEvents = new Set();
 const siteEvents = new Map(); // whether each only protects a site
+let listedEvents = []; // of a view that lists several
+let listedBy = '';
 let stepShown = null;
 let shown = '';
 let shownFor = ''; // whose data the view shows
@@ -90,7 +93,7 @@ function showSteps(step) {
   stepList.hidden = !step || step === 'join';
   stepShown = step;
   const isSkipped = { line: store.journey(dressedAs).isDirect, checkout: freeEvents.has(dressedAs) };
-  const listed = steps.filter(([name]) => !isSkipped[name]);
+  const listed = steps().filter(([name]) => !isSkipped[name]);
   const found = listed.findIndex(([name]) => name === step);
   const at = found >= 0 ? found : step === 'checkout' ? listed.length - 2 : 0;
   stepList.replaceChildren(
@@ -132,13 +135,38 @@ function placeInList(signal) {
   };
 }
 
+/// A view of one event has its wording, and a list has the one that all its events share. Other views keep the last event's.
+function chooseWording() {
+  const isSite = dressedAs ? (siteEvents.get(dressedAs) ?? store.wayBack(dressedAs)) : viewGate.isUnderGate();
+  const [name, ...others] = new Set((dressedAs ? [dressedAs] : listedEvents).map(store.wordingAt));
+  if (isSite) useWording('site');
+  else if (dressedAs || listedEvents.length || wording() === 'site') useWording(others.length ? undefined : name);
+}
+
 /// Whoever waits in front of a site has nothing to look for in the list of events.
-function frameFor(id) {
-  const isFromGate = Boolean(id && store.wayBack(id));
-  speakOfSite(id ? (siteEvents.get(id) ?? isFromGate) : viewGate.isUnderGate());
-  document.querySelector('.brand').href = id && (isFromGate || speaksOfSite()) ? addressOf(id, 'join') : '#/';
-  account.hidden = isFromGate || speaksOfSite() || viewGate.isUnderGate();
+function showFrame() {
+  chooseWording();
+  const isForSite = Boolean(dressedAs && store.wayBack(dressedAs)) || wording() === 'site';
+  document.querySelector('.brand').href = dressedAs && isForSite ? addressOf(dressedAs, 'join') : '#/';
+  account.hidden = isForSite || viewGate.isUnderGate();
   showAccount(account, tell);
+  stepList.setAttribute('aria-label', t`Steps to your booking`);
+}
+
+/// The words for courses are in the purchase bundle.
+const loadWords = async (name) => name && Promise.race([preloadPurchase().catch(() => {}), sleep(wordsWaitMax)]);
+
+/// A list is drawn before its events are known, and again if they have another wording.
+async function listEvents(ids) {
+  const { signal } = leaving;
+  listedEvents = [...new Set([...listedEvents, ...ids])]; // it only grows, so the wording settles
+  await loadWords(ids.map(store.wordingAt).find(Boolean));
+  if (signal.aborted) return;
+  const before = wording();
+  showFrame();
+  if (wording() === before) return;
+  shown = '';
+  show();
 }
 
 /// Shows what the address and the store ask for.
@@ -150,7 +178,10 @@ function show(known) {
   if (back) history.replaceState(null, '', back);
   const next = wanted();
   if (next.address && next.address !== location.hash) history.replaceState(null, '', next.address);
-  frameFor(next.id);
+  dressedAs = next.step || /^(order|waiting|courses|cancelled):/.test(next.name) ? next.id : null;
+  if (next.name !== listedBy) listedEvents = [];
+  listedBy = next.name;
+  showFrame();
   const { token, reservation } = next.step ? store.journey(next.id) : { token: '', reservation: '' };
   const owner = [token, reservation, store.erasure()].join();
   if (next.name === shown && owner === shownFor) return;
@@ -161,7 +192,6 @@ function show(known) {
   leaving = new AbortController();
   const root = el('div', { class: `view view-${next.name.split(':')[0]}`, 'data-loading': t`Loading…` });
   main.replaceChildren(root);
-  dressedAs = next.step || /^(order|waiting|cancelled):/.test(next.name) ? next.id : null;
   organisers.clear();
   showSteps(next.step);
   const context = {
@@ -173,6 +203,7 @@ function show(known) {
     title: setTitle,
     step: showSteps,
     placeInList,
+    listEvents,
   };
   if (!first) {
     scrollTo(0, 0);
@@ -198,14 +229,18 @@ function show(known) {
   });
 }
 
-onEvent((event) => {
+onEvent(async (event) => {
+  store.setWording(event.id, event.wording);
+  await loadWords(event.wording);
   if (event.cancelled) cancelledEvents.add(event.id);
   else cancelledEvents.delete(event.id);
   siteEvents.set(event.id, event.categories?.length === 0);
   // A booking has one event, and a list looks like the organiser of its events if they all have the same.
-  if (!dressedAs) wear(organisers.add(event.organiser?.name).size === 1 ? event.organiser : null);
+  if (!dressedAs && shown !== 'my:') wear(organisers.add(event.organiser?.name).size === 1 ? event.organiser : null);
+  if (/^(booking|change|tickets):/.test(shown)) (listedEvents = [event.id]), showFrame();
+  else if (listedEvents.includes(event.id)) await listEvents(listedEvents);
   if (event.id !== dressedAs) return;
-  frameFor(event.id);
+  showFrame();
   if (event.cancelled && wanted().view === viewCancelled) show({ event });
   wear(event.organiser);
   if (isFree(event)) freeEvents.add(event.id);
@@ -261,7 +296,6 @@ document.querySelector('.skip').addEventListener('click', (e) => {
 document.documentElement.lang = language;
 offerOtherLanguage(document.getElementById('language'));
 for (const node of document.querySelectorAll('[data-t]')) node.textContent = t([node.textContent]);
-stepList.setAttribute('aria-label', t`Steps to your booking`);
 account.setAttribute('aria-label', t`Account`);
 document.getElementById('health').hidden = false;
 watchHealth();

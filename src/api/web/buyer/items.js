@@ -9,12 +9,16 @@
  * @typedef {Named & {prices: Record<string, number>, eligible?: string[]}} TicketType
  * @typedef {{weekday: number, from: number, until: number, date?: string, firstDate?: string, lastDate?: string}} Slot minutes of the day; weekday 0 is Monday
  * @typedef {Named & {category: string, capacity: number, limitPerUser?: number, groups?: string[], credits?: number, slots?: Slot[],
- *   eligible?: string[], waitingList?: boolean, cancelled?: boolean, description?: string}} Area
+ *   eligible?: string[], waitingList?: boolean, cancelled?: boolean, description?: string, reserved?: Share[]}} Area
+ * @typedef {{for: string[], places?: number, untaken?: number, until?: string}} Share places of an area that are reserved for groups
+ * @typedef {{opensAt?: string, lineOpensAt?: string, closesAt?: string}} Times
+ * @typedef {Named & Times & {raffle?: boolean, eligible?: string[]}} SalePhase
  * @typedef {Named & {limitPerUser?: number}} Group
  * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string, limitPerUser?: number,
  *   categories: Category[], blocks: (Named & {place?: string})[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
  *   buyerGroups?: (Named & {byCode?: boolean, creditsPerUser?: number})[], creditsPerUser?: number, contact?: string, buyerName?: string, series?: Named, identity?: string, login?: string,
- *   cancelled?: boolean, payment?: {method: string}, organiser?: {terms?: string}}} Sale
+ *   cancelled?: boolean, payment?: {method: string}, organiser?: {terms?: string}, wording?: string,
+ *   saleWindow?: Times & {currentPhase?: string, phases?: SalePhase[]}}} Sale
  * @typedef {{items?: Item[], seats?: (Item & {id: string})[], area?: string, quantity?: number}} Order a hold, reservation or refund
  */
 
@@ -49,6 +53,18 @@ export function byId(all, id) {
  * @param {string | undefined} id
  */
 export const nameOf = (all, id) => byId(all, id)?.name || id;
+
+/**
+ * @param {Sale} event
+ * @param {string[]} ids of buyer groups
+ */
+export const groupNames = (event, ids) => ids.map((id) => nameOf(event.buyerGroups, id)).join(', ');
+
+/** @param {{wording?: string}} event */
+export const hasCourses = (event) => event.wording === 'courses';
+
+/** @param {{id: string}} event */
+export const coursesAddress = (event) => `#/courses/${encodeURIComponent(event.id)}`;
 
 /**
  * @param {Sale} event

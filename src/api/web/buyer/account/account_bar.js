@@ -29,7 +29,7 @@ export function showAccount(bar, onFailure) {
   const hasGuest = store.bookings().some((/** @type {{token: string}} */ b) => !claimsOf(b.token).sid);
   const { login, expiresAt } = store.person() ?? {};
   const endsSoon = login && Date.parse(expiresAt) - now() < 3_600_000;
-  const look = JSON.stringify([name, hasGuest, endsSoon && location.hash]);
+  const look = JSON.stringify([t`My bookings`, name, hasGuest, endsSoon && location.hash]);
   if (bar.dataset.look === look) return;
   bar.dataset.look = look;
   const act = () => signOutAndLeave(onFailure);

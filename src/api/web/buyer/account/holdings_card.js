@@ -5,21 +5,21 @@ import { claimsOf } from '../client/claims.js';
 import { el } from '../ui/dom.js';
 import { clock, count, date, itemText, money, t } from '../ui/format.js';
 import { keepToken } from '../client/identity.js';
-import { itemsOf } from '../items.js';
+import { coursesAddress, itemsOf } from '../items.js';
 import { offerBody } from '../booking/offer.js';
 import { askFirst, problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
 
 /** @typedef {import('../client/account.js').Holdings} Holdings */
 
-/** @type {Record<string, string>} */
-const states = {
+/** @type {() => Record<string, string>} */
+const states = () => ({
   CONFIRMED: t`Confirmed`,
   PAYING: t`Payment under way`,
   STUCK: t`Payment under way`,
   FAILED: t`Not booked`,
   REFUND_FAILED: t`Refund not completed`,
-};
+});
 
 /**
  * @param {import('../items.js').Item[]} items
@@ -76,7 +76,7 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
   function bookingRow(order) {
     const isValid = order.state === 'CONFIRMED' && !event.cancelled;
     const facts = [order.bookingNumber, order.amount > 0 && money(order.amount, order.currency)].filter(Boolean).join(' · ');
-    const label = order.state === 'CONFIRMED' && !isValid ? undefined : states[order.state];
+    const label = order.state === 'CONFIRMED' && !isValid ? undefined : states()[order.state];
     const link = el('a', { class: 'button', href: `#/booking/${encodeURIComponent(order.reservationId)}`, text: isValid && Date.parse(event.startsAt) > api.now() ? t`Show, change or cancel` : t`Details` });
     return row(isValid ? 'booking' : 'other', label ?? t`Cancelled`, itemList(itemsOf(order), event), el('p', { class: 'muted small', text: facts }), el('div', { class: 'actions' }, link));
   }
@@ -107,6 +107,7 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
     el('h2', {}, el('a', { href: `#/event/${id}`, on, text: event.name })),
     el('p', { class: 'muted', text: [event.venue, `${date(event)}, ${clock(event)}`].filter(Boolean).join(' · ') }),
     event.cancelled && el('p', { class: 'message', text: t`The organiser has cancelled this event.` }),
+    store.wordingAt(event.id) === 'courses' && el('p', { class: 'actions' }, el('a', { class: 'button main', href: coursesAddress(event), on, text: t`My timetable` })),
     box.node,
     el('ul', {}, entries('OFFERED'), byRank.map(bookingRow), entries('WAITING'), selection && selectionRow()),
   );

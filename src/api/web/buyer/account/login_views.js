@@ -14,13 +14,13 @@ function notice(root, { title }, heading, text, ...more) {
   root.append(el('section', { class: 'card notice' }, el('h1', { text: heading }), el('p', { text }), more));
 }
 
-/** @type {Record<string, string>} */
-const failures = {
+/** @type {() => Record<string, string>} */
+const failures = () => ({
   unavailable: t`The sign-in service does not answer at the moment. People who are signed in keep their positions. Try again in a minute.`,
   denied: t`The sign-in was cancelled, or your account may not use this site.`,
   expired: t`The sign-in took too long, was begun in another browser, or your browser blocks cookies.`,
   refused: t`The answer of the sign-in service was not accepted. If this happens again, tell the organiser.`,
-};
+});
 
 /** `#/sign-in-failed/<reason>/<login>/<address to go on to>` */
 export const signInFailed = {
@@ -30,7 +30,7 @@ export const signInFailed = {
     if (context.id === 'expired' && store.person()?.login === login) return location.replace(`#${to}`); // the Back button has repeated it
     const again = el('a', { class: 'button main', href: signInUrl(login, to), text: t`Try again` });
     const actions = el('p', { class: 'actions' }, again, el('a', { class: 'button', href: `#${to}`, text: t`Back` }));
-    notice(root, context, t`You could not be signed in`, failures[context.id] ?? failures.refused, actions);
+    notice(root, context, t`You could not be signed in`, failures()[context.id] ?? failures().refused, actions);
   },
 };
 
@@ -58,17 +58,17 @@ export const mailLink = {
   },
 };
 
-/** @type {Record<string, string>} */
-const afterSignOut = {
+/** @type {() => Record<string, string>} */
+const afterSignOut = () => ({
   login: t`You may still be signed in to the organiser's other sites. On a shared computer, close all windows of the browser.`,
   locally: t`The server could not record this, so the link that you came by still works. On a shared computer, clear the browser's history.`,
-};
+});
 
 /** `#/signed-out`, or `#/signed-out/<what remains to do>` */
 export const signedOut = {
   /** @type {(root: HTMLElement, context: Context) => Promise<void>} */
   async mount(root, context) {
-    const advice = afterSignOut[context.id] && el('p', { class: 'message', text: afterSignOut[context.id] });
+    const advice = afterSignOut()[context.id] && el('p', { class: 'message', text: afterSignOut()[context.id] });
     const actions = el('p', { class: 'actions' }, el('a', { class: 'button', href: '#/', text: t`All events` }));
     notice(root, context, t`You are signed out`, t`This browser no longer has your bookings. They stay valid.`, advice, actions);
   },

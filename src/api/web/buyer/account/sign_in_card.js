@@ -32,14 +32,15 @@ function linkForm(signal) {
 
 /**
  * @param {AbortSignal} signal
+ * @param {string} to the address to come back to
  * @returns {Promise<HTMLElement>}
  */
-export async function signInCard(signal) {
+export async function signInCard(signal, to = '/my') {
   /** @type {{logins: {name: string, label: string}[], linkByMail: boolean}} */
   const { logins, linkByMail } = (await api.call('GET', 'api/v1/logins', { signal, expect: 'logins', tries: 2 })).body;
   const elsewhere = el('p', { class: 'muted small', text: t`If you booked through the organiser's own site, open your bookings from there.` });
   if (!logins.length && !linkByMail) return elsewhere;
-  const buttons = logins.map(({ name, label }) => el('a', { class: 'button main', href: signInUrl(name, '/my'), text: t`Sign in with ${label}` }));
+  const buttons = logins.map(({ name, label }) => el('a', { class: 'button main', href: signInUrl(name, to), text: t`Sign in with ${label}` }));
   return el(
     'section',
     { class: 'card sign-in' },

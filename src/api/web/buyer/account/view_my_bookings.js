@@ -11,6 +11,9 @@ import { signedInName, switchToOwner } from '../client/identity.js';
 import { askFirst, problemBox } from '../ui/parts.js';
 import { signInCard } from './sign_in_card.js';
 import * as store from '../client/store.js';
+import { inWording } from '../ui/wording.js';
+
+const descriptionsMax = 10;
 
 /** @param {(text: string) => void} onFailure */
 const removal = (onFailure) =>
@@ -29,12 +32,34 @@ function forgetUnlisted(/** @type {import('../client/account.js').Holdings[]} */
 }
 
 /**
- * @param {HTMLElement} root
- * @param {{id?: string, signal: AbortSignal, title: (text: string) => void}} context
+ * Only an event's description tells its wording. Without holdings, the site's first events stand for the others.
+ * @param {import('../client/account.js').Holdings[]} all
+ * @param {AbortSignal} signal
+ * @returns {Promise<string[]>} the events whose wording counts
  */
-export async function mount(root, { id: token, signal, title }) {
+async function learnWordings(all, signal) {
+  const options = { signal, tries: 1 };
+  /** @type {{id: string}[]} */
+  const events = all.length ? all.map((own) => own.event) : await api.call('GET', `api/v1/events?limit=${descriptionsMax}`, options).then(({ body }) => body.events ?? [], () => /** @type {never[]} */ ([]));
+  const ids = events.map((event) => event.id);
+  const hasSeats = (/** @type {string} */ id) => all.some((own) => own.event.id === id && own.reservations.some((order) => order.seats?.length));
+  const unknown = ids.filter((id) => !store.wordingAt(id) && !hasSeats(id));
+  for (const id of unknown.slice(0, descriptionsMax)) {
+    await api.event(id, options).catch(() => {});
+    if (!all.length && !store.wordingAt(id)) break;
+  }
+  return ids;
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id?: string, signal: AbortSignal, title: (text: string) => void, listEvents: (ids: string[]) => Promise<void>}} context
+ */
+export async function mount(root, { id: token, signal, title, listEvents }) {
   if (token && !switchToOwner(token)) throw new api.Problem(400, { code: 'LINK_DAMAGED' });
   if (token) return location.replace('#/my'); // the token stays out of the history
+  await listEvents(mergedHoldings([], store.bookings(), api.now()).map((own) => own.event.id));
+  if (signal.aborted) return;
   title(t`My bookings`);
   const box = problemBox();
   const list = el('div', { class: 'all-holdings' });
@@ -49,12 +74,12 @@ export async function mount(root, { id: token, signal, title }) {
   /** @param {import('../client/account.js').Holdings[]} listed */
   function draw(listed) {
     const all = mergedHoldings(listed, store.bookings(), api.now());
-    const look = JSON.stringify(all.map((own) => ({ ...own, token: '' })));
+    const look = JSON.stringify(all.map((own) => ({ ...own, token: '', wording: store.wordingAt(own.event.id) })));
     if (look === shown || signal.aborted) return all;
     shown = look;
     drawn.abort();
     drawn = new AbortController();
-    list.replaceChildren(...all.map((own) => holdingsCard(own, drawn.signal)));
+    list.replaceChildren(...all.map((own) => inWording(store.wordingAt(own.event.id), () => holdingsCard(own, drawn.signal))));
     if (all.length && !signedInName()) foot.append(remove);
     return all;
   }
@@ -71,9 +96,13 @@ export async function mount(root, { id: token, signal, title }) {
     try {
       const { events, incomplete } = await loadHoldings({ signal, tries: 2 });
       if (!incomplete) forgetUnlisted(events);
-      none.hidden = draw(events).length > 0 || incomplete;
+      const all = draw(events);
+      none.hidden = all.length > 0 || incomplete;
       if (incomplete) box.show(partial, again);
       else box.clear();
+      const ids = await learnWordings(all, signal);
+      if (!signal.aborted) await listEvents(ids);
+      draw(events);
     } catch (problem) {
       await updateOpenPayments();
       if (signal.aborted) return;

@@ -1,8 +1,10 @@
 // Which changes a buyer can make to a booking, and the link to them.
-import { now } from '../client/api.js';
+import { holds, now, status } from '../client/api.js';
 import { el } from '../ui/dom.js';
-import { canCancel, t } from '../ui/format.js';
-import { countOf, itemsOf, takesItems } from '../items.js';
+import { canCancel, opening, t } from '../ui/format.js';
+import { byId, countOf, coursesAddress, hasCourses, itemsOf, takesItems } from '../items.js';
+import { isEligible } from '../purchase/catalogue.js';
+import { isBeforeOpening, ownPhaseWords, phaseWords } from '../queue/phases.js';
 import { hasPreviews } from './change_preview.js';
 import * as store from '../client/store.js';
 
@@ -26,10 +28,32 @@ export function possibleChanges(event, order) {
 }
 
 /**
+ * Reads the buyer's groups, which this browser may not know, and the state of the sale. Without an answer, the node decides later.
+ * @param {import('../items.js').Sale} event
+ * @param {string} token
+ * @param {AbortSignal} signal
+ * @returns {Promise<{groups?: string[], noExchange: {text: string, next: string} | null}>} `noExchange`: why none is possible now
+ */
+export async function exchangeTerms(event, token, signal) {
+  const options = { signal, tries: 2 };
+  const [sale, own] = await Promise.all([status(event.id, options).catch(() => ({})), event.buyerGroups && holds(event.id, token, options).catch(() => {})]);
+  const groups = own?.buyerGroups ?? store.journey(event.id).buyerGroups;
+  const { phases, opensAt } = event.saleWindow ?? {};
+  const current = byId(phases, sale.currentPhase);
+  const next = current && phases.slice(phases.indexOf(current)).find((phase) => isEligible(phase, groups));
+  const because = (/** @type {string} */ why) => ({ groups, noExchange: { text: t`No exchange is possible at the moment.`, next: why } });
+  if (sale.phase === 'CLOSED') return because(t`The sale is closed.`);
+  if (current && !next) return because(phaseWords(event, { code: 'NOT_ELIGIBLE' }).text);
+  if (next === current && !isBeforeOpening(sale.phase)) return { groups, noExchange: null };
+  return because(next?.opensAt ? ownPhaseWords(event, next).text : opensAt ? t`The sale opens on ${opening(event)}.` : '');
+}
+
+/**
  * @param {{event: import('../items.js').Sale, order: Booking}} booking
  * @returns {HTMLElement | null}
  */
 export function bookingChanges({ event, order }) {
+  if (hasCourses(event)) return el('a', { class: 'button main', href: coursesAddress(event), text: t`My timetable` });
   const { exchange, partialReturn, otherDate } = possibleChanges(event, order);
   if (!exchange && !partialReturn && !otherDate) return null;
   const text = !partialReturn ? t`Exchange` : exchange || otherDate ? t`Exchange or return` : t`Return some`;

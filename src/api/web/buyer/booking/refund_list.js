@@ -3,15 +3,15 @@ import { el } from '../ui/dom.js';
 import { moment, money, seatName, t, tickets } from '../ui/format.js';
 import { itemsOf } from '../items.js';
 
-/** @type {Record<string, string>} */
-const states = {
+/** @type {() => Record<string, string>} */
+const states = () => ({
   PENDING: t`On its way`,
   OWED: t`To collect at the box office`,
   SUCCEEDED: t`Refunded`,
   FAILED: t`Refund failed: contact the organiser`,
   UNCERTAIN: t`Not confirmed yet: the organiser has to check it`,
   RESOLVED: t`Settled by the organiser`,
-};
+});
 
 /**
  * @param {import('./reservation_words.js').Refund} refund
@@ -29,7 +29,7 @@ function row(refund, currency) {
     el(
       'th',
       { scope: 'row' },
-      paysOut ? (states[refund.state] ?? refund.state) : t`Returned`,
+      paysOut ? (states()[refund.state] ?? refund.state) : t`Returned`,
       returned ? note(returned) : null,
       note(moment(refund.createdAt)),
     ),

@@ -23,8 +23,8 @@ import { explain, explainDecline } from '../ui/problems.js';
  * @property {boolean} [hasTickets] with QR codes
  */
 
-/** @type {Record<string, string>} */
-export const headings = {
+/** @type {() => Record<string, string>} */
+export const headings = () => ({
   OPENING: t`Opening the payment page`,
   UNPAID: t`Finish your payment`,
   ABANDONING: t`Your payment is being cancelled`,
@@ -39,7 +39,7 @@ export const headings = {
   REFUND_PENDING: t`Your refund is on its way`,
   REFUNDED: t`Your refund is complete`,
   REFUND_FAILED: t`Your refund has not been completed`,
-};
+});
 
 /**
  * @param {string} stage
@@ -47,7 +47,7 @@ export const headings = {
  * @returns {string | undefined} courses, which have credits, are registered for
  */
 export const headingOf = (stage, event) =>
-  stage === 'CONFIRMED' && event.areas?.some((area) => area.credits) ? t`Your registration is confirmed` : headings[stage];
+  stage === 'CONFIRMED' && event.areas?.some((area) => area.credits) ? t`Your registration is confirmed` : headings()[stage];
 
 /**
  * The reservation's state, or a finer stage of it.

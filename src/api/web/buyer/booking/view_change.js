@@ -1,9 +1,10 @@
 // Changes a booking: returns some of its items, exchanges them for others, or begins a rebooking.
+// `#/change/<id>/<area>` goes straight to the replacement of that area.
 import { findBooking } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, money, t } from '../ui/format.js';
-import { countOf, itemsOf } from '../items.js';
+import { countOf, coursesAddress, hasCourses, itemsOf } from '../items.js';
 import { askFirst, eventHead, problemBox } from '../ui/parts.js';
 import { requestItems } from '../purchase/choice.js';
 import { chooser } from '../purchase/chooser.js';
@@ -12,7 +13,7 @@ import { explainRefusal } from '../purchase/refusals.js';
 import { keepOrder } from '../client/server_state.js';
 import * as store from '../client/store.js';
 import { hasPreviews, previewCard, previewChange } from './change_preview.js';
-import { needsTurn, possibleChanges } from './changes.js';
+import { exchangeTerms, needsTurn, possibleChanges } from './changes.js';
 import { beginRebooking, otherDates } from './rebooking.js';
 
 /** @typedef {import('../items.js').Item} Item */
@@ -21,16 +22,20 @@ const keyOf = (/** @type {Item} */ item) => JSON.stringify([item.seat, item.area
 
 /**
  * @param {HTMLElement} root
- * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
+ * @param {{id: string, rest: string[], signal: AbortSignal, title: (text: string) => void}} context
  */
-export async function mount(root, { id, signal, title }) {
+export async function mount(root, { id, rest: [area], signal, title }) {
   const { token } = await findBooking(id, signal);
   /** @type {import('./changes.js').Booking} */
   const order = await api.reservation(id, token, { signal });
   const event = await api.event(order.event, { signal });
-  const address = `#/booking/${encodeURIComponent(id)}`;
+  const address = hasCourses(event) ? coursesAddress(event) : `#/booking/${encodeURIComponent(id)}`;
   const may = possibleChanges(event, order);
+  const { groups, noExchange } = may.exchange ? await exchangeTerms(event, token, signal) : { groups: undefined, noExchange: null };
   const items = itemsOf(order);
+  const asked = area && items.find((item) => item.area === area);
+  const isBegun = asked && (store.change(id).sent || store.change(id).counts?.[keyOf(asked)]);
+  if (asked) store.setChange(id, isBegun ? { ...store.change(id), choosing: true } : { counts: { [keyOf(asked)]: 1 }, choosing: true });
   const box = problemBox();
   /** @type {{counts?: Record<string, number>, choosing?: boolean, choice?: object, sent?: {key: string, path: string, body: object}}} */
   const draft = store.change(id);
@@ -115,7 +120,7 @@ export async function mount(root, { id, signal, title }) {
 
   const actions = el('div', { class: 'actions' });
   const worth = el('p', { class: 'muted small' });
-  const picking = el('section', { class: 'card giving' }, el('h2', { text: t`What do you want to give back?` }), items.map(line), worth, actions);
+  const picking = el('section', { class: 'card giving' }, el('h2', { text: t`What do you want to give back?` }), items.map(line), worth, noExchange && el('p', { class: 'why', text: `${noExchange.text} ${noExchange.next}` }), actions);
   const replacing = el('div', { class: 'view' });
 
   function showActions() {
@@ -133,9 +138,9 @@ export async function mount(root, { id, signal, title }) {
     const giveBack = hasPreviews(event) ? button(t`Return`, act, { class: 'quiet' }) : askFirst(t`Return`, question);
     giveBack.disabled = isEmpty;
     setText(worth, value ? t`You paid ${money(value, order.currency)} for this. If the replacement costs less, the difference is refunded.` : '');
-    worth.hidden = !value || !may.exchange;
+    worth.hidden = !value || !may.exchange || Boolean(noExchange);
     actions.replaceChildren(
-      ...(may.exchange ? [button(t`Choose a replacement`, choose, { class: 'main', disabled: isEmpty })] : []),
+      ...(may.exchange && !noExchange ? [button(t`Choose a replacement`, choose, { class: 'main', disabled: isEmpty })] : []),
       ...(may.otherDate ? [button(t`Move to another date`, chooseDate, { disabled: isEmpty })] : []),
       ...(may.partialReturn ? [giveBack] : []),
       el('a', { class: 'button', href: address, text: t`Back to the booking` }),
@@ -159,6 +164,7 @@ export async function mount(root, { id, signal, title }) {
   function pickAgain() {
     choosing.abort();
     save({ choosing: false });
+    if (asked) return location.replace(address);
     box.clear();
     replacing.replaceWith(picking);
     picking.querySelector('input, select').focus();
@@ -177,7 +183,7 @@ export async function mount(root, { id, signal, title }) {
       save: (choice) => save({ choice }),
       booked: () => [...elsewhere, ...kept()],
       given: given(),
-      groups: () => store.journey(event.id).buyerGroups,
+      groups: () => groups,
       mayWait: true,
       isSending: () => Boolean(draft.sent),
     });
@@ -214,5 +220,5 @@ export async function mount(root, { id, signal, title }) {
   showActions();
   root.append(eventHead(event, t`Change your booking`), box.node, picking);
   if (draft.sent) await send(draft.sent.path, draft.sent.body);
-  if (draft.choosing && given().length && !sending) await choose();
+  if (draft.choosing && given().length && !sending && !noExchange) await choose();
 }

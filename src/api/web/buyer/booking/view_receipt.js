@@ -7,8 +7,14 @@ import { showReservation } from './reservation_card.js';
 import { keepOrder } from '../client/server_state.js';
 import * as store from '../client/store.js';
 
+const shownFor = 600_000;
+
 export async function mount(root, { id, signal, go, title, step }) {
   const own = store.journey(id);
+  const isCourses = () => store.wordingAt(id) === 'courses';
+  // On a later day, a student comes for the next phase, not for the last confirmation.
+  const isOld = store.bookings().some((b) => b.id === own.reservation && Date.parse(b.at) < api.now() - shownFor) && !store.isUnpaid(id);
+  if (isOld && isCourses() && !(Date.parse(own.admission?.expiresAt) > api.now())) return store.endVisit(id), go();
   const again = async () => {
     // Some events let a visit go on after a booking.
     const entry = await api.call('GET', api.ticketPath(id), { token: own.token, signal, tries: 1 }).catch(() => {});
@@ -68,7 +74,7 @@ export async function mount(root, { id, signal, go, title, step }) {
         ];
       if (r.state === 'PAYING') return [];
       return [
-        el('a', { class: 'button', href: '#/', text: t`All events` }),
+        !isCourses() && el('a', { class: 'button', href: '#/', text: t`All events` }),
         r.state !== 'STUCK' && button(t`Book more`, again, { class: 'quiet more-bookings' }),
       ].filter(Boolean);
     },

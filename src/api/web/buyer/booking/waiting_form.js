@@ -8,6 +8,7 @@ import { isEligible, typesFor } from '../purchase/catalogue.js';
 import { requestItems } from '../purchase/choice.js';
 import { emailField, labelled, numbers, select } from '../purchase/fields.js';
 import { explainRefusal } from '../purchase/refusals.js';
+import { sharesAt, usablePlaces } from '../purchase/shares.js';
 import * as store from '../client/store.js';
 import { needsTurn, possibleChanges } from './changes.js';
 
@@ -17,14 +18,15 @@ const quantityMax = 10;
 
 /**
  * @param {import('../items.js').Sale} event
- * @param {{areas: {id: string, available: number}[]}} availability
+ * @param {{areas: {id: string, available: number, reserved?: import('../items.js').Share[]}[]}} availability
  * @param {string[]} asked the kind and id that the address names
  * @returns {List[]} those of every category, of sold-out areas, and the one that was asked for
  */
 export function listsOnOffer(event, availability, [kind, id]) {
   const { buyerGroups } = store.journey(event.id);
   const isOffered = (/** @type {{waitingList?: boolean, eligible?: string[]}} */ one) => one.waitingList && isEligible(one, buyerGroups);
-  const isNeeded = (/** @type {import('../items.js').Area} */ area) => (kind === 'area' && id === area.id) || byId(availability.areas, area.id)?.available === 0;
+  const isFull = (/** @type {typeof availability.areas[0]} */ counts) => counts && usablePlaces(counts.available, sharesAt(counts.reserved, api.now()), buyerGroups) === 0;
+  const isNeeded = (/** @type {import('../items.js').Area} */ area) => (kind === 'area' && id === area.id) || isFull(byId(availability.areas, area.id));
   return [
     ...event.categories.filter(isOffered).map((c) => ({ kind: 'category', id: c.id, name: c.name || c.id, category: c.id, limits: [c.limitPerUser] })),
     ...event.areas

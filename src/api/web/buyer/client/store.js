@@ -93,6 +93,13 @@ export const setReceipt = (event, text) => write(`receipt.${event}`, text);
 export const listToken = (event) => read(`lists.${event}`);
 export const setListToken = (event, token) => write(`lists.${event}`, token);
 
+/**
+ * The wording of an event whose description this browser has read. The node's lists of events and bookings do not have it.
+ * @returns {string | undefined}
+ */
+export const wordingAt = (/** @type {string} */ event) => read(`wording.${event}`) ?? undefined;
+export const setWording = (/** @type {string} */ event, /** @type {string | undefined} */ name) => write(`wording.${event}`, name ?? null);
+
 /// An exchange or return that this tab is preparing, or has sent without an answer.
 export const change = (reservation) => read(`change.${reservation}`, () => sessionStorage) ?? {};
 export const setChange = (reservation, draft) => write(`change.${reservation}`, draft, () => sessionStorage);
@@ -119,6 +126,12 @@ export const setSent = (event, time) => write(`sent.${event}`, time, () => sessi
 /// Back to the start, except for who one is.
 export function restart(event) {
   write(`journey.${event}`, null);
+}
+
+/// Back to the start after a visit that has ended, with the selection and the buyer's groups. `over`: the code that says why it has.
+export function endVisit(event, over) {
+  const { choice, choiceSavedAt, buyerGroups } = journey(event);
+  write(`journey.${event}`, { choice, choiceSavedAt, buyerGroups, over });
 }
 
 /// Where somebody stands, told from what is stored.

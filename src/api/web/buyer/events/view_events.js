@@ -5,15 +5,16 @@ import { clock, count, date, dateParts, day, month, prices, t } from '../ui/form
 import { phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import * as store from '../client/store.js';
+import { inWording } from '../ui/wording.js';
 
 const shownAtOnce = 60;
-const goOn = {
+const goOn = () => ({
   line: t`Back to your position in line`,
   seats: t`Continue choosing`,
   checkout: t`Continue to payment`,
   paying: t`Check your payment`,
   receipt: t`See your booking`,
-};
+});
 
 const dayOf = (event) =>
   el(
@@ -56,6 +57,9 @@ function seriesCard(event) {
 }
 
 function card(event) {
+  const worded = (draw) => inWording(store.wordingAt(event.id), draw);
+  const isCourses = () => store.wordingAt(event.id) === 'courses'; // a total of all sections' places tells a student nothing
+  let state = event.phase;
   const at = store.stepOf(event.id);
   const isOver = event.cancelled ? at !== 'receipt' && !store.isUnpaid(event.id) : event.phase === 'CLOSED' && at === 'line';
   const step = isOver ? 'join' : store.isUnpaid(event.id) ? 'paying' : at;
@@ -64,7 +68,8 @@ function card(event) {
   const price = el('span', { class: 'price', text: '\u00a0' });
   const left = el('span', { class: 'left muted', text: '\u00a0' });
   const bar = meter(t`Share of ${event.name} still available`, 0, event.capacity);
-  const onward = goOn[step] ? el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: `${goOn[step]} →` }) : null;
+  left.hidden = bar.hidden = isCourses();
+  const onward = goOn()[step] ? el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: `${goOn()[step]} →` }) : null;
   const link = el('a', { href: `#/event/${encodeURIComponent(event.id)}/book`, text: event.name });
   const node = el(
     'li',
@@ -84,8 +89,9 @@ function card(event) {
   return {
     node,
     phase(word) {
+      state = word;
       chip.className = `chip phase-${word.toLowerCase()}`;
-      if (!event.cancelled) setText(chip, phase(word).name);
+      if (!event.cancelled) setText(chip, worded(() => phase(word).name));
     },
     /// Somebody who waits, and looks at this list meanwhile.
     async turn(signal) {
@@ -99,6 +105,8 @@ function card(event) {
     },
     full(e) {
       setText(price, prices(e));
+      price.hidden = left.hidden = bar.hidden = isCourses();
+      this.phase(state);
     },
     stock(a) {
       if (event.capacity && !event.cancelled) setText(left, a.available ? t`${count(a.available)} of ${count(a.capacity)} available` : t`sold out`);
@@ -108,7 +116,7 @@ function card(event) {
   };
 }
 
-export async function mount(root, { signal, title, placeInList }) {
+export async function mount(root, { signal, title, placeInList, listEvents }) {
   title(t`Events`);
   root.append(el('h1', { text: t`Events` }));
   const list = el(
@@ -136,6 +144,8 @@ export async function mount(root, { signal, title, placeInList }) {
     if (signal.aborted) return;
     if (document.visibilityState === 'visible') events = await api.events({ signal });
   }
+  await listEvents(events.map((e) => e.id));
+  if (signal.aborted) return;
   const now = new Date(api.now()).toISOString();
   const isOver = (e) => e.startsAt < now;
   events.sort(
@@ -156,7 +166,7 @@ export async function mount(root, { signal, title, placeInList }) {
       })
       .catch(() => {});
   const showMore = () => {
-    const added = events.slice(cards.length, cards.length + shownAtOnce).map((e) => [e, e.dates ? seriesCard(e) : card(e)]);
+    const added = events.slice(cards.length, cards.length + shownAtOnce).map((e) => [e, inWording(store.wordingAt(e.id), () => (e.dates ? seriesCard(e) : card(e)))]);
     list.append(...added.map(([, c]) => c.node));
     for (const [event, c] of added)
       api

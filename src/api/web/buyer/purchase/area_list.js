@@ -93,7 +93,7 @@ export function areaList(selection) {
       'section',
       { class: 'card areas' },
       el('h2', { class: event.blocks.length ? '' : 'unseen', text: event.blocks.length ? t`Also available` : t`Availability` }),
-      table?.node,
+      table && el('details', { class: 'timetable-part', open: true }, el('summary', { text: t`Your timetable` }), table.node),
       isLong && el('div', { class: 'search', role: 'search' }, query, ticked(t`Only what I can add`, fitting), summary),
       list,
       pager,

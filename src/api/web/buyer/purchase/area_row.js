@@ -1,9 +1,11 @@
 // One entry of the list of areas: an area with its quantity, or a product with its sizes.
+import { now as nodeTime } from '../client/api.js';
 import { button, el, setText } from '../ui/dom.js';
-import { count, money, priceRange, t } from '../ui/format.js';
-import { byId, isFree, nameOf } from '../items.js';
+import { count, eventMoment, money, priceRange, t } from '../ui/format.js';
+import { byId, groupNames, hasCourses, isFree, nameOf } from '../items.js';
 import { priceOf, sizeName, typesFor, waitingAddress, waitingListOf } from './catalogue.js';
 import { ruleWords } from './refusals.js';
+import { sharesAt } from './shares.js';
 import { slotText } from './timetable.js';
 
 /**
@@ -24,6 +26,28 @@ export function oneOf({ event, buyer }, area, ticketType) {
 
 /** @param {import('../items.js').Item} item */
 const ownText = (item) => (item.isOffered ? t`You have an offer from a waiting list. It is not booked yet.` : t`You have booked this.`);
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {import('../items.js').Share} share
+ */
+function shareText(event, share) {
+  const [places, groups] = [count(share.places), groupNames(event, share.for)];
+  return share.until ? t`${places} reserved for ${groups} until ${eventMoment(event, share.until, 'medium')}` : t`${places} reserved for ${groups}`;
+}
+
+/**
+ * @param {Area} area
+ * @param {string} [price]
+ * @returns {string[]}
+ */
+export function areaFacts(area, price) {
+  const code = area.credits && area.name && !area.name.includes(area.id) && area.id; // students know a course by it
+  return [code, price, area.credits && creditText(area.credits), ...(area.slots ?? []).map(slotText)].filter(Boolean);
+}
+
+/** @param {number} credits */
+export const creditText = (credits) => (credits === 1 ? t`1 credit` : t`${count(credits)} credits`);
 
 /** @param {import('../items.js').Sale} event */
 const offerLink = (event) => el('a', { class: 'button main', href: waitingAddress(event), text: t`Accept or decline`, hidden: true });
@@ -106,8 +130,8 @@ function areaRow(selection, area) {
   const { event, choice } = selection;
   const types = typesFor(event, [area.category], selection.buyer().groups);
   const controls = isSingle(event, area) ? [toggle(selection, area)] : (types.length > 1 ? types : [undefined]).map((type) => stepper(selection, area, type));
-  const code = area.credits && area.name && !area.name.includes(area.id) && area.id; // students know a course by it
-  const facts = [code, priceText(selection, [area]), area.credits && (area.credits === 1 ? t`1 credit` : t`${count(area.credits)} credits`), ...(area.slots ?? []).map(slotText)];
+  const facts = areaFacts(area, priceText(selection, [area]));
+  const shares = el('p', { class: 'muted small shares' });
   const list = waitingListOf(event, area);
   const left = el('span', {});
   const why = el('p', { class: 'small conflict' });
@@ -122,7 +146,8 @@ function areaRow(selection, area) {
       { class: 'about' },
       el('h3', { text: area.name || area.id }),
       area.description && el('p', { class: 'muted small', text: area.description }),
-      el('p', { class: 'muted small' }, facts.filter(Boolean).flatMap((text) => [el('span', { text }), ' · ']), left),
+      el('p', { class: 'muted small' }, facts.flatMap((text) => [el('span', { text }), ' · ']), left),
+      shares,
       why,
     ),
     choose,
@@ -137,7 +162,11 @@ function areaRow(selection, area) {
       const booked = selection.buyer().booked.find((item) => item.area === area.id);
       const broken = isChosen ? null : selection.brokenRule(oneOf(selection, area));
       const isDone = Boolean(booked && broken);
-      setText(left, area.cancelled ? t`Cancelled` : available === undefined ? '…' : available ? t`${count(available)} available` : t`sold out`);
+      const isExcluded = hasCourses(event) && broken?.code === 'NOT_ELIGIBLE';
+      const none = selection.isReserved(area.id) ? t`only reserved places left` : t`sold out`;
+      setText(left, area.cancelled ? t`Cancelled` : isExcluded ? t`not open to you` : available === undefined ? '…' : available ? t`${count(available)} available` : none);
+      setText(shares, sharesAt(area.reserved, nodeTime()).map((share) => shareText(event, share)).join('\n'));
+      shares.hidden = !shares.textContent;
       setText(why, isDone ? ownText(booked) : broken && broken.rule.kind !== 'event' ? ruleWords(event, broken).text : '');
       why.hidden = !why.textContent;
       choose.hidden = isDone || (available === 0 && !isChosen);

@@ -1,5 +1,5 @@
 // What an event offers a buyer: ticket types, prices, and its areas as the entries of a list.
-import { byId, pricesIn } from '../items.js';
+import { byId, hasCourses, pricesIn } from '../items.js';
 
 /**
  * @typedef {import('../items.js').Sale} Sale
@@ -66,7 +66,7 @@ export function entriesOf(event) {
   /** @type {Map<string, Area[]>} */
   const byGroup = new Map((event.groups ?? []).map((group) => [group.id, []]));
   for (const area of areas) for (const id of area.groups ?? []) byGroup.get(id)?.push(area);
-  const products = (event.groups ?? [])
+  const products = (hasCourses(event) ? [] : (event.groups ?? []))
     .map((group) => ({ group, members: byGroup.get(group.id) }))
     .filter(({ members }) => members.length > 1 && members.length <= sizesMax && members.every((area) => !area.slots?.length && !area.credits))
     .sort((a, b) => a.members.length - b.members.length);

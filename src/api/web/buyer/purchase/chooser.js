@@ -13,6 +13,8 @@ import { typesFor, waitingAddress, waitingListOf } from './catalogue.js';
 import { Choice } from './choice.js';
 import { explainRefusal, ruleWords } from './refusals.js';
 import { brokenRule } from './rules.js';
+import { sharesAt, usablePlaces } from './shares.js';
+import { untakenShares } from './untaken_shares.js';
 
 /**
  * @typedef {import('../items.js').Item} Item
@@ -23,7 +25,8 @@ import { brokenRule } from './rules.js';
  * @property {Choice} choice
  * @property {boolean} mayWait whether to link to waiting lists; somebody in line must stay on that page
  * @property {() => import('./rules.js').Buyer} buyer
- * @property {(area: string) => number | undefined} available undefined until it is known
+ * @property {(area: string) => number | undefined} available to this buyer; undefined until it is known
+ * @property {(area: string) => boolean} isReserved places are left, but only for other groups
  * @property {(item: Item) => import('./rules.js').Refusal | null} brokenRule
  * @property {(item: Item) => {text: string, next: string} | null} whyNot a rule, or the stock
  * @property {(item: Item, replaces?: (other: Item) => boolean) => void} add as many of `item` as are allowed; says why not all
@@ -63,6 +66,16 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
 
   const isGiven = (/** @type {string} */ seat) => given.some((item) => item.seat === seat);
 
+  const sharesOf = untakenShares(event.id, signal, showStock);
+
+  /** @param {string} area */
+  function usable(area) {
+    const counts = stock.places.get(area);
+    if (!counts?.available || !known.groups || !sharesAt(byId(event.areas, area)?.reserved, api.now()).length) return counts?.available;
+    const shares = sharesOf(counts);
+    return shares && usablePlaces(counts.available, sharesAt(shares, api.now()), known.groups);
+  }
+
   /** @type {Selection} */
   const selection = {
     event,
@@ -70,9 +83,10 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
     mayWait,
     buyer: () => ({ ...known, chosen: choice.counted() }),
     available(area) {
-      const left = stock.places.get(area)?.available;
+      const left = usable(area);
       return left === undefined ? left : given.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), left);
     },
+    isReserved: (area) => selection.available(area) === 0 && stock.places.get(area).available > 0,
     brokenRule: (item) => brokenRule(event, selection.buyer(), item),
     whyNot(item) {
       const broken = selection.brokenRule(item);
@@ -123,6 +137,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   function shortOf(area) {
     const [name, left] = [nameOf(event.areas, area), selection.available(area)];
     if (byId(event.areas, area)?.cancelled) return { text: t`${name} is cancelled.`, next: t`Choose something else.` };
+    if (selection.isReserved(area)) return { text: t`${name}: the remaining places are reserved for other groups.`, next: t`Choose something else.` };
     return left ? { text: t`${name}: only ${count(left)} available.`, next: t`Choose fewer.` } : { text: t`${name} is sold out.`, next: t`Choose something else.` };
   }
 
@@ -220,8 +235,8 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   function wayOut(code, short) {
     if (code === 'NO_ADJACENT_SEATS')
       return button(t`Accept separate seats`, () => (selection.setBest({ ...choice.best, allowSplit: true }), action?.click()));
-    if (!mayWait || !['NOT_ENOUGH_SEATS', 'RESERVED_FOR_WAITING_LIST', 'SEAT_NOT_AVAILABLE'].includes(code)) return undefined;
-    const reserved = code === 'RESERVED_FOR_WAITING_LIST' && choice.items.find((item) => item.area && waitingListOf(event, byId(event.areas, item.area)));
+    if (!mayWait || !['NOT_ENOUGH_SEATS', 'RESERVED_FOR_WAITING_LIST', 'RESERVED_FOR_GROUP', 'SEAT_NOT_AVAILABLE'].includes(code)) return undefined;
+    const reserved = code.startsWith('RESERVED_') && choice.items.find((item) => item.area && waitingListOf(event, byId(event.areas, item.area)));
     const area = byId(event.areas, (short || reserved || {}).area);
     const categories = code === 'SEAT_NOT_AVAILABLE' ? [] : event.categories.filter((c) => c.waitingList);
     const href = area ? waitingListOf(event, area) : categories.length && waitingAddress(event, 'category', (byId(categories, choice.best.category) ?? categories[0]).id);
@@ -255,11 +270,11 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
 
     /**
      * Explains why the node has refused the selection, and drops the seats that are gone.
-     * @param {{code: string, seats: string[], body?: object}} problem
+     * @param {{code: string, seats: string[], body?: {item?: Item}}} problem
      */
     refused(problem) {
       const isStock = problem.code === 'SEAT_NOT_AVAILABLE';
-      const short = isStock && choice.items.find((item) => item.area && (problem.seats.includes(item.area) || choice.quantityOf(item.area) > selection.available(item.area)));
+      const short = problem.code === 'RESERVED_FOR_GROUP' ? problem.body?.item : isStock && choice.items.find((item) => item.area && (problem.seats.includes(item.area) || choice.quantityOf(item.area) > selection.available(item.area)));
       const extra = wayOut(problem.code, short || undefined);
       // After SALE_STOPPED, the same block would be refused again.
       selection.drop((item) => problem.code === 'SALE_STOPPED' || (isStock && problem.seats.includes(item.seat)));

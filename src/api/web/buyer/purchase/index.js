@@ -5,6 +5,7 @@ import { mailLink, signedOut, signInFailed } from '../account/login_views.js';
 import * as viewMyBookings from '../account/view_my_bookings.js';
 import * as viewChange from '../booking/view_change.js';
 import * as viewWaiting from '../booking/view_waiting.js';
+import * as viewCourses from '../courses/view_courses.js';
 import * as viewTickets from '../tickets/view_tickets.js';
 import * as viewBooking from '../booking/view_booking.js';
 import * as viewOrder from '../queue/view_order.js';
@@ -23,6 +24,7 @@ export const steps = { seats: viewChoose, held: viewHeld, checkout: viewCheckout
 export const views = {
   booking: viewBooking,
   change: viewChange,
+  courses: viewCourses,
   link: mailLink,
   my: viewMyBookings,
   order: viewOrder,

@@ -2,10 +2,11 @@
 import { t } from '../ui/format.js';
 import { addProblems } from '../ui/problems.js';
 
-addProblems({
+addProblems(() => ({
   NO_ADJACENT_SEATS: [t`There are not enough seats next to each other.`, t`Accept separate seats, or choose fewer.`],
   NOT_ENOUGH_SEATS: [t`There are not enough seats of this kind.`, t`Choose fewer, or another category.`],
   RESERVED_FOR_WAITING_LIST: [t`This is being offered to the people on its waiting list.`, t`Join the waiting list, or choose something else.`],
+  RESERVED_FOR_GROUP: [t`The remaining places are reserved for other groups.`, t`Choose something else.`],
   TIME_CLASH: [t`This clashes with something that you have booked.`, t`You can have only one of the two.`],
   CREDITS_EXCEEDED: [t`This would exceed your limit of credits.`, t`Remove something else first.`],
   NOT_ELIGIBLE: [t`This is not available to you.`, t`Choose something else.`],
@@ -20,4 +21,4 @@ addProblems({
   ALREADY_LISTED: [t`You are already on this waiting list.`, t`To change your request, leave the list first.`],
   NO_WAITING_LIST: [t`There is no waiting list for this.`, t`Choose something else.`],
   WAITING_LIST_FULL: [t`No more entries can be added to the waiting lists.`, t`Leave another list, or try again later.`],
-});
+}));

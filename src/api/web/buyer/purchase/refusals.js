@@ -1,6 +1,7 @@
 // A refused selection in words that name the rule and the items.
 import { count, seatName, t } from '../ui/format.js';
-import { byId, nameOf } from '../items.js';
+import { byId, groupNames } from '../items.js';
+import { phaseWords } from '../queue/phases.js';
 import { explain } from '../ui/problems.js';
 
 /**
@@ -22,7 +23,7 @@ function onlyFor(event, { kind, id, name }) {
   /** @type {Record<string, {id: string, eligible?: string[]}[]>} */
   const offers = { area: event.areas, category: event.categories, ticketType: event.ticketTypes };
   const eligible = byId(offers[kind], id)?.eligible ?? [];
-  const groups = eligible.map((group) => nameOf(event.buyerGroups, group)).join(', ');
+  const groups = groupNames(event, eligible);
   return {
     text: groups ? t`${name || id} is only for: ${groups}.` : t`${name || id} is not available to you.`,
     next: eligible.some((group) => byId(event.buyerGroups, group)?.byCode) ? t`Enter your access code, or choose something else.` : t`Choose something else.`,
@@ -35,13 +36,15 @@ function onlyFor(event, { kind, id, name }) {
  * @returns {{text: string, next: string} | null} null if it is about no rule
  */
 export function ruleWords(event, { code, rule, item, conflictsWith }) {
-  if (!rule) return null;
-  const name = rule.name || rule.id;
+  if (!rule && !(item && code === 'RESERVED_FOR_GROUP')) return null;
+  const name = rule?.name || rule?.id;
   const wanted = itemName(event, item) ?? t`Your selection`;
   const other = itemName(event, conflictsWith);
   switch (code) {
     case 'NOT_ELIGIBLE':
       return onlyFor(event, rule);
+    case 'RESERVED_FOR_GROUP':
+      return { text: t`${wanted}: the remaining places are reserved for other groups.`, next: t`Choose something else.` };
     case 'TIME_CLASH':
       return { text: t`${wanted} clashes with ${other}.`, next: t`You can have only one of the two.` };
     case 'CREDITS_EXCEEDED':
@@ -61,4 +64,4 @@ export function ruleWords(event, { code, rule, item, conflictsWith }) {
  * @param {{code?: string, body?: object}} problem
  * @returns {{text: string, next: string}}
  */
-export const explainRefusal = (event, problem) => ruleWords(event, problem.body ?? {}) ?? explain(problem);
+export const explainRefusal = (event, problem) => phaseWords(event, problem.body ?? {}) ?? ruleWords(event, problem.body ?? {}) ?? explain(problem);

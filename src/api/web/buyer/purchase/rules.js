@@ -52,6 +52,20 @@ export function counted(event, items) {
     .filter((item) => !item.of?.cancelled);
 }
 
+/** @type {(a: import('../items.js').Area | undefined, b: import('../items.js').Area | undefined) => boolean} */
+const clash = (a, b) => a !== b && Boolean(a?.slots?.some((one) => b?.slots?.some((other) => overlap(one, other))));
+
+/**
+ * Booked areas can clash once the organiser has moved one.
+ * @param {Sale} event
+ * @param {Item[]} items
+ * @returns {import('../items.js').Area[][]} pairs
+ */
+export function clashesAmong(event, items) {
+  const areas = [...new Set(counted(event, items).map(({ of }) => of))];
+  return areas.flatMap((one, i) => areas.slice(i + 1).flatMap((other) => (clash(one, other) ? [[one, other]] : [])));
+}
+
 /**
  * @param {Sale} event
  * @param {Item[]} items
@@ -94,8 +108,8 @@ export function brokenRule(event, { groups, booked, chosen }, wanted) {
     if (of?.limitPerUser && countOf([...others, item]) > of.limitPerUser)
       return { code: 'LIMIT_PER_USER', rule: { kind, id: of.id, name: of.name, limit: of.limitPerUser }, item, conflictsWith: others[0] };
   }
-  const clash = has.find(({ of }) => of !== area && of?.slots?.some((one) => area?.slots?.some((other) => overlap(one, other))));
-  if (clash) return { code: 'TIME_CLASH', rule: { kind: 'slot' }, item, conflictsWith: clash };
+  const clashing = has.find(({ of }) => clash(of, area));
+  if (clashing) return { code: 'TIME_CLASH', rule: { kind: 'slot' }, item, conflictsWith: clashing };
   const cap = creditCap(event, groups);
   if (cap && area?.credits && creditsOf(event, [...has, item]) > cap) return { code: 'CREDITS_EXCEEDED', rule: { kind: 'credits', limit: cap }, item };
   // A party's leader may book the limit once for each member. Only the node knows of parties, so it judges a further order.

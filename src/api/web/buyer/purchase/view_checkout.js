@@ -6,6 +6,7 @@ import { cancelTerms, money, t, timeOfDay } from '../ui/format.js';
 import { askFirst, eventHead, orderTable, priceNote, problemBox, timer } from '../ui/parts.js';
 import { leaveFor, payByRedirect, reservationOf, shopUrl } from '../booking/pay_elsewhere.js';
 import { replacesText } from '../booking/rebooking.js';
+import { checkEndOfPhase } from '../queue/phases.js';
 import { endsVisit, isGone } from '../ui/problems.js';
 import { seatPictures } from '../seats/seat_legend.js';
 import * as store from '../client/store.js';
@@ -271,13 +272,15 @@ export async function mount(root, context) {
     else go();
   }
 
-  function lapsed(problem, visitOver) {
+  async function lapsed(problem, visitOver) {
     if (store.journey(id).paying && problem.code === 'HOLD_LAPSED' && isBusy(pay)) return; // the payment decides
     busy(pay, true);
     checkSale();
     if (problem.code === 'SALE_STOPPED') store.update(id, { choice: undefined }); // it would be refused again
     actions.hidden = true;
     left.node.hidden = true;
+    if (!isOffer && (await checkEndOfPhase(event, signal)) === 'PHASE_ENDED')
+      return box.show({ code: 'PHASE_ENDED' }, button(t`See the next phases`, () => (store.endVisit(id), go())));
     box.show(
       problem,
       visitOver && !isOffer

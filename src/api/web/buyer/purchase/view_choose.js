@@ -3,10 +3,11 @@ import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
-import { isFree } from '../items.js';
+import { byId, isFree } from '../items.js';
 import { rebookingNote, replacesRequest } from '../booking/rebooking.js';
 import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
-import { waitingListLink } from '../queue/preparation.js';
+import { checkEndOfPhase, endOfPhase, notePhase } from '../queue/phases.js';
+import { coursesLink, waitingListLink } from '../queue/preparation.js';
 import { endsVisit } from '../ui/problems.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
@@ -21,11 +22,14 @@ export async function mount(root, { id, signal, go, title }) {
   if (!store.journey(id).choice) await syncEvent(event); // it may have been prepared on another device
   if (signal.aborted) return;
   const { admission, token, resume } = store.journey(id);
-  if (Date.parse(admission.expiresAt) <= api.now()) {
-    store.restart(id);
-    store.update(id, { over: true });
+  const readEntry = () => api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).then(({ body }) => body.state, () => '');
+  if (endOfPhase(event) && (await readEntry()) === 'ACTIVE') store.update(id, { phase: undefined }); // the node decides
+  if (signal.aborted) return;
+  if (endOfPhase(event) || Date.parse(admission.expiresAt) <= api.now()) {
+    store.endVisit(id, endOfPhase(event) ?? 'NOT_ADMITTED');
     return go();
   }
+  notePhase(event);
   if (resume) {
     // The buyer has queued for an exchange or a waiting list.
     store.update(id, { resume: undefined });
@@ -35,7 +39,7 @@ export async function mount(root, { id, signal, go, title }) {
   title(heading);
   const note = operatorMessage();
   const box = problemBox();
-  const visit = timer(t`Your visit ends in`, signal, () => gone({ code: 'NOT_ADMITTED' }));
+  const visit = timer(t`Your visit ends in`, signal, () => showTimeLeft(true));
   const booksAtOnce = isFree(event) && !event.contact && !event.buyerName && !event.organiser?.terms; // there is nothing left to ask
   let sending = false;
   const order = () => chooser.choice.body() && { ...chooser.choice.body(), replaces: replacesRequest(id) };
@@ -63,20 +67,32 @@ export async function mount(root, { id, signal, go, title }) {
       busy(action, false);
       if (!problem.passing) store.update(id, { holding: undefined });
       api.checkIfClosed(id, signal, problem.code);
-      if (endsVisit(problem)) return gone(problem);
+      if (endsVisit(problem) || (problem.code === 'EVENT_NOT_OPEN' && endOfPhase(event))) return gone(problem);
       chooser.refused(problem);
     }
   }
 
   /** @param {{code: string}} problem */
-  function gone(problem) {
+  async function gone(problem) {
     sending = true;
     busy(action, true);
-    const { choice } = store.journey(id);
+    const code = await checkEndOfPhase(event, signal);
     box.show(
-      problem,
-      button(t`Start again`, () => (store.restart(id), store.update(id, { choice }), go())),
+      code ? { code } : problem,
+      button(code === 'PHASE_ENDED' ? t`See the next phases` : t`Start again`, () => (store.endVisit(id), go())),
     );
+  }
+
+  /**
+   * A visit ends with its phase at the latest.
+   * @param {boolean} hasRunOut the organiser may have extended the phase meanwhile
+   */
+  async function showTimeLeft(hasRunOut) {
+    if (hasRunOut && event.saleWindow?.phases) event.saleWindow = ((await api.checkCancelled(id, signal)) ?? event).saleWindow;
+    const phaseEnds = Date.parse(byId(/** @type {import('../items.js').Sale} */ (event).saleWindow?.phases, store.journey(id).phase)?.closesAt);
+    const ends = Math.min(Date.parse(admission.expiresAt), phaseEnds || Infinity);
+    if (ends > api.now()) visit.until(ends);
+    else gone({ code: 'NOT_ADMITTED' });
   }
 
   async function finish() {
@@ -87,8 +103,8 @@ export async function mount(root, { id, signal, go, title }) {
 
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
   const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
-  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, chooser.node].filter(Boolean));
-  visit.until(admission.expiresAt);
+  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, chooser.node, coursesLink(event)].filter(Boolean));
+  showTimeLeft(false);
   const { lapsed, refused } = store.journey(id);
   if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });
   store.update(id, { lapsed: undefined, refused: undefined });
@@ -102,16 +118,16 @@ export async function mount(root, { id, signal, go, title }) {
   // Another device may have held something, paid for it, or ended the visit.
   const catchUp = async () => {
     if (document.hidden || sending) return;
-    const answer = await api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).catch(() => {});
-    const state = answer && answer.body.state;
+    const state = await readEntry();
     if (state && (await adoptOrders(event, { signal, state }))) return go();
     if (state) chooser.show();
     if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
   };
   const showStatus = async () => {
-    const { message, phase } = await api.status(id, { signal, tries: 1 });
+    const { message, phase, currentPhase } = await api.status(id, { signal, tries: 1 });
     note.show(message);
     api.checkIfClosed(id, signal, phase);
+    if (currentPhase && currentPhase !== store.journey(id).phase) catchUp();
   };
   every(15_000, catchUp, signal);
   document.addEventListener('visibilitychange', catchUp, { signal });

@@ -5,6 +5,7 @@ import { el, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
 import * as api from '../client/api.js';
+import { tokenAt } from '../client/identity.js';
 import * as store from '../client/store.js';
 import { accessCode } from './access_code.js';
 import { Choice } from './choice.js';
@@ -45,7 +46,7 @@ export async function prepare(root, event, signal) {
   const save = selectionSaver(event, (isSaved) => setText(saved, isSaved ? t`It is also on your other devices.` : t`It could not be saved for your other devices.`));
   const { node, start, show } = visitChooser(event, { signal, box }, () => (setText(saved, ''), save()));
   root.append(el('p', { class: 'muted small' }, t`Your selection is saved for your turn. Nothing is reserved until then.`, ' ', saved), box.node, node);
-  const { choice, choiceSavedAt, token } = store.journey(event.id);
+  const { choice, choiceSavedAt, buyerGroups: known, token = known && tokenAt(event.id) } = store.journey(event.id);
   if (choice && !choiceSavedAt && new Choice(event, choice).body()) save();
   // The join knows nothing of the groups that staff have granted.
   const adoptGroups = (/** @type {{buyerGroups?: string[]}} */ { buyerGroups }) => (store.update(event.id, { buyerGroups }), show());

@@ -3,6 +3,7 @@ import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { el, every, say, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
+import { coursesAddress, hasCourses } from '../items.js';
 import { problemBox } from '../ui/parts.js';
 import { loadPurchase } from '../purchase_loader.js';
 import * as store from '../client/store.js';
@@ -52,6 +53,12 @@ export function preparation(event, signal) {
   node.open = Boolean(store.journey(event.id).preparing);
   return node;
 }
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {string} [target]
+ */
+export const coursesLink = (event, target) => hasCourses(event) && el('p', { class: 'list-link' }, el('a', { href: coursesAddress(event), target, text: t`My timetable` }));
 
 /**
  * A link to the person's waiting lists, which tells of an offer. Hidden while they have joined none.

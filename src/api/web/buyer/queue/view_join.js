@@ -2,15 +2,15 @@
 import { checkLogin, signInUrl, syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
-import { busy, el, every, isBusy, setText } from '../ui/dom.js';
+import { busy, el, every, isBusy, say, setText } from '../ui/dom.js';
 import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
 import { keepToken, tokenAt } from '../client/identity.js';
-import { hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
+import { byId, groupNames, hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
-import { preparation, waitingListLink } from './preparation.js';
+import { isBeforeOpening, ownPhaseWords, phaseRows, phaseWords } from './phases.js';
+import { coursesLink, preparation, waitingListLink } from './preparation.js';
 import { explain, phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
-import { worded } from '../ui/site_words.js';
 import { keepsCookies, wayOn } from './way_back.js';
 
 const eventFreshFor = 60_000;
@@ -93,12 +93,15 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const readAt = api.now();
   title(event.name);
   const sells = event.categories.length > 0;
-  const table = categories(event);
+  const table = hasCourses(event) ? null : categories(event); // a total of all sections' places tells a student nothing
+  const phases = el('ol', { class: 'phases' });
+  const phaseCard = el('section', { class: 'card', hidden: true }, el('h2', { text: t`Phases` }), phases);
   const note = operatorMessage();
   const box = problemBox();
   const state = el('p', { class: 'state' });
-  const opens = timer(worded(t`The sale opens in`), signal);
+  const opens = timer(t`The sale opens in`, signal);
   opens.node.hidden = true;
+  const draw = el('p', { class: 'muted small', hidden: true, text: t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.` });
   const who = joiner(event);
   const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
   const prepare = sells && !event.gate ? preparation(event, signal) : null;
@@ -141,7 +144,8 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     submit,
     event.login && el('p', { class: 'muted small', text: t`If you are in line on another device, this leads to the same position.` }),
   );
-  if (store.journey(id).over) box.show({ code: 'NOT_ADMITTED' });
+  const { over } = store.journey(id);
+  if (over) box.show({ code: over === true ? 'NOT_ADMITTED' : over });
   const resumes = Boolean(who && event.login) && store.interrupted(id) === store.person().userId;
   const ended = !who && store.interrupted(id) && el('p', { class: 'message', role: 'alert', text: t`Your sign-in has ended. Sign in again at once: your position is kept, and it may be your turn.` });
   if (who) store.setInterrupted(id, null);
@@ -178,7 +182,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     try {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
       const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
-      store.update(id, { over: undefined, isForOffer: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
+      store.update(id, { over: undefined, phase: undefined, ownPhase: undefined, isForOffer: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
       if (event.login) keepToken(ticket.token);
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
@@ -186,18 +190,24 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');
-      if (!signal.aborted) box.show(isCode ? { text: t`This access code is not known.`, next: t`Check it, or join without one.` } : problem);
+      if (signal.aborted) return;
+      const { rule } = problem.body ?? {};
+      const words = isCode ? { text: t`This access code is not known.`, next: t`Check it, or join without one.` } : phaseWords(event, problem.body ?? {});
+      if (words && !isCode) store.update(id, { over: undefined, ownPhase: rule?.id });
+      if (words && !isCode) await refresh().catch(() => {});
+      if (words && state.textContent.includes(words.text)) say(state.textContent);
+      else box.show(words ?? problem);
     }
   });
 
   root.append(
     eventHead(event),
-    ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), waitingListLink(event, signal)].filter(Boolean),
+    ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), coursesLink(event), waitingListLink(event, signal)].filter(Boolean),
     note.node,
     el(
       'div',
       { class: 'columns' },
-      sells && el(
+      sells && table && el(
         'section',
         { class: 'card' },
         el('h2', { text: table.heading }),
@@ -207,7 +217,8 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
       ),
-      el('section', { class: 'card' }, invitation, state, opens.node, booked, ended, who ? form : event.login ? signIn : elsewhere, toSite),
+      el('section', { class: 'card' }, invitation, state, opens.node, draw, booked, ended, !who && over === 'PHASE_ENDED' && box.node, who ? form : event.login ? signIn : elsewhere, toSite),
+      phaseCard,
     ),
   );
 
@@ -215,9 +226,22 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const refresh = async () => {
     const [s, a] = await Promise.all([
       api.status(id, { signal, tries: 2 }),
-      api.availability(id, { signal, tries: 2 }),
+      table && api.availability(id, { signal, tries: 2 }),
     ]);
-    if (s.opensAt && s.opensAt !== event.saleWindow?.opensAt) event.saleWindow = (await api.event(id, { signal, tries: 2 })).saleWindow;
+    const isMoved = (s.opensAt && s.opensAt !== event.saleWindow?.opensAt) || (isBeforeOpening(s.phase) && !isBeforeOpening(event.phase));
+    if (isMoved || (s.currentPhase && s.currentPhase !== event.saleWindow.currentPhase)) {
+      const { saleWindow, raffle, phase } = await api.event(id, { signal, tries: 2 });
+      Object.assign(event, { saleWindow, raffle, phase });
+    }
+    const { phases: all = [], currentPhase } = event.saleWindow ?? {};
+    const current = byId(all, currentPhase);
+    const told = byId(all, store.journey(id).ownPhase);
+    const own = s.phase !== 'CLOSED' && all.indexOf(told) >= all.indexOf(current) ? told : undefined;
+    // A join that comes too early is refused with the buyer's phase.
+    const isEarly = Boolean(current) && (s.phase === 'SCHEDULED' || Boolean(own && own !== current));
+    const rows = phaseRows(event, s.phase, own?.id);
+    if (rows.map((row) => row.textContent).join('') !== phases.textContent) phases.replaceChildren(...rows);
+    phaseCard.hidden = !current;
     api.checkIfClosed(id, signal, s.phase);
     const p = phase(s.phase);
     const waiting = s.waitingUsers
@@ -228,50 +252,51 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     const { opensAt, lineOpensAt } = event.saleWindow ?? {};
     const outside =
       s.phase === 'SCHEDULED' && opensAt
-        ? [sells ? t`The sale opens on ${opening(event)}.` : t`Entry begins on ${opening(event)}.`, lineOpensAt ? t`You can join the line from ${lineOpening(event)}.` : ''].join(' ').trim()
+        ? [current ? t`${current.name || current.id} begins on ${opening(event)}.` : t`The sale opens on ${opening(event)}.`, lineOpensAt ? t`You can join the line from ${lineOpening(event)}.` : ''].join(' ').trim()
         : event.raffle && s.phase === 'PREQUEUE'
           ? t`You can join the line already.`
           : p.outside;
     const isLate = opensLate(event, s.phase);
     const delay =
       s.phase === 'PREQUEUE'
-        ? worded(t`The opening is delayed. You can join the line already.`)
-        : worded(t`The opening is delayed. You can join here as soon as the sale begins.`);
-    const notOpen = s.suspended ? Object.values(explain({ code: 'EVENT_SUSPENDED' })).join(' ') : isLate ? delay : `${p.name}. ${outside}`;
-    const isAhead = !isLate && ['SCHEDULED', 'PREQUEUE'].includes(s.phase) && Boolean(event.saleWindow?.opensAt);
-    opens.node.hidden = !isAhead;
-    if (isAhead) opens.until(event.saleWindow.opensAt);
+        ? t`The opening is delayed. You can join the line already.`
+        : t`The opening is delayed. You can join here as soon as the sale begins.`;
+    const notOpen = s.suspended ? Object.values(explain({ code: 'EVENT_SUSPENDED' })).join(' ') : isLate ? delay : isEarly ? outside : `${p.name}. ${outside}`;
+    const awaited = own && own !== current ? own : isBeforeOpening(s.phase) && { opensAt, raffle: event.raffle };
+    opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own);
+    if (!opens.node.hidden) opens.until(awaited.opensAt);
+    draw.hidden = !awaited || !awaited.raffle;
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
-    isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull;
-    const hasLine = !isDirect && (p.open || s.phase === 'PREQUEUE' || s.phase === 'PAUSED' || !sells);
+    isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull && !isEarly;
+    const hasLine = !isDirect && !isEarly && (p.open || s.phase === 'PREQUEUE' || s.phase === 'PAUSED' || !sells);
     step(sells && hasLine ? 'line' : null);
-    naming.hidden = isDirect;
+    naming.hidden = isDirect || isEarly;
     setText(invitation, hasLine ? t`Get in line` : t`Book`);
     const moves = store.rebooking(id) && t`To move your booking, open this date from the organiser's own website, in this tab.`;
     setText(elsewhere, moves || (hasLine ? t`Join this line on the organiser's own website.` : t`Book on the organiser's own website.`));
-    setText(state, isDirect ? t`You can book right away.` : isFull ? worded(t`Everybody inside still has time to choose: you may have to wait a little.`) : p.open ? waiting : notOpen);
+    setText(state, isDirect ? t`You can book right away.` : isFull ? t`Everybody inside still has time to choose: you may have to wait a little.` : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
-    isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event);
+    if (own && isEarly) setText(state, Object.values(ownPhaseWords(event, own)).join(' ').trim());
+    else if (!own && current?.eligible?.length && (p.open || s.phase === 'PREQUEUE')) state.prepend(t`This phase is only for: ${groupNames(event, current.eligible)}.`, ' ');
+    isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event) && !isEarly;
     if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
-    setText(submit, isForLists ? t`Go to the waiting list` : !isDirect ? t`Join the line` : event.blocks.length ? t`Choose seats` : t`Make your selection`);
+    setText(submit, isEarly ? t`Find my phase` : isForLists ? t`Go to the waiting list` : !isDirect ? t`Join the line` : event.blocks.length ? t`Choose seats` : t`Make your selection`);
     // By joining, a person who has signed in also finds the position that they have on another device.
-    const shut = !isForLists && (['SCHEDULED', 'CLOSED'].includes(s.phase) || (!event.login && ['DRAINING', 'SOLD_OUT'].includes(s.phase)));
+    const shut = !isForLists && !(isEarly && who) && (['SCHEDULED', 'CLOSED'].includes(s.phase) || (!event.login && ['DRAINING', 'SOLD_OUT'].includes(s.phase)));
     form.hidden = elsewhere.hidden = shut || (isMost && !isForLists && !store.journey(id).resume);
     invitation.hidden = shut && !sells;
     toSite.hidden = sells || (who && !['DRAINING', 'CLOSED'].includes(s.phase));
-    if (prepare && (who || !event.login) && s.phase === 'SCHEDULED' && !prepare.isConnected) root.append(prepare);
+    if (prepare && (who || !event.login) && (s.phase === 'SCHEDULED' || (current && s.phase !== 'CLOSED')) && !prepare.isConnected) root.append(prepare);
     // Whoever comes from the site behind the line wants to stand in it, also once it opens.
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
-    if ((comesToWait || resumes) && !form.hidden && wasHidden && !document.prerendering) submit.click();
+    if ((comesToWait || resumes) && !form.hidden && !isEarly && wasHidden && !document.prerendering) submit.click();
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
     if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
     wantsToBook = false;
-    wasHidden = form.hidden || document.prerendering;
-    table.show(a);
+    wasHidden = form.hidden || isEarly || document.prerendering;
+    table?.show(a);
     note.show(s.message);
   };
-  if (event.raffle)
-    opens.node.after(el('p', { class: 'muted small', text: worded(t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.`) }));
   await refresh();
   every(3_000, () => document.visibilityState === 'visible' && refresh().catch(() => {}), signal);
 }

@@ -5,15 +5,15 @@ import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
 import { count, priceRange, t, timeOfDay, wait } from '../ui/format.js';
 import { handOver } from './hand_over.js';
-import { hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
+import { hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
-import { preparation, waitingListLink } from './preparation.js';
+import { checkEndOfPhase, isBeforeOpening, notePhase } from './phases.js';
+import { coursesLink, preparation, waitingListLink } from './preparation.js';
 import { endsVisit, explain, phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
 import { follow } from '../client/stream.js';
-import { worded } from '../ui/site_words.js';
 import { wayOn } from './way_back.js';
 
 const speakEvery = 15_000;
@@ -23,14 +23,14 @@ const welcomeFor = 30_000;
 // A hidden page claims this long before the claim window ends, since its timers may run only once a minute. It does not claim
 // earlier, since that would start the visit's time.
 const hiddenClaimMargin = 120_000;
-const ends = {
+const ends = () => ({
   EXPIRED: [
     t`Your turn has passed`,
     t`You did not enter in time. You can join again at the end of the line.`,
   ],
   LEFT: [t`You left the line`, t`You can join again at the end of the line.`],
   COMPLETED: [t`Your visit is complete`, t`Your bookings are kept. To book more, join the line again.`],
-};
+});
 
 /// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock.
 function turnAt(estimate) {
@@ -62,14 +62,12 @@ const drawsLots = (event, v) => v.inDraw ?? Boolean(event.raffle && v.phase === 
 
 const isInView = () => document.visibilityState === 'visible';
 
-const isBeforeSale = (v) => ['SCHEDULED', 'PREQUEUE'].includes(v.phase);
-
-const special = {
+const special = () => ({
   DRAW: t`You joined after entry to the draw had closed. Your position is behind everybody in the draw.`,
   MAY_SELL_OUT: t`The event may sell out before your turn comes.`,
   AWAY: t`You were away for a while. Your position in line was kept.`,
   STANDBY: t`You are on stand-by: everything may be sold when your turn comes. Whatever is given back goes to this line.`,
-};
+});
 
 export async function mount(root, context) {
   const { id, signal, go, known } = context;
@@ -101,7 +99,7 @@ export async function mount(root, context) {
   const behind = el('dd', { text: '…' });
   const why = el('p', { class: 'why', hidden: true });
   const advice = el('p', { class: 'muted small' });
-  const opens = timer(worded(t`The sale opens in`), signal);
+  const opens = timer(t`The sale opens in`, signal);
   opens.node.hidden = true;
   const calls = caller(event, signal);
   const fact = (name, value) => el('div', {}, el('dt', { text: name }), value);
@@ -130,7 +128,7 @@ export async function mount(root, context) {
       fact(t`People in line`, behind),
     ),
     opens.node,
-    event.categories.length ? leftNow(event, signal) : null,
+    event.categories.length && !hasCourses(event) ? leftNow(event, signal) : null,
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
     advice,
     event.receipts
@@ -141,8 +139,8 @@ export async function mount(root, context) {
 
   const enter = button(t`Enter now`, () => claim({ isPressed: true }), { class: 'main' });
   const left = timer(t`Time left to enter`, signal, () => claim());
-  const reopens = timer(worded(t`The sale opens in`), signal);
-  const postponed = el('div', { hidden: true }, el('p', { text: worded(t`Your turn is kept until the sale opens.`) }), reopens.node);
+  const reopens = timer(t`The sale opens in`, signal);
+  const postponed = el('div', { hidden: true }, el('p', { text: t`Your turn is kept until the sale opens.` }), reopens.node);
   const turn = el(
     'section',
     { class: 'card turn', hidden: true },
@@ -154,7 +152,7 @@ export async function mount(root, context) {
   const over = el('section', { class: 'card notice', hidden: true });
   const head = eventHead(event, t`You are in line`);
   const heading = head.querySelector('h1');
-  root.append(...[head, note.node, waitingListLink(event, signal), box.node, waiting, turn, over].filter(Boolean));
+  root.append(...[head, note.node, waitingListLink(event, signal), box.node, waiting, turn, over, coursesLink(event, '_blank')].filter(Boolean));
 
   let seen = {};
   let spoke = 0;
@@ -166,26 +164,30 @@ export async function mount(root, context) {
   const following = new AbortController();
   signal.addEventListener('abort', () => following.abort());
 
-  function end(state, phaseWord, problem) {
+  async function end(state, phaseWord, problem) {
     following.abort();
-    const closed = phaseWord === 'CLOSED';
+    const withPhase = state === 'EXPIRED' && event.saleWindow?.phases && (await checkEndOfPhase(event, signal));
+    if (signal.aborted) return;
+    const closed = phaseWord === 'CLOSED' || withPhase === 'EVENT_CLOSED';
     const unknown = ['TOKEN_INVALID', 'TICKET_UNKNOWN'].includes(problem?.code) && explain(problem);
     const [what, text] = unknown
       ? [unknown.text, t`If you came by a link from another device, copy it there once more.`]
       : closed
-        ? [worded(t`The sale has ended`), t`Nobody else is let in.`]
-        : (ends[state] ?? ends.EXPIRED);
+        ? [t`The sale has ended`, t`Nobody else is let in.`]
+        : withPhase
+          ? [t`This phase has ended`, explain({ code: withPhase }).next]
+          : (ends()[state] ?? ends().EXPIRED);
     waiting.hidden = turn.hidden = true;
     prepare?.remove();
     over.hidden = false;
     setText(heading, what);
     title(what);
     over.replaceChildren(
-      el('p', { text: worded(text) }),
+      el('p', { text }),
       el(
         'p',
         { class: 'actions' },
-        closed ? null : button(t`Join again`, () => (store.restart(id), go()), { class: 'main' }),
+        closed ? null : button(withPhase ? t`See the next phases` : t`Join again`, () => ((withPhase ? store.endVisit : store.restart)(id), go()), { class: 'main' }),
         wayOn(id, () => store.restart(id)),
       ),
     );
@@ -203,7 +205,8 @@ export async function mount(root, context) {
     seen = v;
     isStale = false;
     note.show(v.message);
-    if (ends[v.state]) return end(v.state, v.phase);
+    if (ends()[v.state]) return end(v.state, v.phase);
+    notePhase(event);
     // A little after the position shows, and not for everybody at once. A download that fails is repeated at the turn.
     if (sells && !preloading) preloading = setTimeout(() => preloadPurchase().catch(() => {}), 1_000 + Math.random() * 2_000);
     if (v.opensAt) event.saleWindow = { ...event.saleWindow, opensAt: v.opensAt };
@@ -220,13 +223,13 @@ export async function mount(root, context) {
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
     setText(label, lots ? t`taking part in the draw` : t`your position in line`);
-    setText(ahead, lots ? worded(t`drawn when the sale opens`) : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
+    setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
     const stopped = ['PAUSED', 'SOLD_OUT'].includes(v.phase);
     const { unknown } = v.estimatedWaitSeconds;
     const isLatecomer = unknown === 'DRAW' && !lots;
     const isLate = opensLate(event, v.phase);
-    const waitsForSale = !isLate && !isLatecomer && isBeforeSale(v) && event.saleWindow?.opensAt;
+    const waitsForSale = !isLate && !isLatecomer && isBeforeOpening(v.phase) && event.saleWindow?.opensAt;
     const isStandby = v.state === 'STANDBY' && !lots;
     opens.node.hidden = !waitsForSale;
     if (waitsForSale) opens.until(event.saleWindow.opensAt);
@@ -237,8 +240,8 @@ export async function mount(root, context) {
     bar.value = most ? (most - v.usersAhead) / most : 1;
     if (v.state === 'AWAY') welcomed = api.now();
     const isBack = api.now() - welcomed < welcomeFor;
-    const personal = [isBack && special.AWAY, isStandby ? special.STANDBY : !lots && special[unknown]].filter(Boolean).join(' ');
-    const reason = isLate && !isLatecomer ? worded(t`The opening is delayed. You stay in line.`) : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
+    const personal = [isBack && special().AWAY, isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
+    const reason = isLate && !isLatecomer ? t`The opening is delayed. You stay in line.` : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
     if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;
     setText(why, reason);
@@ -264,14 +267,14 @@ export async function mount(root, context) {
 
   function callIn(v) {
     // The turn is kept while the sale is postponed. Claims go on, and succeed when it opens.
-    const isPostponed = isBeforeSale(v) && Boolean(v.opensAt);
+    const isPostponed = isBeforeOpening(v.phase) && Boolean(v.opensAt);
     postponed.hidden = !isPostponed;
     enter.hidden = isPostponed;
     if (isPostponed) {
       reopens.until(v.opensAt);
       left.node.hidden = true;
-      setText(heading, worded(t`The sale is postponed`));
-      return title(worded(t`The sale is postponed`));
+      setText(heading, t`The sale is postponed`);
+      return title(t`The sale is postponed`);
     }
     const turnEnds = v.claimBefore ?? v.expiresAt ?? claimed?.expiresAt;
     const holdEnds = Date.parse(claimed?.hold?.expiresAt); // the claim has started the hold of an `intent`

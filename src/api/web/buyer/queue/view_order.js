@@ -2,6 +2,7 @@
 import * as api from '../client/api.js';
 import { button, busy, el, isBusy, say } from '../ui/dom.js';
 import { count, moment, spokenTime, t } from '../ui/format.js';
+import { nameOf } from '../items.js';
 import { eventHead, problemBox } from '../ui/parts.js';
 import { canCheck, checkReceipt, isReceipt } from './receipt_check.js';
 import * as store from '../client/store.js';
@@ -31,8 +32,19 @@ function verdict({ isListed, isSigned, entry, tickets }, drawn) {
     : t`It holds: you were number ${count(entry)} of ${count(tickets)} to join, and nobody can change that any more.`;
 }
 
+const isDrawn = (raffle) => ['OPEN', 'CLOSED', 'DRAWN'].includes(raffle?.state);
+
+/// With several draws, the node does not say where each one's numbers begin, so a verdict then speaks only of the order of joining.
+const isInDraw = ({ raffle, raffles }, receipt) => !raffles && isDrawn(raffle) && !(parseInt(receipt) > raffle.lastEntrant);
+
+function drawList(event, raffles) {
+  const states = { OPEN: t`To be drawn when the phase opens`, CLOSED: t`Being drawn`, DRAWN: t`Drawn` };
+  const row = ({ salePhase, state }) => el('div', {}, el('dt', { text: nameOf(event.saleWindow.phases, salePhase) ?? event.name }), el('dd', { text: states[state] ?? t`No draw took place` }));
+  return [el('p', { text: t`Each of these phases has its own draw, among those who join before it opens.` }), el('dl', { class: 'facts draws' }, raffles.map(row))];
+}
+
 /// "Check my receipt": with what this browser kept, or with one that somebody pastes.
-function receiptForm(id, drawn, signal) {
+function receiptForm(id, order, signal) {
   const box = problemBox();
   const told = el('p', { class: 'notice', role: 'status', hidden: true });
   const field = el('input', { id: 'receipt', 'aria-labelledby': 'receipt-title', type: 'text', autocomplete: 'off', spellcheck: 'false', value: store.receipt(id) ?? '' });
@@ -48,7 +60,7 @@ function receiptForm(id, drawn, signal) {
           busy(check, false);
           return box.show({ text: t`This is no receipt.`, next: t`It stands on the device on which you joined, and begins with a number.` });
         }
-        told.textContent = verdict(await checkReceipt(id, field.value.trim(), signal), drawn);
+        told.textContent = verdict(await checkReceipt(id, field.value.trim(), signal), isInDraw(order, field.value));
         told.hidden = false;
         say(told.textContent);
       } catch (problem) {
@@ -78,14 +90,14 @@ export async function mount(root, { id, signal, title }) {
         text: t`Everybody who joins gets a receipt. The order is signed again and again, so that nobody can be put in front of others later.`,
       }),
       body.says ? reportOf(body.says) : el('p', { class: 'muted', text: t`Nothing is signed yet.` }),
-      body.raffle ? el('p', { text: t`The positions of those who joined before the sale are drawn by lot.` }) : null,
+      body.raffles?.length ? drawList(event, body.raffles) : isDrawn(body.raffle) ? el('p', { text: t`The positions of those who joined before the sale are drawn by lot.` }) : null,
     ),
     el(
       'section',
       { class: 'card' },
       el('h2', { id: 'receipt-title', text: t`Your receipt` }),
       canCheck()
-        ? receiptForm(id, Boolean(body.raffle), signal)
+        ? receiptForm(id, body, signal)
         : el('p', { text: t`This browser checks receipts only on pages that come by https.` }),
     ),
   );

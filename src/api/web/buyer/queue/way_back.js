@@ -2,7 +2,7 @@
 import * as store from '../client/store.js';
 import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
-import { speaksOfSite } from '../ui/site_words.js';
+import { wording } from '../ui/wording.js';
 
 /// Takes `?to=` out of the address, and keeps it with the event. The server that sent people here may not have encoded it, so it
 /// is all that follows.
@@ -50,6 +50,6 @@ export const wayBack = (event) => store.wayBack(event) ?? '/';
  * @param {() => void} [onClick]
  */
 export function wayOn(event, onClick = () => {}) {
-  const [href, text] = speaksOfSite() ? [wayBack(event), t`Try the site again`] : ['#/', t`All events`];
+  const [href, text] = wording() === 'site' ? [wayBack(event), t`Try the site again`] : ['#/', t`All events`];
   return el('a', { class: 'button', href, text, on: { click: onClick } });
 }

@@ -7,6 +7,7 @@ import { follow } from '../client/stream.js';
 /** @typedef {{id: string, capacity: number, available: number, held: number, confirmed: number, blocked: number}} Counts */
 
 const pollEvery = 3_000;
+const streamedAreasMax = 500;
 const statuses = ['AVAILABLE', 'HELD', 'CONFIRMED', 'BLOCKED']; // by code
 const offSale = statuses.indexOf('BLOCKED');
 
@@ -39,7 +40,7 @@ export async function loadPlan(event, how, tag) {
 
 export class Stock {
   /**
-   * @param {{id: string}} event
+   * @param {{id: string, areas?: object[], blocks?: object[]}} event
    * @param {object} options
    * @param {AbortSignal} options.signal
    * @param {(ids?: string[]) => void} [options.onSeats] these seats changed; without ids, any may have
@@ -62,7 +63,8 @@ export class Stock {
 
   /** Resolves once the plan and the state are known. */
   start() {
-    const { id } = this.event;
+    const { id, areas, blocks } = this.event;
+    if (areas?.length > streamedAreasMax && !blocks?.length) return this.poll();
     return new Promise((resolve, reject) =>
       follow(
         {
@@ -90,6 +92,27 @@ export class Stock {
         this.options.signal,
       ),
     );
+  }
+
+  /** A stream begins with all counts, uncompressed: 385 kB for 4 500 areas. A poll is compressed, and empty while nothing changes. */
+  async poll() {
+    const { signal } = this.options;
+    /** @type {string | null} */
+    let etag = null;
+    const look = async (/** @type {number | undefined} */ tries) => {
+      const answer = await api.call('GET', `${api.at(this.event.id)}/plan/state`, { signal, tries, etag, expect: 'places' });
+      if (answer.status !== 200) return;
+      etag = answer.etag;
+      this.takeState(answer.body, null);
+    };
+    const repeat = async () => {
+      while (!signal.aborted) {
+        await sleep(pollEvery, signal);
+        if (!document.hidden && !signal.aborted) await look(1).catch(() => {});
+      }
+    };
+    await look(undefined);
+    repeat();
   }
 
   /** @param {string} id */

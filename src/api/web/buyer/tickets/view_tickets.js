@@ -27,7 +27,7 @@ export async function mount(root, { id, rest: [key], signal, title }) {
     const isValid = order.state === 'CONFIRMED' && !cancelled;
     const known = /** @type {import('../booking/reservation_words.js').Circumstances} */ ({ eventCancelled: Boolean(cancelled) });
     const stage = stageOf(order, known);
-    const heading = headings[stage];
+    const heading = headings()[stage];
     const isOwn = store.bookings().some((/** @type {{id: string}} */ booking) => booking.id === id);
     title(heading);
     root.classList.toggle('has-tickets', isValid && booked.tickets.length > 0);

@@ -5,6 +5,7 @@
 import { byId, itemsOf, nameOf, pricesIn } from '../items.js';
 import { korean } from './korean.js';
 import * as store from '../client/store.js';
+import { reworded } from './wording.js';
 
 /// Some browsers report tags such as "en_US" or "C", which Intl refuses.
 function validTags(tag) {
@@ -31,9 +32,10 @@ const said = language === 'ko' ? korean : {};
 /// Adds the sentences of another bundle or page.
 export const addKorean = (more) => language === 'ko' && Object.assign(said, more);
 
+/// Call it when a text is shown, not when a module loads: the wording depends on the event.
 export function t(parts, ...values) {
   const english = parts.reduce((text, part, i) => `${text}{${i - 1}}${part}`);
-  return (said[english] ?? english).replace(/\{(\d)\}/g, (_, i) => values[i]);
+  return (reworded(english, language) ?? said[english] ?? english).replace(/\{(\d)\}/g, (_, i) => values[i]);
 }
 
 export const count = new Intl.NumberFormat(locale).format;
@@ -82,9 +84,9 @@ export const day = (event) => parts(event.startsAt, event.timeZone, { day: 'nume
 export const month = (event) => parts(event.startsAt, event.timeZone, { month: 'short' });
 export const moment = (time) => parts(time, undefined, { dateStyle: 'medium', timeStyle: 'short' });
 /// In the event's zone, and where that is another, also as clocks say here.
-function eventMoment(event, time) {
-  const there = parts(time, event.timeZone, { dateStyle: 'full', timeStyle: 'short' });
-  return there === parts(time, undefined, { dateStyle: 'full', timeStyle: 'short' }) ? there : t`${there} local time (${timeOfDay(time)} your time)`;
+export function eventMoment(event, time, dateStyle = 'full') {
+  const there = parts(time, event.timeZone, { dateStyle, timeStyle: 'short' });
+  return there === parts(time, undefined, { dateStyle, timeStyle: 'short' }) ? there : t`${there} local time (${timeOfDay(time)} your time)`;
 }
 export const opening = (event) => eventMoment(event, event.saleWindow.opensAt);
 export const lineOpening = (event) => eventMoment(event, event.saleWindow.lineOpensAt);

@@ -1,8 +1,7 @@
 // Every code a visitor can meet, as a sentence and what to do next.
 import { moment, t } from './format.js';
-import { worded } from './site_words.js';
 
-const known = {
+const known = () => ({
   SEAT_NOT_AVAILABLE: [t`Somebody else was faster: at least one of these seats is taken.`, t`Choose other seats.`],
   HOLD_UNKNOWN: [t`These seats are no longer set aside for you.`, t`Choose your seats again.`],
   CARDS_DECLINED: [t`Too many cards were declined, and the seats went back on sale.`, t`Choose your seats again.`],
@@ -24,6 +23,7 @@ const known = {
   TICKET_UNKNOWN: [t`Your position in this line cannot be found.`, t`Join the line again.`],
   TICKET_EXPIRED: [t`Your turn has passed.`, t`Join the line again.`],
   EVENT_NOT_OPEN: [t`The sale has not begun yet.`, t`Come back when it opens.`],
+  PHASE_ENDED: [t`This phase has ended, and its line with it.`, t`Your bookings are kept. You can join a later phase that is open to you.`],
   EVENT_CLOSED: [t`The sale is closed.`, t`Look at the other events.`],
   SOLD_OUT: [t`Everything is sold.`, t`Somebody may still cancel: look again later.`],
   ALREADY_QUEUED: [t`You are already in this line, and an access code cannot be added to your position.`, t`Join without the code to return to your position. To use the code, leave the line first.`],
@@ -59,12 +59,14 @@ const known = {
   NOT_FOUND: [t`This page does not exist.`, t`Go back to the events.`],
   INTERNAL: [t`Something went wrong on our side.`, t`Try again in a moment; nothing is booked twice.`],
   BAD_ID: [t`This name cannot be used.`, t`Use 1 to 128 ordinary characters.`],
-};
+});
 
-/// Adds the codes of another bundle.
-export const addProblems = (more) => Object.assign(known, more);
+let others = () => ({});
 
-const declined = {
+/// Adds the codes of the purchase bundle.
+export const addProblems = (more) => (others = more);
+
+const declined = () => ({
   INSUFFICIENT_FUNDS: [
     t`The card was declined: there is not enough money on it.`,
     t`Choose again and pay with another card.`,
@@ -80,20 +82,20 @@ const declined = {
   PAYMENT_MISMATCH: [t`The payment did not match your order, so we did not accept it.`, t`Choose again and try once more.`],
   EVENT_CANCELLED: [t`The organiser has cancelled this event.`, t`Look at the other events.`],
   RESTORED: [t`This payment was interrupted by a problem on our side.`, t`Choose again and try once more.`],
-};
+});
 
 /// {text, next} of anything thrown.
 export function explain(problem) {
-  const [text, next] = known[problem?.code] ?? [t`Something went wrong.`, t`Reload the page and try again.`];
+  const [text, next] = known()[problem?.code] ?? others()[problem?.code] ?? [t`Something went wrong.`, t`Reload the page and try again.`];
   const isLong = ['TOO_MANY_REQUESTS', 'CLIENT_BLOCKED'].includes(problem?.code) && problem.retryAfterMs > 90_000;
-  return { text: worded(text), next: isLong ? t`Try again after ${moment(Date.now() + problem.retryAfterMs)}.` : worded(next) };
+  return { text, next: isLong ? t`Try again after ${moment(Date.now() + problem.retryAfterMs)}.` : next };
 }
 
 /// Why a payment failed, from the reservation's reason.
 export function explainDecline(reason, method) {
   if (reason === 'PAYMENT_TIMED_OUT' && ['redirect', 'external'].includes(method))
     return { text: t`The time to pay ran out.`, next: t`Choose your seats again.` };
-  const [text, next] = declined[reason] ?? declined.PAYMENT_DECLINED;
+  const [text, next] = declined()[reason] ?? declined().PAYMENT_DECLINED;
   return { text, next };
 }
 
@@ -115,7 +117,7 @@ export function endsVisit(problem) {
 export const isGone = (problem) =>
   ['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'NOT_ADMITTED'].includes(problem?.code);
 
-const phases = {
+const phases = () => ({
   SCHEDULED: [t`Not on sale yet`, t`The sale has not begun.`],
   PREQUEUE: [
     t`Opens soon`,
@@ -136,10 +138,10 @@ const phases = {
     t`Everything is sold or being paid for. Somebody may still cancel: look again later.`,
   ],
   CLOSED: [t`Closed`, t`The sale has ended. Nobody else is let in.`],
-};
+});
 
 /// `text` is for those in the line, `outside` for those in front of it.
 export function phase(word) {
-  const [name, text, outside] = phases[word] ?? [word, ''];
-  return { name: worded(name), text: worded(text), outside: worded(outside ?? text), open: word === 'OPEN' || word === 'QUEUEING' };
+  const [name, text, outside] = phases()[word] ?? [word, ''];
+  return { name, text, outside: outside ?? text, open: word === 'OPEN' || word === 'QUEUEING' };
 }

@@ -1,44 +1,33 @@
 // A queue in front of a site sells nothing, so its pages speak of no sale and of no other events.
-import { t } from './format.js';
 
-const instead = new Map([
-  [t`The sale opens in`, t`Entry begins in`],
-  [t`The sale has ended`, t`Entry is closed`],
-  [t`The sale is postponed`, t`Entry is postponed`],
-  [t`Your turn is kept until the sale opens.`, t`Your turn is kept until entry begins.`],
-  [t`drawn when the sale opens`, t`drawn when entry begins`],
-  [t`Your bookings are kept. To book more, join the line again.`, t`To use the site again, join the line again.`],
-  [t`Whoever joins before the sale opens has the same chance: positions are drawn by lot.`, t`Whoever joins before entry begins has the same chance: positions are drawn by lot.`],
-  [t`The opening is delayed. You can join here as soon as the sale begins.`, t`The opening is delayed. You can join here as soon as entry begins.`],
-  [t`The opening is delayed. You can join the line already.`, t`Entry is delayed. You can join the line already.`],
-  [t`The opening is delayed. You stay in line.`, t`Entry is delayed. You stay in line.`],
-  [t`Everybody inside still has time to choose: you may have to wait a little.`, t`The site is full: you may have to wait a little.`],
-  [t`Closed`, t`Entry is closed`],
-  [t`Not on sale yet`, t`Not open yet`],
-  [t`The sale has not begun.`, t`Entry has not begun.`],
-  [t`The sale has not begun yet.`, t`Entry has not begun.`],
-  [t`You can join the line already. People are let in when the sale opens, in the order in which they joined.`, t`You can join the line already. People are let in when entry begins, in the order in which they joined.`],
-  [t`The sale is paused. Nobody is let in for now, and you keep your position.`, t`Nobody is let in for now, and you keep your position.`],
-  [t`The sale has ended. Nobody else is let in.`, t`Nobody else is let in.`],
-  [t`The sale is closed.`, t`Nobody else is let in.`],
-  [t`This sale is moving to another server.`, t`The server is restarting.`],
-  [t`This event no longer exists.`, t`This line no longer exists.`],
-  [t`Your time to choose is over.`, t`Your visit has ended.`],
-  [t`Come back when it opens.`, t`Try the site again later.`],
-  [t`Look at the other events.`, t`Try the site again later.`],
-  [t`Go back to the events.`, t`Try the site again later.`],
-  [t`Try again: nothing is booked twice.`, t`Try again.`],
-  [t`Try again in a moment; nothing is booked twice.`, t`Try again.`],
-]);
-
-let isSite = false;
-
-/** @param {boolean} is whether the page shows such a queue */
-export function speakOfSite(is) {
-  isSite = is;
-}
-
-export const speaksOfSite = () => isSite;
-
-/** @param {string} text as it is said of a sale */
-export const worded = (text) => (isSite && instead.get(text)) || text;
+/** @type {import('./wording.js').Words} */
+export const siteWords = {
+  'The sale opens in': ['Entry begins in', '입장 시작까지'],
+  'The sale has ended': ['Entry is closed', '입장이 마감되었습니다'],
+  'The sale is postponed': ['Entry is postponed', '입장이 연기되었습니다'],
+  'Your turn is kept until the sale opens.': ['Your turn is kept until entry begins.', '입장이 시작될 때까지 내 차례가 유지됩니다.'],
+  'drawn when the sale opens': ['drawn when entry begins', '입장이 시작되면 추첨'],
+  'Your bookings are kept. To book more, join the line again.': ['To use the site again, join the line again.', '사이트를 다시 이용하려면 다시 줄을 서세요.'],
+  'Whoever joins before the sale opens has the same chance: positions are drawn by lot.': ['Whoever joins before entry begins has the same chance: positions are drawn by lot.', '입장 시작 전에 줄을 서면 모두 같은 기회를 얻습니다. 순서는 추첨으로 정합니다.'],
+  'The opening is delayed. You can join here as soon as the sale begins.': ['The opening is delayed. You can join here as soon as entry begins.', '입장 시작이 늦어지고 있습니다. 입장이 시작되면 여기에서 바로 줄을 설 수 있습니다.'],
+  'The opening is delayed. You can join the line already.': ['Entry is delayed. You can join the line already.', '입장 시작이 늦어지고 있습니다. 지금 미리 줄을 설 수 있습니다.'],
+  'The opening is delayed. You stay in line.': ['Entry is delayed. You stay in line.', '입장 시작이 늦어지고 있습니다. 내 순서는 유지됩니다.'],
+  'Everybody inside still has time to choose: you may have to wait a little.': ['The site is full: you may have to wait a little.', '사이트 이용자가 많아 잠시 기다려야 할 수 있습니다.'],
+  'Closed': ['Entry is closed', '입장이 마감되었습니다'],
+  'Not on sale yet': ['Not open yet', '입장 전'],
+  'The sale has not begun.': ['Entry has not begun.', '아직 입장이 시작되지 않았습니다.'],
+  'The sale has not begun yet.': ['Entry has not begun.', '아직 입장이 시작되지 않았습니다.'],
+  'You can join the line already. People are let in when the sale opens, in the order in which they joined.': ['You can join the line already. People are let in when entry begins, in the order in which they joined.', '지금 미리 줄을 설 수 있습니다. 입장이 시작되면 줄을 선 순서대로 들어갑니다.'],
+  'The sale is paused. Nobody is let in for now, and you keep your position.': ['Nobody is let in for now, and you keep your position.', '지금은 입장할 수 없지만 내 순서는 유지됩니다.'],
+  'The sale has ended. Nobody else is let in.': ['Nobody else is let in.', '더 이상 입장할 수 없습니다.'],
+  'The sale is closed.': ['Nobody else is let in.', '더 이상 입장할 수 없습니다.'],
+  'This sale is moving to another server.': ['The server is restarting.', '서버를 다시 시작하고 있습니다.'],
+  'This event no longer exists.': ['This line no longer exists.', '이 대기열은 더 이상 운영되지 않습니다.'],
+  'Your time to choose is over.': ['Your visit has ended.', '방문 시간이 끝났습니다.'],
+  'Come back when it opens.': ['Try the site again later.', '나중에 사이트에 다시 접속해 보세요.'],
+  'Look at the other events.': ['Try the site again later.', '나중에 사이트에 다시 접속해 보세요.'],
+  'Go back to the events.': ['Try the site again later.', '나중에 사이트에 다시 접속해 보세요.'],
+  'Try again: nothing is booked twice.': ['Try again.', '다시 시도하세요.'],
+  'Try again in a moment; nothing is booked twice.': ['Try again.', '다시 시도하세요.'],
+  'The sale opens on {0}.': ['Entry begins on {0}.', '{0}에 입장을 시작합니다.'],
+};

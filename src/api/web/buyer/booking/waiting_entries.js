@@ -1,0 +1,121 @@
+// A buyer's entries in the waiting lists of one event, with their positions and offers, kept up to date.
+import * as api from '../client/api.js';
+import { claimsOf } from '../client/claims.js';
+import { el, every, say, setText } from '../ui/dom.js';
+import { count, itemText, t } from '../ui/format.js';
+import { nameOf } from '../items.js';
+import { askFirst } from '../ui/parts.js';
+import { explain } from '../ui/problems.js';
+import { adoptOrders } from '../client/server_state.js';
+import * as store from '../client/store.js';
+import { offerBody } from './offer.js';
+
+/**
+ * @typedef {{entryId: number, area?: string, category?: string, quantity: number, ticketType?: string, state: string, position?: number, skippedFor?: string,
+ *   give?: {reservationId: string, items: import('../items.js').Item[]}, offer?: {holdId: string, expiresAt: string}}} Entry
+ */
+
+const pollEvery = 5_000;
+
+/** @type {() => Record<string, string>} */
+const outcomes = () => ({
+  ACCEPTED: t`You accepted the offer.`,
+  EXCHANGED: t`Your booking was exchanged.`,
+  DECLINED: t`You declined the offer.`,
+  EXPIRED: t`The offer has expired.`,
+  LEFT: t`You left this waiting list.`,
+  REMOVED: t`The organiser removed you from this waiting list.`,
+  CLOSED: t`This waiting list is closed.`,
+});
+
+/** @type {(list: HTMLElement, nodes: HTMLElement[]) => void} */
+function fill(list, nodes) {
+  if (nodes.length !== list.children.length || nodes.some((node, i) => node !== list.children[i])) list.replaceChildren(...nodes);
+  list.hidden = !nodes.length;
+}
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {{token: string, signal: AbortSignal, box: {show: Function}, onRead: (entries: Entry[]) => void, offers?: HTMLElement}} options
+ *   `offers`: a list of their own for the offers
+ * @returns {{node: HTMLElement, refresh: () => Promise<void>}}
+ */
+export function waitingEntries(event, { token, signal, box, onRead, offers }) {
+  const { id } = event;
+  const list = el('ul', { class: 'entries' });
+  /** @type {Map<number, {look: string, node: HTMLElement, position: HTMLElement, stop: AbortController}>} */
+  const cards = new Map();
+  signal.addEventListener('abort', () => cards.forEach((card) => card.stop.abort()));
+  let reads = 0;
+
+  /** @param {Entry} entry */
+  async function leave(entry) {
+    try {
+      await api.call('DELETE', `${api.at(id)}/waiting-list/${entry.entryId}`, { signal, token });
+      await refresh();
+    } catch (problem) {
+      if (!signal.aborted) box.show(problem);
+    }
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {HTMLElement} position
+   * @param {AbortSignal} shown
+   * @returns {(HTMLElement | undefined)[]}
+   */
+  function bodyOf(entry, position, shown) {
+    if (entry.state === 'OFFERED')
+      return offerBody(entry.offer, { event: id, token, signal: shown, box, decline: () => leave(entry), onExpiry: () => refresh().catch(() => {}) });
+    if (entry.state !== 'WAITING') {
+      const booking = entry.state === 'EXCHANGED' && el('a', { href: `#/booking/${encodeURIComponent(entry.give.reservationId)}`, text: t`See your booking` });
+      return [el('p', { class: 'muted' }, outcomes()[entry.state] ?? entry.state, ' ', booking)];
+    }
+    const given = entry.give?.items.map((item) => itemText(item, event).what).join('; ');
+    const out = askFirst(t`Leave the waiting list`, { question: t`Leave? You lose your position.`, keep: t`Stay`, sure: t`Yes, leave`, act: () => leave(entry), danger: false });
+    const skipped = entry.skippedFor && el('p', { class: 'small conflict', text: t`You were passed over, and keep your position. ${explain({ code: entry.skippedFor }).text}` });
+    return [position, skipped, given && el('p', { class: 'muted small', text: t`In exchange for: ${given}` }), el('div', { class: 'actions' }, out)];
+  }
+
+  /** @param {Entry} entry */
+  function cardOf(entry) {
+    const before = cards.get(entry.entryId);
+    const look = JSON.stringify([entry.state, entry.offer, entry.skippedFor]);
+    if (before?.look === look) return before;
+    before?.stop.abort();
+    const name = entry.area ? nameOf(event.areas, entry.area) : nameOf(event.categories, entry.category);
+    const heading = [entry.quantity > 1 ? `${name} × ${count(entry.quantity)}` : name, nameOf(event.ticketTypes, entry.ticketType)].filter(Boolean).join(' · ');
+    const [position, stop] = [el('p', { class: 'list-position' }), new AbortController()];
+    const node = el('li', { class: 'card', 'data-state': entry.state }, el('h2', { text: heading }), bodyOf(entry, position, stop.signal));
+    if (entry.state === 'OFFERED') say(`${name}: ${t`It is available, and reserved for you.`}`, true);
+    if (entry.state === 'EXCHANGED') adoptOrders(event, { signal, state: 'LEFT' }); // only to store the changed booking
+    cards.set(entry.entryId, { look, node, position, stop });
+    return cards.get(entry.entryId);
+  }
+
+  /** @param {object} [options] */
+  async function refresh(options) {
+    const read = ++reads;
+    /** @type {Entry[]} */
+    const entries = await api.waitingList(id, token, { signal, ...options });
+    if (read !== reads || signal.aborted) return;
+    if (!document.hidden) api.checkIfClosed(id, signal, ...entries.map((entry) => entry.state));
+    const rank = (/** @type {Entry} */ entry) => ['WAITING', 'OFFERED'].indexOf(entry.state);
+    const nodes = entries
+      .sort((a, b) => rank(b) - rank(a) || b.entryId - a.entryId)
+      .map((entry) => {
+        const card = cardOf(entry);
+        if (entry.position) setText(card.position, t`Your position: ${count(entry.position)}`);
+        return card.node;
+      });
+    const apart = nodes.filter((node) => offers && node.dataset.state === 'OFFERED');
+    if (offers) fill(offers, apart);
+    fill(list, nodes.slice(apart.length));
+    if (entries.length && !claimsOf(token).adr) store.setListToken(id, token); // they may have been joined on another device
+    onRead(entries);
+  }
+
+  // Also while the tab is hidden, where its title tells of an offer.
+  every(pollEvery, () => refresh({ tries: 1 }).catch(() => {}), signal);
+  return { node: list, refresh };
+}

@@ -1,0 +1,68 @@
+// One of a student's courses, with the buttons to swap and to drop it.
+import * as api from '../client/api.js';
+import { el } from '../ui/dom.js';
+import { canCancel, cancelTerms, money, t } from '../ui/format.js';
+import { byId, countOf, itemsOf } from '../items.js';
+import { hasPreviews, previewChange } from '../booking/change_preview.js';
+import { possibleChanges } from '../booking/changes.js';
+import { askFirst } from '../ui/parts.js';
+import { areaFacts } from '../purchase/area_row.js';
+import { requestItems } from '../purchase/choice.js';
+import * as store from '../client/store.js';
+
+/**
+ * @typedef {import('../booking/changes.js').Booking} Booking
+ * @typedef {object} Options
+ * @property {string} token
+ * @property {AbortSignal} signal
+ * @property {boolean} maySwap
+ * @property {(answer: Promise<unknown>, name: string) => Promise<void>} onDrop
+ */
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {{order: Booking, item: import('../items.js').Item}} course
+ * @param {Options} options
+ * @returns {HTMLElement}
+ */
+export function courseRow(event, { order, item }, { token, signal, maySwap, onDrop }) {
+  const id = order.reservationId;
+  const area = byId(event.areas, item.area) ?? { id: item.area, name: item.name, category: '', capacity: 0 };
+  const name = area.name || area.id;
+  const may = possibleChanges(event, order);
+  const isWhole = countOf(itemsOf(order)) === countOf([item]);
+  const mayDrop = order.state === 'CONFIRMED' && (isWhole ? canCancel(order.cancelUntil, api.now()) : may.partialReturn);
+  const body = { items: requestItems([item]) };
+  const key = store.newKey(); // pressing again after a lost answer repeats the request
+  const send = () => (isWhole ? api.cancel(id, token, { signal }) : api.call('POST', `${api.reservationPath(id)}/returns`, { signal, token, key, body, expect: 'reservationId' }));
+
+  async function refund() {
+    const preview = order.amount > 0 && hasPreviews(event) && (await previewChange(id, 'returns', { signal, token, body }));
+    return !preview ? '' : preview.refund ? t`Your refund: ${money(preview.refund, preview.currency)}` : t`Nothing is refunded.`;
+  }
+
+  const drop = askFirst(t`Drop`, {
+    question: t`Drop ${name}? Somebody else can take your place at once.`,
+    detail: refund,
+    keep: t`Keep it`,
+    sure: t`Yes, drop`,
+    danger: true,
+    act: () => onDrop(send(), name),
+  });
+  drop.setAttribute('aria-label', t`Drop ${name}`);
+  const swap = el('a', { class: 'button', href: `#/change/${[id, area.id].map(encodeURIComponent).join('/')}`, text: t`Swap`, 'aria-label': t`Swap ${name}` });
+  const locked = order.state !== 'CONFIRMED' ? t`Payment under way` : order.method === 'box_office' ? t`The organiser's staff made this booking. Ask them to change or cancel it.` : cancelTerms(event, order.cancelUntil, api.now());
+  return el(
+    'li',
+    { class: 'area', 'data-area': area.id },
+    el(
+      'div',
+      { class: 'about' },
+      el('h3', {}, el('a', { href: `#/booking/${encodeURIComponent(id)}`, text: name })),
+      area.description && el('p', { class: 'muted small', text: area.description }),
+      el('p', { class: 'muted small' }, areaFacts(area).flatMap((text, i) => [i > 0 && ' · ', el('span', { text })])),
+      !mayDrop && el('p', { class: 'muted small', text: locked }),
+    ),
+    el('div', { class: 'actions' }, maySwap && may.exchange && swap, mayDrop && drop),
+  );
+}

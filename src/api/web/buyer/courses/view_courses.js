@@ -1,0 +1,161 @@
+// A student's courses at one event, from all their bookings: `#/courses/<event>`.
+import { checkLogin, loadHoldings } from '../client/account.js';
+import * as api from '../client/api.js';
+import { el, every, say, setText } from '../ui/dom.js';
+import { count, t } from '../ui/format.js';
+import { signedInName, tokenAt } from '../client/identity.js';
+import { byId, hasWaitingLists, itemsOf } from '../items.js';
+import { signInCard } from '../account/sign_in_card.js';
+import { exchangeTerms } from '../booking/changes.js';
+import { waitingEntries } from '../booking/waiting_entries.js';
+import { eventHead, problemBox } from '../ui/parts.js';
+import { creditText } from '../purchase/area_row.js';
+import { explainRefusal } from '../purchase/refusals.js';
+import { clashesAmong, creditCap, creditsOf } from '../purchase/rules.js';
+import { timetable } from '../purchase/timetable.js';
+import { endOfPhase } from '../queue/phases.js';
+import { keepOrder } from '../client/server_state.js';
+import * as store from '../client/store.js';
+import { courseRow } from './course_row.js';
+
+/**
+ * @typedef {import('../items.js').Sale} Sale
+ * @typedef {import('../booking/changes.js').Booking & import('../client/server_state.js').Reservation & {refunds?: import('../items.js').Order[]}} Booking
+ */
+
+const readEvery = 30_000;
+
+/**
+ * @param {string} id of the event
+ * @param {AbortSignal} signal
+ * @returns {Promise<string | undefined>} undefined: the node knows of nothing that this person has there
+ */
+async function findToken(id, signal) {
+  if (!tokenAt(id) && !store.person()) await checkLogin({ signal }).catch(() => {});
+  return tokenAt(id) ?? (await loadHoldings({ signal })).events.find((own) => own.event.id === id)?.token;
+}
+
+/**
+ * The way to the catalogue. It leaves the last confirmation behind, and keeps a visit that goes on.
+ * @param {Sale} event
+ */
+function addLink(event) {
+  const { id } = event;
+  const click = () => {
+    const { reservation, admission } = store.journey(id);
+    if (!reservation || store.isUnpaid(id)) return;
+    if (Date.parse(admission?.expiresAt) > api.now() && !endOfPhase(event)) store.update(id, { reservation: undefined, hold: undefined, paying: undefined });
+    else store.endVisit(id);
+  };
+  return el('a', { class: 'button', href: `#/event/${encodeURIComponent(id)}`, on: { click }, text: t`Add courses` });
+}
+
+/**
+ * @param {Sale} event
+ * @param {Booking[]} orders
+ * @param {import('../items.js').Item[]} booked
+ * @returns {string[]} what the organiser's changes have done to these courses
+ */
+function warningsOf(event, orders, booked) {
+  const lost = orders.flatMap((order) => (order.refunds ?? []).flatMap((refund) => itemsOf(refund)));
+  const cancelled = new Set([...booked, ...lost].map((item) => byId(event.areas, item.area)).filter((area) => area?.cancelled));
+  return [
+    ...clashesAmong(event, booked).map(([a, b]) => `${t`${a.name || a.id} clashes with ${b.name || b.id}.`} ${t`Swap or drop one of them.`}`),
+    ...[...cancelled].map((area) => t`${area.name || area.id} is cancelled.`),
+  ];
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
+ */
+export async function mount(root, { id, signal, title }) {
+  /** @type {[Sale, string | undefined]} */
+  let [event, token] = await Promise.all([api.event(id, { signal }), findToken(id, signal)]);
+  title(t`My timetable`);
+  const box = problemBox();
+  const head = el('div', { class: 'head-row' }, eventHead(event, t`My timetable`), addLink(event));
+  const none = el('p', { text: t`You have no courses yet.` });
+  if (!token) {
+    const isKnown = Boolean(signedInName());
+    return root.append(head, el('section', { class: 'card' }, isKnown ? none : t`This browser has no bookings.`), isKnown ? '' : await signInCard(signal, `/courses/${encodeURIComponent(id)}`));
+  }
+  const week = el('section', { class: 'card week' });
+  const warnings = el('div', { class: 'warnings', role: 'status' });
+  const credits = el('p', { class: 'total' });
+  const list = el('ul', { class: 'area-list', tabindex: -1 });
+  const noSwap = el('p', { class: 'why small' });
+  const offers = el('ul', { class: 'entries', hidden: true });
+  const waiting = el('section', { class: 'waits', hidden: true }, el('h2', { text: t`Your waiting lists` }));
+  /** @type {import('../items.js').Item[]} */
+  let offered = [];
+  let [entriesShown, shown, reads] = ['', '', 0];
+
+  /** @type {import('./course_row.js').Options['onDrop']} */
+  async function onDrop(answer, name) {
+    box.clear();
+    try {
+      await answer;
+      await refresh();
+      say(t`You have dropped ${name}.`);
+      list.focus({ preventScroll: true });
+    } catch (problem) {
+      if (!signal.aborted) box.show(explainRefusal(event, problem));
+    }
+  }
+
+  async function refresh() {
+    const read = ++reads;
+    /** @type {[Booking[], Awaited<ReturnType<typeof exchangeTerms>>]} */
+    const [orders, { groups, noExchange }] = await Promise.all([api.reservations(token, { signal }), exchangeTerms(event, token, signal)]);
+    if (read !== reads || signal.aborted) return;
+    for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
+    const courses = orders
+      .filter((order) => ['CONFIRMED', 'PAYING', 'STUCK'].includes(order.state))
+      .flatMap((order) => itemsOf(order).flatMap((item) => (item.area ? [{ order, item }] : [])))
+      .sort((a, b) => a.item.area.localeCompare(b.item.area));
+    const booked = courses.map(({ item }) => item);
+    // A question that is open must not vanish for nothing.
+    const look = JSON.stringify([orders.map((order) => order.updatedAt), booked.map((item) => byId(event.areas, item.area)), offered, groups, noExchange]);
+    if (look === shown) return;
+    shown = look;
+    const [sum, cap] = [creditsOf(event, booked), creditCap(event, groups)];
+    setText(credits, cap ? t`${count(sum)} of ${count(cap)} credits` : sum ? creditText(sum) : '');
+    warnings.replaceChildren(...warningsOf(event, orders, booked).map((text) => el('p', { class: 'why', text })));
+    const table = timetable(event);
+    table?.show({ booked: [...booked, ...offered], chosen: [] });
+    week.replaceChildren(table?.node ?? '');
+    week.hidden = !table;
+    list.replaceChildren(...courses.map((course) => courseRow(event, course, { token, signal, maySwap: !noExchange, onDrop })));
+    none.hidden = courses.length > 0;
+    noSwap.hidden = !noExchange || !courses.length;
+    setText(noSwap, noExchange ? `${noExchange.text} ${noExchange.next}` : '');
+  }
+
+  /** An offer or an exchange from a waiting list changes the timetable. */
+  const onRead = (/** @type {import('../booking/waiting_entries.js').Entry[]} */ all) => {
+    const states = JSON.stringify(all.map((entry) => [entry.entryId, entry.state]));
+    const isChanged = entriesShown && states !== entriesShown;
+    entriesShown = states;
+    offered = all.flatMap(({ state, area, quantity }) => (state === 'OFFERED' && area ? [{ area, quantity, isOffered: true }] : []));
+    waiting.hidden = entries.node.hidden;
+    title(offered.length ? t`You have an offer from a waiting list` : t`My timetable`);
+    if (isChanged) refresh().catch(() => {});
+  };
+  const entries = hasWaitingLists(event) && waitingEntries(event, { token, signal, box, onRead, offers });
+  if (entries) {
+    waiting.append(entries.node);
+    await entries.refresh();
+  }
+  await refresh();
+  const own = el('section', { class: 'card courses' }, el('div', { class: 'head-row' }, el('h2', { text: t`What you booked` }), credits), noSwap, none, list);
+  root.append(head, box.node, warnings, offers, el('div', { class: 'columns' }, week, own), waiting);
+
+  async function catchUp() {
+    if (document.hidden) return;
+    event = await api.event(id, { signal, tries: 1 });
+    await refresh();
+  }
+  document.addEventListener('visibilitychange', () => catchUp().catch(() => {}), { signal });
+  every(readEvery, () => catchUp().catch(() => {}), signal);
+}
