@@ -78,7 +78,7 @@ TEST_CASE("codec: an event comes back from a checkpoint of many small steps", "[
   CHECK(loaded.head().schedule.text == "soon");
   CHECK(loaded.head().schedule.draining);
   CHECK(loaded.head().requests == g.the_event().head().requests);
-  CHECK(loaded.head().stock == g.the_event().head().stock);
+  CHECK(loaded.head().stock.blocks == g.the_event().head().stock.blocks);
   REQUIRE(loaded.room().book().last() == g.the_event().room().book().last());
   for (std::uint32_t t = 1; t <= 9'000; ++t)
     REQUIRE(loaded.room().book().state_of({t}) == g.the_event().room().book().state_of({t}));

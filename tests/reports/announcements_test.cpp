@@ -110,13 +110,14 @@ TEST_CASE("moved areas: their holders are told once, with all that they have boo
 TEST_CASE("claims: every booking gets those of the latest join", "[announcements]") {
   theatre g;
   auto earlier = g.buys("ann", {g.one(g.lab)});
-  const std::vector<claim_value> claims{{"department", "Physics"}};
+  const std::vector<claim_value> claims{{"department", "Physics"}, {"email", "ann@example.org"}};
   g.enter(join{.user = "ann", .claims = claims});
   auto later = g.book("ann", g.holds("ann", {g.one(g.art)}));
   auto noted = g.all<contact_noted>();
   REQUIRE(noted.size() == 2);
   CHECK(std::pair{*noted[0].reservation, noted[0].claims} == std::pair{earlier, claims});
   CHECK(std::pair{*noted[1].reservation, noted[1].claims} == std::pair{later, claims});
+  CHECK(noted[0].email == "ann@example.org");
 }
 
 } // namespace announcements_test

@@ -107,6 +107,8 @@ struct fake_buyers final : rpc::buyers {
   rpc::found_holdings reply;
 
   void find(std::vector<std::string>, const std::string&, on_found done) override { done(reply); }
+
+  void find_latest(const std::string&, on_found done) override { done(reply); }
 };
 
 struct fake_customers final : rpc::customers {

@@ -1,6 +1,5 @@
 #include "api/http/abuse_filter.hpp"
 
-#include "api/http/route.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
@@ -130,7 +129,7 @@ std::optional<net::response> abuse_filter::check(call& c, domain::limited_call w
                       c.request_id, c.req.path, {}, wait);
 }
 
-bool abuse_filter::may_cause_mail(const call& c) {
+bool abuse_filter::may_cause_mail(const call& c, bool is_for_offers) {
   constexpr std::uint32_t mails_per_hour = 60;
   if (!call_limits_)
     return true;
@@ -139,8 +138,6 @@ bool abuse_filter::may_cause_mail(const call& c) {
   auto who = caller_of(c, c.who.user, domain::limited_call::pay);
   who.event = {};
   auto per = is_vouched ? domain::limit_scope::identity : domain::limit_scope::address;
-  // Addresses for offers have a count of their own, so that bookings cannot use it up.
-  bool is_for_offers = c.matched != nullptr && c.matched->pattern.ends_with("/waiting-list");
   auto count = is_for_offers ? domain::limited_call::hold : domain::limited_call::pay;
   return call_limits_->sense({count, per, mails_per_hour, 3'600}, who, true);
 }

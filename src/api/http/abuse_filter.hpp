@@ -40,7 +40,8 @@ public:
   std::optional<net::response> check_block_list(const call& c, const abuse::caller& who);
   /// Counts a mail to an address that the visitor chose, for all events together. False: the client has had its share.
   /// The call needs no event.
-  bool may_cause_mail(const call& c);
+  /// Addresses for offers have a count of their own, so that bookings cannot use it up.
+  bool may_cause_mail(const call& c, bool is_for_offers = false);
   /// Records one call in 64 in the statistics of the busiest addresses.
   void sample(const call& c);
 

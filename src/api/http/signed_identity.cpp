@@ -5,6 +5,8 @@
 
 #include <boost/asio/post.hpp>
 
+#include <algorithm>
+
 namespace sluice::http {
 
 namespace {
@@ -32,6 +34,15 @@ struct token_check {
   std::string failure;
 };
 
+/// With the login's verified address if the event sends mail, for notices that have no other.
+std::vector<domain::claim_value> stored_claims(const domain::event_definition& d, const auth::login& who) {
+  auto claims = auth::claim_values(who.claims, d.provider.report_claims);
+  if (d.notices != domain::notice_languages::off && !who.email.empty() &&
+      std::ranges::count(claims, "email", &domain::claim_value::claim) == 0)
+    claims.push_back({"email", who.email});
+  return claims;
+}
+
 } // namespace
 
 void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on) {
@@ -42,7 +53,7 @@ void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(con
     return go_on({.user = login->user,
                   .groups = auth::groups_by_claims(login->claims, d.buyer_groups),
                   .login = login->ref,
-                  .claims = auth::claim_values(login->claims, d.provider.report_claims)});
+                  .claims = stored_claims(d, *login)});
   }
   token_check first{b, *c};
   if (!first.claim.is_key_unknown)

@@ -52,7 +52,7 @@ std::string doubt_about_cancel_deadline(const event_definition& d, wall_time now
     return {};
   if (d.pays_externally())
     return "does nothing with external checkout, where only the shop cancels";
-  if (*deadline > d.starts_at)
+  if (*deadline > d.starts_at && d.wording != wording_style::courses) // add/drop is in the term
     return "is after startsAt: buyers can cancel for a full refund after the event has started";
   if (*deadline <= now)
     return "has passed: buyers cannot cancel. Write never if that is intended";
@@ -104,7 +104,7 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
   if (d.starts_at <= now)
     doubts.push_back({"/startsAt", "is in the past: tickets are sold for an event that has begun"});
   constexpr std::chrono::hours long_ago{180 * 24};
-  if (d.sale_opens_at && *d.sale_opens_at + long_ago < now)
+  if (d.phases.empty() && d.sale_opens_at && *d.sale_opens_at + long_ago < now)
     doubts.push_back(
         {"/sale/opensAt", "was more than half a year ago, so the sale is open at once: is the year right?"});
   if (d.sale_opens_at && *d.sale_opens_at >= d.starts_at)
@@ -118,13 +118,14 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                                              ", but a hold ends with the buyer's visit, after at most " +
                                              std::to_string(d.admission.active_ttl_seconds) +
                                              " s: raise admission.activeTtlSeconds, or shorten the hold"});
+  std::string opens = d.phases.empty() ? "sale.opensAt" : "opensAt";
   for (const auto& phase : phases_of(d)) {
     if (phase.pre_queue_seconds > 0 && !phase.opens_at)
       doubts.push_back({pointer_in_phase(d, phase, "preQueueSeconds"),
-                        "needs sale.opensAt: the sale is open at once, and nobody has to wait for it"});
+                        "needs " + opens + ": the sale is open at once, and nobody has to wait for it"});
     if (phase.raffle && (!phase.opens_at || phase.pre_queue_seconds == 0))
       doubts.push_back({pointer_in_phase(d, phase, "raffle"),
-                        "needs sale.opensAt and preQueueSeconds: nobody can enter it before the sale opens"});
+                        "needs " + opens + " and preQueueSeconds: nobody can enter it before the sale opens"});
   }
   bool can_come_together = d.identity == identity_mode::keyed || d.identity == identity_mode::trusted;
   if (d.party_size > 1 && !can_come_together)

@@ -201,16 +201,28 @@ private:
       buyer_groups_.check_all(here + "/eligible", phase.eligible, c_);
       if (phase.pre_queue_seconds > d_.admission.waiting_ttl_seconds)
         c_.fail(here + "/preQueueSeconds", "must not be longer than admission.waitingTtlSeconds");
-      if (phase.opens_at && phase.has_closed_by(*phase.opens_at))
-        c_.fail(here + "/closesAt", "must be later than the phase's opensAt, and phases must be in order of time");
-      if (i > 0 && !phase.opens_at)
-        c_.fail(here + "/opensAt", "is required in every phase but the first");
-      else if (i > 0 && !phases[i - 1].has_closed_by(*phase.queue_opens_at()))
-        c_.fail(here + "/opensAt", std::string{phase.pre_queue_seconds > 0 ? "with its pre-queue " : ""} +
-                                       "begins before '" + phases[i - 1].id +
-                                       "' closes. Phases cannot overlap: to let a group go on, also name it in the "
-                                       "`eligible` of the later phase");
+      bool is_followed_too_early = i + 1 < phases.size() && phases[i + 1].opens_at <= phase.opens_at;
+      if (phase.opens_at && phase.has_closed_by(*phase.opens_at) && !is_followed_too_early)
+        c_.fail(here + "/closesAt", "must be later than the phase's opensAt. To end a phase that was opened early, "
+                                    "move its opensAt into the past too");
+      if (i > 0)
+        check_succession(phases[i - 1], phase, here + "/opensAt");
     }
+  }
+
+  void check_succession(const sale_phase& earlier, const sale_phase& phase, const std::string& here) {
+    if (!phase.opens_at)
+      c_.fail(here, "is required in every phase but the first");
+    else if (phase.opens_at <= earlier.opens_at)
+      c_.fail(here, "is not later than that of '" + earlier.id + "': list the phases in order of time");
+    else if (!earlier.has_closed_by(*phase.opens_at))
+      c_.fail(here, "is before '" + earlier.id +
+                        "' closes. Phases cannot overlap: to let a group go on, also name it in "
+                        "the `eligible` of the later phase");
+    else if (!earlier.has_closed_by(*phase.queue_opens_at()))
+      c_.fail(here, "lets its pre-queue begin before '" + earlier.id +
+                        "' closes. They cannot overlap: shorten this "
+                        "phase's preQueueSeconds, or close the other earlier");
   }
 
   void check_seats() {
@@ -250,6 +262,21 @@ std::string buyer_group_conflict(const event_definition& before, const event_def
       return "/buyerGroups must keep \"" + before.buyer_groups[i].id +
              "\" once people have joined: remove its codes and claim instead, so that it gets no new members";
   return {};
+}
+
+std::string phase_conflict(const event_definition& before, const event_definition& after, std::string_view phase_id,
+                           wall_time now) {
+  auto current = phase_named(before, phase_id);
+  auto due = phase_at(after, now);
+  const auto* edited = find_by_id(after.phases, current.id);
+  if (current.has_closed_by(now) || due.id == current.id || (edited != nullptr && edited->has_closed_by(now)))
+    return {};
+  if (edited != nullptr && find_by_id(before.phases, due.id) != nullptr)
+    return "/sale/phases would reopen '" + due.id + "', and end the queue of '" + current.id + "'. Give '" + due.id +
+           "' a `closesAt` in the past: without one, a phase lasts until the next begins";
+  return "/sale/phases would end the queue that people are in now" +
+         (current.id.empty() ? "" : ", that of '" + current.id + "'. Keep that phase, and put no open one before it") +
+         ". To end the queue, run `sluicectl event close` first";
 }
 
 } // namespace sluice::domain

@@ -26,6 +26,10 @@ void keep_buyer_group_order(const event_definition& before, event_definition& af
 /// Below `catalogue_level`, an edit can only append buyer groups once somebody has joined. Empty if `after` is allowed.
 std::string buyer_group_conflict(const event_definition& before, const event_definition& after, std::uint32_t level);
 
+/// While people are in the queue of `phase_id`, an edit can end it only by closing that phase. Empty if `after` is allowed.
+std::string phase_conflict(const event_definition& before, const event_definition& after, std::string_view phase_id,
+                           wall_time now);
+
 /// Places that are held or sold.
 struct taken_places {
   std::uint64_t total = 0;

@@ -73,7 +73,8 @@ void doubt_ticket_types(const event_definition& d, std::vector<definition_error>
 
 void doubt_rules(const event_definition& d, std::vector<definition_error>& doubts) {
   for (std::size_t i = 0; i < d.buyer_groups.size(); ++i)
-    if (const auto& group = d.buyer_groups[i]; group.codes.empty() && group.conditions().empty())
+    if (const auto& group = d.buyer_groups[i];
+        group.codes.empty() && group.conditions().empty() && group.credits_per_user == 0)
       add_doubt(doubts, pointer_to("/buyerGroups", i),
                 "('" + group.id +
                     "') gets no members unless staff add them: give it `codes`, or a `claim` with `values`");
@@ -177,7 +178,7 @@ private:
           slot != nullptr && first_clash(was->slots, other.was->slots) == nullptr)
         add_doubt(doubts_, here + "/slots",
                   "make '" + area.id + "' clash with '" + other.is->id + "' on " + text_of(*slot) +
-                      ": buyers who have both keep both, so tell them");
+                      ": buyers who have both keep both. With `notices`, they get a mail; otherwise tell them");
     taken_areas_.push_back({was, &area});
     if (is_moved)
       moved_areas_.push_back({was, &area});

@@ -12,32 +12,15 @@ namespace sluice::domain {
 
 namespace {
 
-/// A phase's queue may end only because the phase closes.
-std::string harm_to_phase(const event_definition& d, const event_definition& next,
-                          const definition_review::sources& from, wall_time now) {
-  constexpr std::size_t past_raffles_max = 100;
-  if (from.raffle.state().past.size() >= past_raffles_max && d.phases != next.phases)
-    return "/sale/phases cannot change after " + std::to_string(past_raffles_max) + " draws: create a new event";
-  auto current = phase_named(d, from.schedule.phase_id());
-  const auto* edited = find_by_id(next.phases, current.id);
-  bool has_people = from.room.count().waiting + from.room.active() > 0 && !current.has_closed_by(now) &&
-                    !from.schedule.state().closed_by_hand;
-  if (!has_people || phase_at(next, now).id == current.id || (edited != nullptr && edited->has_closed_by(now)))
-    return {};
-  if (auto due = phase_at(next, now); edited != nullptr && find_by_id(d.phases, due.id) != nullptr)
-    return "/sale/phases would reopen '" + due.id + "', and end the queue of '" + current.id + "'. Give '" + due.id +
-           "' a `closesAt` in the past: without one, a phase lasts until the next begins";
-  return "/sale/phases would end the queue that people are in now" +
-         (current.id.empty() ? std::string{}
-                             : ", that of '" + current.id + "'. Keep that phase, and put no open one before it") +
-         ". To end the queue, run `sluicectl event close` first";
-}
-
 /// How `next` would harm those who have joined; empty: not at all.
 std::string harm_to_queue(const event_definition& d, const event_definition& next,
                           const definition_review::sources& from, const entry_time& now) {
-  if (auto why = harm_to_phase(d, next, from, now.wall); !why.empty())
-    return why;
+  constexpr std::size_t past_raffles_max = 100;
+  if (from.raffle.state().past.size() >= past_raffles_max && d.phases != next.phases)
+    return "/sale/phases cannot change after " + std::to_string(past_raffles_max) + " draws: create a new event";
+  if (from.room.count().waiting + from.room.active() > 0 && !from.schedule.state().closed_by_hand)
+    if (auto why = phase_conflict(d, next, from.schedule.phase_id(), now.wall); !why.empty())
+      return why;
   bool has_joins = from.room.book().last().value > 0;
   if (has_joins && !keeps_places_apart(d.identity, next.identity))
     return "/identity cannot change from " + std::string{word_of(d.identity)} + " to " +

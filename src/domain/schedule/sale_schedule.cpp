@@ -125,9 +125,13 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
 }
 
 void sale_schedule::follow_definition(const event_context& ctx, const event_definition& before) {
-  if (ctx.is_active(schedule_level) && !is_planted(planted::opened_for_good) &&
-      schedules_opening(before, ctx.definition(), ctx.now().wall))
-    clear_overrides();
+  if (!ctx.is_active(schedule_level) || is_planted(planted::opened_for_good) ||
+      !schedules_opening(before, ctx.definition(), ctx.now().wall))
+    return;
+  // No status shows a pause between phases, so no dry run could warn that it ends.
+  bool stays_paused = state_.paused && !ctx.definition().phases.empty();
+  clear_overrides();
+  state_.paused = stays_paused;
 }
 
 void sale_schedule::clear_overrides() {

@@ -4,6 +4,7 @@
 #include "domain/session/session_context.hpp"
 #include "domain/tickets/check_in.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
@@ -23,10 +24,12 @@ void contact_store::on(const session_context& ctx, const set_offer_contact& c) {
 void contact_store::add_claims_to(const session_context& ctx, reservation_table& reservations) const {
   if (claims_.empty())
     return;
-  reservations.open_each(ctx, [this](reservation_handle r) {
+  reservations.open_each(ctx, [&](reservation_handle r) {
     if (r->state != reservation_state::confirmed || r->contact.claims == claims_)
       return;
     r->contact.claims = claims_;
+    if (r->contact.email.empty())
+      r->contact.email = ask({}, reservations).contact.email;
     r.record_contact();
   });
 }
@@ -39,7 +42,10 @@ contact_reply contact_store::ask(const ask_contact& q, const reservation_table& 
     if ((!q.reservation || id == *q.reservation) && was_confirmed(r) && !r.contact.email.empty() &&
         (latest == nullptr || r.created > latest->created))
       latest = &r;
-  return {latest != nullptr ? latest->contact : buyer_contact{}};
+  if (latest != nullptr)
+    return {latest->contact};
+  auto of_login = std::ranges::find(claims_, "email", &claim_value::claim);
+  return {buyer_contact{of_login != claims_.end() && !q.reservation ? of_login->value : std::string{}}};
 }
 
 std::optional<refusal> why_not_storable(const buyer_contact& contact) {

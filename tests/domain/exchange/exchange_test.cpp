@@ -53,7 +53,7 @@ TEST_CASE_METHOD(booked_sale, "exchange: a booking gets other seats, and the dif
   get<reservation_reply>(ann, cancel_reservation{id});
   CHECK(refunded_amount(booking("ann", id).refunds) == 15'000);
   CHECK(head().sales.sold == 0);
-  for (const auto& [number, counts] : head().stock)
+  for (const auto& [number, counts] : head().stock.blocks)
     CHECK(counts.available == counts.capacity());
 }
 
@@ -183,7 +183,7 @@ TEST_CASE("exchange: a hold keeps its id and deadline at any price", "[domain][e
     CHECK(std::holds_alternative<refusal>(*g.run_together(ann, {command, payment})[0]));
     CHECK(g.head().sales.sold == 5);
   }
-  for (const auto& [number, counts] : g.head().stock)
+  for (const auto& [number, counts] : g.head().stock.blocks)
     CHECK(counts.held == 0);
 }
 

@@ -317,11 +317,12 @@ void add_event_commands(CLI::App& app, arguments& a) {
   add_event(
       add(event, a, "show", "Print an event's definition as an event file", [&a] { show_event(a.common, a.event); }),
       a);
-  for (const auto& [word, what] : {std::pair{"open", "Open the sale now"},
-                                   {"pause", "Pause admission from the queue; admitted buyers can continue"},
-                                   {"resume", "Resume a paused event; if it is not paused, stop draining it"},
-                                   {"drain", "Reject new joins; buyers already in the queue are still admitted"},
-                                   {"close", "Close the sale; it reopens at opensAt if that time is in the future"}})
+  for (const auto& [word, what] :
+       {std::pair{"open", "Open the sale now"},
+        {"pause", "Pause admission from the queue; admitted buyers can continue"},
+        {"resume", "Resume a paused event; if it is not paused, stop draining it"},
+        {"drain", "Reject new joins; buyers already in the queue are still admitted"},
+        {"close", "Close the sale; without phases, it reopens at opensAt if that time is in the future"}})
     add_event_or_series(add(event, a, word, what,
                             [&a, action = std::string{word}] { act_on_event_or_series(a.common, a.event, action); }),
                         a);

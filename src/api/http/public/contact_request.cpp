@@ -57,9 +57,9 @@ void keep_offer_contact(bridge& b, const call_ptr& c, const domain::buyer_contac
                         std::function<void()> then) {
   if (contact.email.empty())
     return then();
-  bool is_vouched = c->plan->definition().has_verified_users(); // their offers are mailed without a limit
-  b.partitions().propose(session_of(c),
-                         domain::set_offer_contact{is_vouched ? contact : counted_contact(b, c, contact)},
+  auto counted = contact; // offers to users whom the organiser names have no limit
+  counted.muted = !c->plan->definition().has_verified_users() && !b.filter().may_cause_mail(*c, true);
+  b.partitions().propose(session_of(c), domain::set_offer_contact{counted},
                          [&b, c, then = std::move(then)](const domain::reply& reply, log_index) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))
                              return b.fail(c, *why);

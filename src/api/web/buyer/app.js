@@ -230,7 +230,7 @@ function show(known) {
 }
 
 onEvent(async (event) => {
-  store.setWording(event.id, event.wording);
+  store.noteWording(event);
   await loadWords(event.wording);
   if (event.cancelled) cancelledEvents.add(event.id);
   else cancelledEvents.delete(event.id);

@@ -80,6 +80,14 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
   bool joined = event.with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
   if (auto why = domain::buyer_group_conflict(placed.definition, next, feature_level); joined && !why.empty())
     return error{errc::event_in_sale, std::move(why)};
+  auto phase_conflict = event.with_board([&](const serving_board& board) {
+    const auto& f = board.figures();
+    bool has_people = f.waiting + f.active > 0 && f.phase != domain::event_phase::closed;
+    return has_people ? domain::phase_conflict(placed.definition, next, f.phase_id, event.clock().wall())
+                      : std::string{};
+  });
+  if (!phase_conflict.empty())
+    return error{errc::event_in_sale, std::move(phase_conflict)};
   if (auto why = domain::reopened_area(placed.definition, next); !force && !why.empty())
     return error{errc::event_in_sale, std::move(why)};
   auto question = domain::question_for(placed, next);
@@ -125,7 +133,10 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   }
   std::string phase{event.with_board([](const serving_board& board) { return word_of(board.figures().phase); })};
   bool is_closed_early = phase == "CLOSED" && (!current.sale_closes_at || now < *current.sale_closes_at);
-  std::string command = phase == "PAUSED" ? "pause" : phase == "DRAINING" ? "drain" : is_closed_early ? "close" : "";
+  std::string command = phase == "PAUSED" && next.phases.empty() ? "pause"
+                        : phase == "DRAINING"                    ? "drain"
+                        : is_closed_early                        ? "close"
+                                                                 : "";
   auto due = domain::phase_at(next, now);
   bool moves_opening = due.opens_at != domain::phase_at(current, now).opens_at;
   if (!command.empty() && domain::schedules_opening(current, next, now))

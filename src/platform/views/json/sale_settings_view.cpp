@@ -45,8 +45,6 @@ void write_public_ticket_types(json::json_writer& w, const domain::event_definit
 } // namespace
 
 void write_sale_settings(json::json_writer& w, const domain::event_definition& d) {
-  if (d.wording != domain::wording_style::tickets)
-    w.field("wording", domain::wording_words[static_cast<std::size_t>(d.wording)]);
   if (d.tickets)
     w.field("tickets", true);
   if (d.contact != domain::contact_policy::off)

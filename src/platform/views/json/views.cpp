@@ -408,6 +408,8 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
           event.with_board([&](const serving_board& b) { return stopped_part(b.figures().found, plan.placed()); });
       !stopped.empty())
     w.field("saleStopped", stopped);
+  if (d.wording != domain::wording_style::tickets)
+    w.field("wording", domain::wording_words[static_cast<std::size_t>(d.wording)]);
   event_file::write_series_link(w, d);
   if (!in_full) {
     w.end_object();

@@ -6,6 +6,7 @@
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
 #include "domain/seating/places.hpp"
+#include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "services/audit/archive/moment_finder.hpp"
@@ -83,8 +84,8 @@ void write_booking(json::json_writer& w, const reconciliation::booking& b, const
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
   w.field("bookingNumber", domain::booking_number_of(r.reservation));
-  if (!contact.name.empty())
-    w.field("name", contact.name);
+  if (auto name = views::shown_name(contact); !name.empty())
+    w.field("name", name);
   if (!contact.email.empty())
     w.field("email", contact.email);
   w.field("userId", views::buyer_of(r.user))

@@ -195,7 +195,9 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   if (told.reservation != nullptr)
     made.reservation = *told.reservation;
   // An operator can give a booking an address even if the checkout asks for none.
+  bool has_login = !d.provider.login.empty() && told.phrase != &notice_wording::called; // a page shows the turn
   made.asks_contact = told.phrase == &notice_wording::resent || told.is_from_box_office ||
+                      (has_login && told.is_booked) ||
                       (told.reservation != nullptr &&
                        (told.moved != nullptr || told.message != nullptr || told.new_times != nullptr)) ||
                       (d.contact != domain::contact_policy::off &&

@@ -66,8 +66,11 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     auto next = due(*d, at.wall);
     bool moves_opening = next.opens_at != former.opens_at;
     auto has_this_opening = [&next](const auto& p) { return p.id == next.id && p.opens_at == next.opens_at; };
-    if (next.opens_after(at.wall) && std::ranges::none_of(domain::phases_of(before), has_this_opening))
+    if (next.opens_after(at.wall) && std::ranges::none_of(domain::phases_of(before), has_this_opening)) {
+      bool was_paused = l.flags.paused;
       back_to_schedule(at, l);
+      l.flags.paused = l.flags.paused || (was_paused && !d->phases.empty());
+    }
     if (at.level >= queue_rules_level) {
       l.owes_rescheduled = (moves_opening && next.id == former.id) || d->starts_at != before.starts_at ||
                            (at.level >= domain::announcements_level && d->venue != before.venue);

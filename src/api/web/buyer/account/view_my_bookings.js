@@ -13,8 +13,6 @@ import { signInCard } from './sign_in_card.js';
 import * as store from '../client/store.js';
 import { inWording } from '../ui/wording.js';
 
-const descriptionsMax = 10;
-
 /** @param {(text: string) => void} onFailure */
 const removal = (onFailure) =>
   askFirst(t`Remove my bookings from this browser`, {
@@ -32,24 +30,12 @@ function forgetUnlisted(/** @type {import('../client/account.js').Holdings[]} */
 }
 
 /**
- * Only an event's description tells its wording. Without holdings, the site's first events stand for the others.
- * @param {import('../client/account.js').Holdings[]} all
+ * Without holdings, the page takes the wording of the site's first events.
  * @param {AbortSignal} signal
- * @returns {Promise<string[]>} the events whose wording counts
+ * @returns {Promise<{id: string, wording?: string}[]>}
  */
-async function learnWordings(all, signal) {
-  const options = { signal, tries: 1 };
-  /** @type {{id: string}[]} */
-  const events = all.length ? all.map((own) => own.event) : await api.call('GET', `api/v1/events?limit=${descriptionsMax}`, options).then(({ body }) => body.events ?? [], () => /** @type {never[]} */ ([]));
-  const ids = events.map((event) => event.id);
-  const hasSeats = (/** @type {string} */ id) => all.some((own) => own.event.id === id && own.reservations.some((order) => order.seats?.length));
-  const unknown = ids.filter((id) => !store.wordingAt(id) && !hasSeats(id));
-  for (const id of unknown.slice(0, descriptionsMax)) {
-    await api.event(id, options).catch(() => {});
-    if (!all.length && !store.wordingAt(id)) break;
-  }
-  return ids;
-}
+const firstEvents = (signal) =>
+  api.call('GET', 'api/v1/events?limit=10', { signal, tries: 1 }).then(({ body }) => body.events ?? [], () => /** @type {never[]} */ ([]));
 
 /**
  * @param {HTMLElement} root
@@ -96,12 +82,14 @@ export async function mount(root, { id: token, signal, title, listEvents }) {
     try {
       const { events, incomplete } = await loadHoldings({ signal, tries: 2 });
       if (!incomplete) forgetUnlisted(events);
+      events.forEach((own) => store.noteWording(own.event));
       const all = draw(events);
       none.hidden = all.length > 0 || incomplete;
       if (incomplete) box.show(partial, again);
       else box.clear();
-      const ids = await learnWordings(all, signal);
-      if (!signal.aborted) await listEvents(ids);
+      const others = all.length ? [] : await firstEvents(signal);
+      others.forEach(store.noteWording);
+      if (!signal.aborted) await listEvents([...all.map((own) => own.event), ...others].map((event) => event.id));
       draw(events);
     } catch (problem) {
       await updateOpenPayments();

@@ -2,7 +2,7 @@
 import * as api from '../client/api.js';
 import { busy, el, isBusy } from '../ui/dom.js';
 import { itemText, t } from '../ui/format.js';
-import { byId, itemsOf } from '../items.js';
+import { byId, hasCourses, itemsOf } from '../items.js';
 import { problemBox } from '../ui/parts.js';
 import { isEligible, typesFor } from '../purchase/catalogue.js';
 import { requestItems } from '../purchase/choice.js';
@@ -34,7 +34,7 @@ export function listsOnOffer(event, availability, [kind, id]) {
       .map((area) => ({
         kind: 'area',
         id: area.id,
-        name: area.name || area.id,
+        name: hasCourses(event) && area.name && !area.name.includes(area.id) ? `${area.name} · ${area.id}` : area.name || area.id,
         category: area.category,
         limits: [area, byId(event.categories, area.category), ...(area.groups ?? []).map((group) => byId(event.groups, group))].map((of) => of?.limitPerUser),
       })),

@@ -94,11 +94,11 @@ export const listToken = (event) => read(`lists.${event}`);
 export const setListToken = (event, token) => write(`lists.${event}`, token);
 
 /**
- * The wording of an event whose description this browser has read. The node's lists of events and bookings do not have it.
+ * The wording of an event, as the node has last told it. Stored bookings are shown before the node answers.
  * @returns {string | undefined}
  */
 export const wordingAt = (/** @type {string} */ event) => read(`wording.${event}`) ?? undefined;
-export const setWording = (/** @type {string} */ event, /** @type {string | undefined} */ name) => write(`wording.${event}`, name ?? null);
+export const noteWording = (/** @type {{id: string, wording?: string}} */ event) => write(`wording.${event.id}`, event.wording ?? null);
 
 /// An exchange or return that this tab is preparing, or has sent without an answer.
 export const change = (reservation) => read(`change.${reservation}`, () => sessionStorage) ?? {};

@@ -54,13 +54,15 @@ function addLink(event) {
  * @param {Sale} event
  * @param {Booking[]} orders
  * @param {import('../items.js').Item[]} booked
+ * @param {boolean} mayChange
  * @returns {string[]} what the organiser's changes have done to these courses
  */
-function warningsOf(event, orders, booked) {
+function warningsOf(event, orders, booked, mayChange) {
   const lost = orders.flatMap((order) => (order.refunds ?? []).flatMap((refund) => itemsOf(refund)));
   const cancelled = new Set([...booked, ...lost].map((item) => byId(event.areas, item.area)).filter((area) => area?.cancelled));
+  const advice = mayChange ? t`Swap or drop one of them.` : t`Ask the office what to do.`;
   return [
-    ...clashesAmong(event, booked).map(([a, b]) => `${t`${a.name || a.id} clashes with ${b.name || b.id}.`} ${t`Swap or drop one of them.`}`),
+    ...clashesAmong(event, booked).map(([a, b]) => `${t`${a.name || a.id} clashes with ${b.name || b.id}.`} ${advice}`),
     ...[...cancelled].map((area) => t`${area.name || area.id} is cancelled.`),
   ];
 }
@@ -74,7 +76,7 @@ export async function mount(root, { id, signal, title }) {
   let [event, token] = await Promise.all([api.event(id, { signal }), findToken(id, signal)]);
   title(t`My timetable`);
   const box = problemBox();
-  const head = el('div', { class: 'head-row' }, eventHead(event, t`My timetable`), addLink(event));
+  const head = el('div', { class: 'head-row' }, eventHead(event, t`My timetable`), event.phase !== 'CLOSED' && addLink(event));
   const none = el('p', { text: t`You have no courses yet.` });
   if (!token) {
     const isKnown = Boolean(signedInName());
@@ -121,7 +123,7 @@ export async function mount(root, { id, signal, title }) {
     shown = look;
     const [sum, cap] = [creditsOf(event, booked), creditCap(event, groups)];
     setText(credits, cap ? t`${count(sum)} of ${count(cap)} credits` : sum ? creditText(sum) : '');
-    warnings.replaceChildren(...warningsOf(event, orders, booked).map((text) => el('p', { class: 'why', text })));
+    warnings.replaceChildren(...warningsOf(event, orders, booked, event.phase !== 'CLOSED').map((text) => el('p', { class: 'why', text })));
     const table = timetable(event);
     table?.show({ booked: [...booked, ...offered], chosen: [] });
     week.replaceChildren(table?.node ?? '');

@@ -144,6 +144,7 @@ export async function mount(root, { signal, title, placeInList, listEvents }) {
     if (signal.aborted) return;
     if (document.visibilityState === 'visible') events = await api.events({ signal });
   }
+  events.forEach(store.noteWording);
   await listEvents(events.map((e) => e.id));
   if (signal.aborted) return;
   const now = new Date(api.now()).toISOString();

@@ -131,6 +131,7 @@ function areaRow(selection, area) {
   const types = typesFor(event, [area.category], selection.buyer().groups);
   const controls = isSingle(event, area) ? [toggle(selection, area)] : (types.length > 1 ? types : [undefined]).map((type) => stepper(selection, area, type));
   const facts = areaFacts(area, priceText(selection, [area]));
+  if (hasCourses(event) && area.eligible) facts.push(t`for ${groupNames(event, area.eligible)} only`); // a student's groups are unknown before a join
   const shares = el('p', { class: 'muted small shares' });
   const list = waitingListOf(event, area);
   const left = el('span', {});

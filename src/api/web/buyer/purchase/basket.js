@@ -1,7 +1,8 @@
 // The list of what is chosen, with its total and the button to go on.
 import { button, el, setText } from '../ui/dom.js';
 import { count, itemText, money, priceRange, t } from '../ui/format.js';
-import { countOf, isFree, nameOf } from '../items.js';
+import { countOf, hasCourses, isFree, nameOf } from '../items.js';
+import { creditText } from './area_row.js';
 import { priceOf, typesFor } from './catalogue.js';
 import { select } from './fields.js';
 import { creditCap, creditsOf } from './rules.js';
@@ -76,7 +77,8 @@ export function basket(selection, action) {
       shown = content;
       const n = countOf(chosen);
       const cap = creditCap(event, groups);
-      const credits = cap && t`${count(creditsOf(event, [...booked, ...chosen]))} of ${count(cap)} credits`;
+      const sum = creditsOf(event, [...booked, ...chosen]);
+      const credits = cap ? t`${count(sum)} of ${count(cap)} credits` : hasCourses(event) && sum && creditText(sum);
       list.hidden = !n;
       setText(label, credits || (!n ? t`Nothing selected` : t`${count(n)} selected`));
       setText(amount, n && hasPrices ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');
