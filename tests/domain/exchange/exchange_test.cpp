@@ -23,9 +23,9 @@ struct booked_sale : listed_sale {
   }
 
   errc why_not(parts give, parts take, refund_source source = refund_source::buyer) {
-    auto before = std::tuple{booking("ann", id), head().stock, head().sales.revenue};
+    auto before = std::tuple{booking("ann", id), head().stock.blocks, head().sales.revenue};
     auto why = refused(ann, swap(id, std::move(give), std::move(take), source));
-    CHECK(std::tuple{booking("ann", id), head().stock, head().sales.revenue} == before);
+    CHECK(std::tuple{booking("ann", id), head().stock.blocks, head().sales.revenue} == before);
     return why;
   }
 
