@@ -69,6 +69,7 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
                                       "sluice::domain::payment",
                                       "sluice::domain::raffle_state",
                                       "sluice::domain::rule_set",
+                                      "sluice::domain::share_ledger",
                                       "sluice::domain::waiting_room::counters",
                                       // Likewise, the components of `session_state`.
                                       "sluice::domain::active_visit",

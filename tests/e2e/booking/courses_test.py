@@ -68,7 +68,8 @@ class Courses(Campus):
         report = self.node.admin("GET", path)
         self.assertEqual([c["key"] for c in report["columns"]], ["area", "areaName", "userId", "name", "claim.groups", "email", "bookedAt"])
         self.assertEqual([[*row.values()][:-1] for row in report["rows"]],
-                         [["art", "Art", "minjun", "minjun Lee", "students", "kim@example.org"], ["art", "Art", "seoyeon", "seoyeon Lee", "students"]])
+                         [["art", "Art", "minjun", "minjun Lee", "students", "kim@example.org"],
+                          ["art", "Art", "seoyeon", "seoyeon Lee", "students", "seoyeon@example.edu"]])
         staff = self.node.client(self.node.key)
         rows = [*csv.reader(staff.get(f"/admin/v1{path}&format=csv&lang=ko").body.decode("utf-8-sig").splitlines())]
         self.assertEqual(rows[0], ["과목 ID", "과목명", "학번", "이름", "groups", "이메일", "신청 일시"])
@@ -82,7 +83,7 @@ class Courses(Campus):
         wait_for(lambda: found("yeon le") == [("seoyeon", "seoyeon Lee")], 10, "part of the name finds her")
         self.assertEqual(found("kim@"), [("minjun", "minjun Lee")])
         exported = self.node.admin("POST", "/customers/export", {"userId": "minjun"})["events"][0]
-        claims = {"name": "minjun Lee", "groups": "students"}
+        claims = {"name": "minjun Lee", "groups": "students", "email": "minjun@example.edu"}
         self.assertEqual(exported["reservations"][0]["claims"], claims)
         self.assertEqual([entry["claims"] for entry in exported["history"] if entry["code"] == "contact.noted"], [claims])
 

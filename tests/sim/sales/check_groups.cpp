@@ -46,7 +46,7 @@ void group_checker::end_entry(const entry_stamp& at, event_number event, const s
   for (const auto& a : acquired) {
     std::ranges::copy(model_.most_groups(at, event, a.user), std::back_inserter(sales_[event].groups[a.hold]));
     is_settled = is_settled && !a.overrides.limits && !a.overrides.capacity && !a.overrides.off_sale &&
-                 !asked_.hold(a.hold)->ignores_limits();
+                 !a.may_be_off_sale && !asked_.hold(a.hold)->ignores_limits();
     if (a.purpose == domain::hold_purpose::exchange && a.source == domain::refund_source::buyer && !a.entry &&
         !may_have_visit(at, event, a.user))
       check_phase(at, event, a.user, "exchanged");

@@ -72,7 +72,7 @@ function warningsOf(event, orders, booked, mayChange) {
  * @param {{id: string, signal: AbortSignal, title: (text: string) => void}} context
  */
 export async function mount(root, { id, signal, title }) {
-  /** @type {[Sale, string | undefined]} */
+  /** @type {[Sale & {phase: string}, string | undefined]} */
   let [event, token] = await Promise.all([api.event(id, { signal }), findToken(id, signal)]);
   title(t`My timetable`);
   const box = problemBox();
