@@ -47,6 +47,7 @@ struct registration : listed_sale {
 
   std::vector<ticket_number> juniors_join() {
     std::vector<ticket_number> entries;
+    entries.reserve(5);
     for (int i = 0; i < 5; ++i)
       entries.push_back(get<ticket_reply>(queue, as("j" + std::to_string(i), "juniors")).ticket);
     return entries;

@@ -119,6 +119,7 @@ void order_check::take_drawn(const json::document& line) {
   for (const auto& [lane, tickets] : present_)
     waiting.insert(tickets.begin(), tickets.end());
   std::vector<std::pair<std::string, std::uint32_t>> lots;
+  lots.reserve(waiting.size());
   for (auto t : waiting)
     lots.emplace_back(t <= last_entrant ? hex_of(sha256(made.seed + ":" + std::to_string(t))) : "later", t);
   std::sort(lots.begin(), lots.end());
