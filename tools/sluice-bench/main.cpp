@@ -25,6 +25,7 @@ int main(int argc, char** argv) {
   add_in_process(app, chosen);
   add_yardstick(app, chosen);
   add_compare(app, chosen);
+  add_cost(app, chosen);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {

@@ -18,8 +18,11 @@ void add_run_options(CLI::App& app, options& o) {
 
 void add_node_options(CLI::App& app, options& o) {
   auto* url = app.add_option("--url", o.url, "the node to measure")->capture_default_str();
-  app.add_flag("--start", o.start, "start a node of its own in a temporary folder, and stop it at the end")
-      ->excludes(url);
+  auto* start =
+      app.add_flag("--start", o.start, "start a node of its own in a temporary folder, and stop it at the end")
+          ->excludes(url);
+  app.add_flag("--cluster", o.cluster, "start three members instead, and send each request to a random one")
+      ->needs(start);
   app.add_option("--admin-key-file", o.admin_key_file, "with --url: admin.key in the node's data folder");
   add_run_options(app, o);
 }

@@ -18,6 +18,7 @@ struct options {
   // the node
   std::string url = "http://127.0.0.1:8080";
   bool start = false;
+  bool cluster = false; // with `start`: three members
   std::string admin_key_file;
   std::string node_program;            // empty: sluiced beside this program
   std::string provider_program;        // empty: sandbox-provider beside this program

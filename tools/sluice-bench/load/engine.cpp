@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <queue>
+#include <random>
 #include <utility>
 
 #include <sys/prctl.h>
@@ -16,13 +17,14 @@ namespace {
 constexpr nanoseconds sweep_every = std::chrono::milliseconds{250};
 constexpr nanoseconds reconnect_pause = std::chrono::milliseconds{50};
 
-/// One connection. Its request is out, or it waits for its time, or it has nothing to do.
+/// One client, with a connection to each node. Its request is out, or it waits for its time, or it has nothing to do.
 struct lane {
   enum class state : std::uint8_t { idle, waiting, in_flight, retired };
 
   lane::state is = state::idle;
   bool pausing = false; // of waiting: after a lost connection
   std::uint8_t kind = 0;
+  lane_number socket = 0;   // of its request
   time_point unit_due{};    // when its unit of work was due
   time_point request_due{}; // when its request was
   time_point deadline{};
@@ -38,7 +40,10 @@ double thread_cpu_seconds() {
 class engine final : public socket_listener {
 public:
   engine(const stage_settings& settings, std::optional<schedule> plan, std::uint32_t lanes, workload& work)
-      : settings_{settings}, work_{work}, plan_{std::move(plan)}, sockets_{settings.to.at, lanes}, lanes_(lanes) {
+      : settings_{settings}, work_{work}, plan_{std::move(plan)},
+        nodes_{static_cast<lane_number>(settings.to.others.size() + 1)}, sockets_{settings.to.all_nodes(),
+                                                                                  std::size_t{lanes} * nodes_},
+        lanes_(lanes) {
     for (auto name : work_.kinds())
       figures_.kinds.push_back({std::string{name}, {}});
     prctl(PR_SET_TIMERSLACK, 1000); // open loop: wake when the next arrival is due, not 50 µs later
@@ -133,7 +138,8 @@ private:
       l.request_due = due;
       l.deadline = now + settings_.timeout;
       ++in_flight_;
-      return sockets_.send(i, s.bytes);
+      l.socket = i * nodes_ + static_cast<lane_number>(node_choice_() % nodes_);
+      return sockets_.send(l.socket, s.bytes);
     case step::what::wait:
       l.is = lane::state::waiting;
       timers_.push({s.until, i});
@@ -186,10 +192,16 @@ private:
 
   // ---- what comes in ----
 
-  void answered(lane_number i, const answer& a, time_point now) override {
+  bool is_in_flight(lane_number socket) const {
+    const auto& l = lanes_[socket / nodes_];
+    return l.is == lane::state::in_flight && l.socket == socket;
+  }
+
+  void answered(lane_number socket, const answer& a, time_point now) override {
+    if (!is_in_flight(socket)) // an answer to nobody: a server that closes an idle connection may say why
+      return sockets_.disconnect(socket);
+    auto i = socket / nodes_;
     auto& l = lanes_[i];
-    if (l.is != lane::state::in_flight) // an answer to nobody: a server that closes an idle connection may say why
-      return sockets_.disconnect(i);
     --in_flight_;
     if (counts(l.request_due, now)) {
       ++figures_.requests;
@@ -202,11 +214,11 @@ private:
   }
 
   /// The connection is gone, with or without a request on it.
-  void lost(lane_number i, time_point now) override {
-    if (lanes_[i].is != lane::state::in_flight)
+  void lost(lane_number socket, time_point now) override {
+    if (!is_in_flight(socket))
       return;
     ++figures_.broken;
-    give_up(i, now);
+    give_up(socket / nodes_, now);
   }
 
   void give_up(lane_number i, time_point now) {
@@ -230,7 +242,7 @@ private:
       if (lanes_[i].is != lane::state::in_flight || lanes_[i].deadline > now)
         continue;
       ++figures_.timeouts;
-      sockets_.disconnect(i);
+      sockets_.disconnect(lanes_[i].socket);
       give_up(i, now);
     }
   }
@@ -272,6 +284,8 @@ private:
   workload& work_;
   std::optional<schedule> plan_;
   std::optional<arrivals> arrivals_;
+  lane_number nodes_;
+  std::minstd_rand node_choice_; // NOLINT(cert-msc32-c,cert-msc51-cpp): the same choices in every run
   lane_sockets sockets_;
   std::vector<lane> lanes_;
   std::vector<lane_number> idle_;

@@ -25,6 +25,14 @@ struct target {
   std::string host;          // for the Host field
   std::string ca_file = {};  // if set, plain_client uses TLS and trusts this authority
   std::string tls_name = {}; // the name in the node's certificate
+  /// More nodes of the same cluster. A stage sends each request to a random one of all.
+  std::vector<sockaddr_in> others = {};
+
+  std::vector<sockaddr_in> all_nodes() const {
+    auto all = others;
+    all.push_back(at);
+    return all;
+  }
 };
 
 /// From "http://127.0.0.1:8080" (or without the scheme). Throws std::runtime_error.

@@ -23,7 +23,8 @@ constexpr std::size_t connects_at_once = 512; // fewer than a listener's backlog
 
 } // namespace
 
-lane_sockets::lane_sockets(const sockaddr_in& to, std::size_t lanes) : to_{to}, lanes_(lanes), scratch_(scratch_bytes) {
+lane_sockets::lane_sockets(std::vector<sockaddr_in> to, std::size_t lanes)
+    : to_{std::move(to)}, lanes_(lanes), scratch_(scratch_bytes) {
   epoll_ = epoll_create1(EPOLL_CLOEXEC);
   if (epoll_ < 0)
     fail("epoll_create1");
@@ -43,7 +44,8 @@ void lane_sockets::connect(lane_number i) {
     fail("socket");
   int on = 1;
   setsockopt(l.fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-  l.connecting = ::connect(l.fd, reinterpret_cast<const sockaddr*>(&to_), sizeof(to_)) != 0;
+  const auto& to = to_[i % to_.size()];
+  l.connecting = ::connect(l.fd, reinterpret_cast<const sockaddr*>(&to), sizeof(to)) != 0;
   if (l.connecting && errno != EINPROGRESS)
     fail("connect");
   ++connects_;

@@ -29,7 +29,8 @@ public:
 
 class lane_sockets {
 public:
-  lane_sockets(const sockaddr_in& to, std::size_t lanes);
+  /// Lane `i` connects to address `i` modulo their number.
+  lane_sockets(std::vector<sockaddr_in> to, std::size_t lanes);
   ~lane_sockets();
   lane_sockets(const lane_sockets&) = delete;
   lane_sockets& operator=(const lane_sockets&) = delete;
@@ -60,7 +61,7 @@ private:
   void on_input(lane_number i, socket_listener& to);
   void lose(lane_number i, time_point now, socket_listener& to);
 
-  sockaddr_in to_;
+  std::vector<sockaddr_in> to_;
   int epoll_ = -1;
   std::vector<lane> lanes_;
   std::vector<char> scratch_;

@@ -2,6 +2,7 @@
 
 #include <charconv>
 #include <cstdio>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -58,12 +59,12 @@ std::map<std::string, double> read_metrics(std::string_view text) {
   return sums;
 }
 
-std::optional<pid_t> listener_of(const target& to) {
-  auto port = ntohs(to.at.sin_port);
+std::optional<pid_t> listener_of(const sockaddr_in& at) {
+  auto port = ntohs(at.sin_port);
   auto inode = listening_inode(port, "/proc/net/tcp");
   if (inode.empty())
     inode = listening_inode(port, "/proc/net/tcp6");
-  if (inode.empty() || (ntohl(to.at.sin_addr.s_addr) >> 24) != 127)
+  if (inode.empty() || (ntohl(at.sin_addr.s_addr) >> 24) != 127)
     return std::nullopt;
   std::error_code ec;
   for (const auto& process : std::filesystem::directory_iterator{"/proc", ec}) {
@@ -73,6 +74,14 @@ std::optional<pid_t> listener_of(const target& to) {
       return static_cast<pid_t>(std::stol(name));
   }
   return std::nullopt;
+}
+
+std::vector<pid_t> listeners_of(const target& to) {
+  std::vector<pid_t> all;
+  for (const auto& at : to.all_nodes())
+    if (auto pid = listener_of(at))
+      all.push_back(*pid);
+  return all;
 }
 
 process_figures look_at(pid_t pid) {
@@ -85,36 +94,34 @@ process_figures look_at(pid_t pid) {
   std::error_code ec;
   for ([[maybe_unused]] const auto& fd : std::filesystem::directory_iterator{folder + "/fd", ec})
     ++f.descriptors;
-  std::ifstream stat{folder + "/stat"};
-  std::stringstream text;
-  text << stat.rdbuf();
-  auto all = text.str();
-  auto behind_name = all.rfind(')');
-  if (behind_name == std::string::npos)
-    return f;
-  std::istringstream words{all.substr(behind_name + 2)};
-  std::string word;
-  for (int i = 0; i < 11; ++i)
-    words >> word;
-  double user = 0;
-  double system = 0;
-  words >> user >> system;
-  f.cpu_seconds = (user + system) / static_cast<double>(sysconf(_SC_CLK_TCK));
+  f.cpu_seconds = cpu_seconds_of({pid});
   return f;
 }
 
+double cpu_seconds_of(const std::vector<pid_t>& processes) {
+  double seconds = 0;
+  for (auto pid : processes) {
+    clockid_t cpu_clock{};
+    timespec used{};
+    if (clock_getcpuclockid(pid, &cpu_clock) == 0 && clock_gettime(cpu_clock, &used) == 0)
+      seconds += static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+  }
+  return seconds;
+}
+
 server_watch::server_watch(const target& to, std::chrono::milliseconds every) : to_{to}, every_{every} {
-  thread_ = std::thread{[this] {
+  thread_ = std::thread{[this, pid = listener_of(to.at), nodes = listeners_of(to)] {
     plain_client client{to_, std::chrono::seconds{5}};
-    auto pid = listener_of(to_);
     auto began = clock::now();
-    while (!stopping_) {
+    for (bool is_last = false; !is_last;) {
+      is_last = stopping_;
+      server_sample s;
+      s.at = std::chrono::duration<double>(clock::now() - began).count();
+      s.cpu_seconds = cpu_seconds_of(nodes);
       auto told = client.get("/metrics");
       if (told.status != 200)
         return;
       auto m = read_metrics(told.body);
-      server_sample s;
-      s.at = std::chrono::duration<double>(clock::now() - began).count();
       s.resident_bytes = m["process_resident_memory_bytes"];
       s.log_backlog = m["sluice_log_backlog"] + m["sluice_commands_waiting"] + m["sluice_log_writer_backlog"];
       s.connections = m["sluice_http_connections"];
@@ -124,7 +131,6 @@ server_watch::server_watch(const target& to, std::chrono::milliseconds every) : 
         auto f = look_at(*pid);
         s.resident_bytes = static_cast<double>(f.resident_bytes);
         s.descriptors = static_cast<double>(f.descriptors);
-        s.cpu_seconds = f.cpu_seconds;
       }
       samples_.push_back(s);
       for (auto until = clock::now() + every_; !stopping_ && clock::now() < until;)

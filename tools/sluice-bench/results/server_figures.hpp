@@ -20,7 +20,9 @@ namespace sluice::bench {
 std::map<std::string, double> read_metrics(std::string_view text);
 
 /// The process that listens on that port of this machine; empty if it is elsewhere or someone else's.
-std::optional<pid_t> listener_of(const target& to);
+std::optional<pid_t> listener_of(const sockaddr_in& at);
+/// Those of all nodes of `to` that are known.
+std::vector<pid_t> listeners_of(const target& to);
 
 struct process_figures {
   std::uint64_t resident_bytes = 0;
@@ -29,6 +31,8 @@ struct process_figures {
 };
 
 process_figures look_at(pid_t pid);
+/// The CPU time that these processes have used, together.
+double cpu_seconds_of(const std::vector<pid_t>& processes);
 
 struct server_sample {
   double at = 0; // seconds since the watch began
@@ -37,7 +41,7 @@ struct server_sample {
   double connections = 0;
   double descriptors = 0; // 0: unknown
   double checkpoints = 0;
-  double cpu_seconds = 0;
+  double cpu_seconds = 0; // of all nodes
   double fsyncs = 0;
 };
 

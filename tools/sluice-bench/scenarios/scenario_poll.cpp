@@ -46,7 +46,7 @@ int poll(const poll_wish& w) {
   auto prefix = fresh_name("w") + "-";
   std::vector<std::string> events{fresh_name("line")};
   std::unique_ptr<node_under_test> node;
-  if (w.all.start && !w.over_http) {
+  if (w.all.start && !w.all.cluster && !w.over_http) {
     node = std::make_unique<node_under_test>(w.all, filled_node(w, r, events.front(), prefix));
   } else {
     node = std::make_unique<node_under_test>(w.all);

@@ -38,7 +38,7 @@ void add_hold(CLI::App& app, chosen_run& chosen) {
     chosen = [o, seats] {
       report r{"hold", o->json_file};
       node_under_test node{*o};
-      auto s = hold_stage(node, *o, *seats > 0 ? "hold seats" : "hold", *seats);
+      auto s = hold_stage(node, *o, *seats > 0 ? "hold seats" : "hold", {*seats});
       judge_errors(r, s);
       r.add(std::move(s));
       return r.finish();

@@ -26,7 +26,7 @@ int streams(streams_wish w) {
   events.pop_back();
   auto people = collect_tokens(node, events, visit_goal::ticket, w.streams + 1);
   people.erase(people.begin()); // is inside
-  auto pid = listener_of(node.to());
+  auto pid = listener_of(node.to().at);
   auto memory = [&] { return pid ? static_cast<double>(look_at(*pid).resident_bytes) : 0.0; };
   auto before = memory();
   open_streams watching{node.to(), events.front(), people};

@@ -28,5 +28,6 @@ void add_limits(CLI::App& in_process, chosen_run& chosen);
 void add_profile(CLI::App& app, chosen_run& chosen);
 void add_yardstick(CLI::App& app, chosen_run& chosen);
 void add_compare(CLI::App& app, chosen_run& chosen);
+void add_cost(CLI::App& app, chosen_run& chosen);
 
 } // namespace sluice::bench

@@ -45,6 +45,7 @@ std::vector<std::string> make_events(node_under_test& node, const event_wish& wi
     auto one = wish;
     one.id = fresh_name(wish.id);
     make_event(node.admin(), one);
+    node.await_everywhere("/api/v1/events/" + one.id + "/availability");
     events.push_back(one.id);
   }
   return events;
@@ -108,7 +109,8 @@ stage_report join_stage(node_under_test& node, const options& o, const std::stri
                   [&](unsigned t) { return std::make_unique<visitor>(plan, nullptr, t); });
 }
 
-stage_report hold_stage(node_under_test& node, const options& o, const std::string& name, std::uint64_t seats) {
+stage_report hold_stage(node_under_test& node, const options& o, const std::string& name, const hold_wish& w) {
+  auto seats = w.seats;
   auto wish = open_house();
   if (seats > 0)
     set_seats(wish, seats);
@@ -116,7 +118,8 @@ stage_report hold_stage(node_under_test& node, const options& o, const std::stri
   auto most = (o.rate > 0 ? o.rate : holds_per_second_most) * (o.seconds + o.warm_up);
   if (seats > 0)
     most = std::min(most, static_cast<double>(seats * events.size()));
-  auto users = static_cast<std::uint64_t>(std::ceil(most / holds_each)) + events.size();
+  auto each = w.users > 0 ? 1 : holds_each;
+  auto users = w.users > 0 ? w.users : static_cast<std::uint64_t>(std::ceil(most / each)) + events.size();
   auto tokens = collect_tokens(node, events, visit_goal::admission, users);
   std::vector<std::string> seat_ids;
   if (seats > 0)
@@ -131,7 +134,7 @@ stage_report hold_stage(node_under_test& node, const options& o, const std::stri
       sources.push_back(std::make_unique<row_source>(seat_ids, next_seat));
     else
       sources.push_back(std::make_unique<area_source>("floor", 1));
-    return std::make_unique<hold_load>(node.to().host, events, tokens, holds_each, next, *sources.back());
+    return std::make_unique<hold_load>(node.to().host, events, tokens, each, next, *sources.back());
   });
 }
 

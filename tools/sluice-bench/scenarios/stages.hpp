@@ -40,8 +40,13 @@ std::vector<token_holder> collect_tokens(node_under_test& node, const std::vecto
 // ---- one stage each, on events of its own ----
 
 stage_report join_stage(node_under_test& node, const options& o, const std::string& name);
-/// `seats` 0: places of an area.
-stage_report hold_stage(node_under_test& node, const options& o, const std::string& name, std::uint64_t seats = 0);
+
+struct hold_wish {
+  std::uint64_t seats = 0; // 0: places of an area
+  std::uint64_t users = 0; // who hold once each; 0: as many as the time needs, with 16 holds each
+};
+
+stage_report hold_stage(node_under_test& node, const options& o, const std::string& name, const hold_wish& w = {});
 
 struct journey_wish {
   std::uint64_t seats = 0; // 0: places of an area
