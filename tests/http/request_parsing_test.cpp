@@ -1,5 +1,5 @@
 // Bodies, query parameters and header fields.
-#include "api/http/request_parsing.hpp"
+#include "api/http/requests/request_parsing.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
 #include "api/http/authenticator.hpp"
 
-#include "api/http/request_parsing.hpp"
+#include "api/http/requests/request_parsing.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <utility>

@@ -202,8 +202,8 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
     doubts.push_back({"/payment",
                       "applies only to new payments. Earlier ones are completed and refunded as they began, "
                       "so keep their account in the nodes' configuration"});
-  if (auto phase = phase_at(after, now); phase.raffle && !phase_named(before, phase.id).raffle)
-    doubts.push_back({pointer_in_phase(after, phase, "raffle"),
+  if (auto phase = phase_at(after, now); phase->raffle && !phase_named(before, phase->id)->raffle)
+    doubts.push_back({pointer_in_phase(after, *phase, "raffle"),
                       "also applies to users who are already waiting: they enter the raffle too"});
   return doubts;
 }

@@ -268,14 +268,15 @@ std::string phase_conflict(const event_definition& before, const event_definitio
                            wall_time now) {
   auto current = phase_named(before, phase_id);
   auto due = phase_at(after, now);
-  const auto* edited = find_by_id(after.phases, current.id);
-  if (current.has_closed_by(now) || due.id == current.id || (edited != nullptr && edited->has_closed_by(now)))
+  const auto* edited = find_by_id(after.phases, current->id);
+  if (current->has_closed_by(now) || due->id == current->id || (edited != nullptr && edited->has_closed_by(now)))
     return {};
-  if (edited != nullptr && find_by_id(before.phases, due.id) != nullptr)
-    return "/sale/phases would reopen '" + due.id + "', and end the queue of '" + current.id + "'. Give '" + due.id +
+  if (edited != nullptr && find_by_id(before.phases, due->id) != nullptr)
+    return "/sale/phases would reopen '" + due->id + "', and end the queue of '" + current->id + "'. Give '" + due->id +
            "' a `closesAt` in the past: without one, a phase lasts until the next begins";
   return "/sale/phases would end the queue that people are in now" +
-         (current.id.empty() ? "" : ", that of '" + current.id + "'. Keep that phase, and put no open one before it") +
+         (current->id.empty() ? ""
+                              : ", that of '" + current->id + "'. Keep that phase, and put no open one before it") +
          ". To end the queue, run `sluicectl event close` first";
 }
 

@@ -19,16 +19,23 @@ std::vector<sale_phase> phases_of(const event_definition& d) {
   return d.phases.empty() ? std::vector{only_phase(d)} : d.phases;
 }
 
-sale_phase phase_at(const event_definition& d, wall_time now) {
-  if (d.phases.empty())
-    return only_phase(d);
-  return *std::find_if(d.phases.begin(), d.phases.end() - 1,
-                       [now](const sale_phase& phase) { return !phase.has_closed_by(now); });
+std::span<const sale_phase> remaining_phases(const event_definition& d, wall_time now) {
+  return {std::ranges::find_if(d.phases, [now](const sale_phase& phase) { return !phase.has_closed_by(now); }),
+          d.phases.end()};
 }
 
-sale_phase phase_named(const event_definition& d, std::string_view id) {
+phase_ref phase_at(const event_definition& d, wall_time now) {
+  if (d.phases.empty())
+    return phase_ref{only_phase(d)};
+  auto remaining = remaining_phases(d, now);
+  return phase_ref{remaining.empty() ? &d.phases.back() : remaining.data()};
+}
+
+phase_ref phase_named(const event_definition& d, std::string_view id) {
+  if (d.phases.empty())
+    return phase_ref{only_phase(d)};
   const auto* found = find_by_id(d.phases, id);
-  return found != nullptr ? *found : d.phases.empty() ? only_phase(d) : d.phases.front();
+  return phase_ref{found != nullptr ? found : d.phases.data()};
 }
 
 std::string pointer_in_phase(const event_definition& d, const sale_phase& phase, std::string_view setting) {

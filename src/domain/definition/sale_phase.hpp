@@ -6,8 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace sluice::domain {
@@ -41,12 +43,30 @@ struct sale_phase {
   friend bool operator==(const sale_phase&, const sale_phase&) = default;
 };
 
+/// Points to a phase of a definition, which must outlive it, or holds the only phase of an event without `phases`.
+class phase_ref {
+public:
+  explicit phase_ref(const sale_phase* listed) : listed_{listed} {}
+
+  explicit phase_ref(sale_phase only) : only_{std::move(only)} {}
+
+  const sale_phase& operator*() const { return listed_ != nullptr ? *listed_ : only_; }
+
+  const sale_phase* operator->() const { return &**this; }
+
+private:
+  const sale_phase* listed_ = nullptr;
+  sale_phase only_;
+};
+
 /// Never empty.
 std::vector<sale_phase> phases_of(const event_definition& d);
+/// Those of `d.phases` that have not closed.
+std::span<const sale_phase> remaining_phases(const event_definition& d, wall_time now);
 /// The first that has not closed, or else the last.
-sale_phase phase_at(const event_definition& d, wall_time now);
+phase_ref phase_at(const event_definition& d, wall_time now);
 /// The first if there is no such phase.
-sale_phase phase_named(const event_definition& d, std::string_view id);
+phase_ref phase_named(const event_definition& d, std::string_view id);
 
 /// Of a setting of the phase, as the event file has it: "/sale/phases/1/raffle", or "/raffle" without phases.
 std::string pointer_in_phase(const event_definition& d, const sale_phase& phase, std::string_view setting);

@@ -28,7 +28,7 @@ std::string harm_to_queue(const event_definition& d, const event_definition& nex
            " once people have joined: whoever knows an id could get that place and its bookings";
   const auto& phase = from.schedule.phase_id();
   if (from.room.book().last() > from.raffle.state().last_before_phase &&
-      from.raffle.is_pending(phase_named(d, phase)) && phase_named(next, phase).raffle &&
+      from.raffle.is_pending(*phase_named(d, phase)) && phase_named(next, phase)->raffle &&
       d.raffle_value != next.raffle_value)
     return "/raffleValue cannot change once people have joined: they were told what decides";
   for (const auto& [ticket, place] : from.room.apart().all())

@@ -84,7 +84,7 @@ void event::follow_schedule(event_context& ctx) {
   if (schedule_.is_clearing() && queue_.clear(ctx, waitlists_))
     schedule_.note_cleared();
   if (!schedule_.is_clearing())
-    raffle_.follow_schedule(ctx, current_phase(), schedule_.has_opened(definition(), ctx.now().wall, awaits_warm_up()),
+    raffle_.follow_schedule(ctx, *current_phase(), schedule_.has_opened(definition(), ctx.now().wall, awaits_warm_up()),
                             room());
   queue_.suspend_timeouts(ctx, conditions(ctx.now()));
 }
@@ -171,7 +171,7 @@ phase_factors event::factors() const {
   auto left = waitlists_.public_stock(stock_.total());
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
-          .awaits_draw = raffle_.is_pending(current_phase()),
+          .awaits_draw = raffle_.is_pending(*current_phase()),
           .is_sold_out =
               left.available + left.held == 0 && definition().sells() && stock_.is_complete(*placement_.current()),
           .has_queue = room().present() > 0};

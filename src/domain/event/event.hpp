@@ -167,7 +167,7 @@ private:
   const event_definition& definition() const { return placement_.current()->definition; }
 
   /// The one that has the queue.
-  sale_phase current_phase() const { return phase_named(definition(), schedule_.phase_id()); }
+  phase_ref current_phase() const { return phase_named(definition(), schedule_.phase_id()); }
 
   event_context context(const moment& at, effects& out) { return {number_, placement_.current(), at, board_, out}; }
 

@@ -92,7 +92,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       },
       [&](const message_among<mark_away, steer, cap_admission, state_order> auto& c) { queue_.on(ctx, c); },
       [&](const message_among<holding_changed, served_changed, person_served> auto& t) { queue_.on(ctx, t); },
-      [&](const draw_places& c) { raffle_.draw(ctx, current_phase(), c, queue_); },
+      [&](const draw_places& c) { raffle_.draw(ctx, *current_phase(), c, queue_); },
       // The definition
       [&](const define_event& c) {
         on(ctx, put_off_definition{std::make_shared<const define_event>(c), definition_review::wait_steps});
@@ -209,7 +209,7 @@ void event::on(event_context& ctx, const owner_changed& t) {
 void event::on(event_context& ctx, const control_event& c) {
   if (c.action == event_action::remove)
     return on(ctx, put_off_removal{c, deferrals_needed(ctx, removal_steps)});
-  auto why = c.action == event_action::draw ? raffle_.set_public_value(current_phase(), phase(ctx.now().wall), c.text)
+  auto why = c.action == event_action::draw ? raffle_.set_public_value(*current_phase(), phase(ctx.now().wall), c.text)
                                             : schedule_.control(ctx, c, factors());
   if (!why.empty())
     return ctx.refuse(errc::action_not_allowed, std::move(why));

@@ -41,10 +41,11 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   auto known = book().find(c.user);
   bool live = known && !is_terminal(book().state_of(known));
   auto lane = lane_to_join(d, room_, c, live ? known : ticket_number{});
+  auto groups = groups_granted_by(d, c);
   if (!live && lane && !d.phases.empty()) {
-    if (checked == nullptr && needs_session_groups(ctx, sale, c))
+    if (checked == nullptr && needs_session_groups(ctx, sale, groups))
       return ctx.send_to_session(c.user, check_join{c});
-    if (auto why = why_not_join_phase(ctx, sale, c, checked))
+    if (auto why = why_not_join_phase(ctx, sale, groups, checked))
       return ctx.respond(std::move(*why));
   }
   if (auto why = !live                              ? why_not_join(ctx, sale, room_, c, lane.has_value())
@@ -59,7 +60,6 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
       dissolve_former_party(ctx, member);
   }
   auto joined = room_.join(c.user, ctx.now().log, has_vacancy(ctx.now(), sale), c.party, lane.value_or(0));
-  auto groups = groups_granted_by(d, c);
   auto revoked = known && !live ? groups_without_codes(d) : std::vector<std::string>{};
   if (!groups.empty() || !revoked.empty())
     ctx.send_to_session(c.user, groups_granted{groups, std::move(revoked)});

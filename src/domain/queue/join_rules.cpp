@@ -64,18 +64,17 @@ std::optional<refusal> why_not_join(const event_context& ctx, const queue_condit
   return std::nullopt;
 }
 
-bool needs_session_groups(const event_context& ctx, const queue_conditions& sale, const join& c) {
+bool needs_session_groups(const event_context& ctx, const queue_conditions& sale,
+                          const std::vector<std::string>& groups) {
   const auto& d = ctx.definition();
-  return sale.phase != event_phase::closed &&
-         !is_eligible(phase_at(d, ctx.now().wall).eligible, groups_granted_by(d, c));
+  return sale.phase != event_phase::closed && !is_eligible(phase_at(d, ctx.now().wall)->eligible, groups);
 }
 
-std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale, const join& c,
-                                          const join_checked* checked) {
+std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale,
+                                          std::vector<std::string> groups, const join_checked* checked) {
   if (is_planted(planted::phase_admits_anybody))
     return std::nullopt;
   const auto& d = ctx.definition();
-  auto groups = groups_granted_by(d, c);
   if (checked != nullptr) {
     groups.insert(groups.end(), checked->granted.begin(), checked->granted.end());
     for (const auto& id : checked->joined)

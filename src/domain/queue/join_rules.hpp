@@ -15,13 +15,14 @@ namespace sluice::domain {
 std::optional<refusal> why_not_join(const event_context& ctx, const queue_conditions& sale, const waiting_room& room,
                                     const join& c, bool has_lane);
 
-/// Whether the sale phase that is due needs a group that the join does not bring. Only the session knows those of staff and
-/// of earlier access codes.
-bool needs_session_groups(const event_context& ctx, const queue_conditions& sale, const join& c);
+/// Whether the sale phase that is due needs a group that the join's `groups` lack. Only the session knows those of staff
+/// and of earlier access codes.
+bool needs_session_groups(const event_context& ctx, const queue_conditions& sale,
+                          const std::vector<std::string>& groups);
 
-/// For a user without a live queue entry. `checked` may be null.
-std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale, const join& c,
-                                          const join_checked* checked);
+/// For a user without a live queue entry. `groups` are those of the join; `checked` may be null.
+std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale,
+                                          std::vector<std::string> groups, const join_checked* checked);
 
 /// Refuses an access code or a party that the user's live entry `t` does not have.
 std::optional<refusal> why_not_rejoin(const waiting_room& room, ticket_number t, const join& c,

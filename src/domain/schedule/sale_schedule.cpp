@@ -11,11 +11,11 @@ namespace sluice::domain {
 
 event_phase sale_schedule::phase(const event_definition& d, wall_time now, const phase_factors& factors) const {
   auto due = phase_at(d, now);
-  if (factors.is_cancelled || state_.closed_by_hand || due.has_closed_by(now))
+  if (factors.is_cancelled || state_.closed_by_hand || due->has_closed_by(now))
     return event_phase::closed;
-  if (!has_opened(due, now, factors.awaits_warm_up)) {
-    bool has_pre_queue = due.opens_at && due.pre_queue_seconds > 0 && now >= *due.queue_opens_at();
-    return has_pre_queue && !is_changing_to(due) ? event_phase::prequeue : event_phase::scheduled;
+  if (!has_opened(*due, now, factors.awaits_warm_up)) {
+    bool has_pre_queue = due->opens_at && due->pre_queue_seconds > 0 && now >= *due->queue_opens_at();
+    return has_pre_queue && !is_changing_to(*due) ? event_phase::prequeue : event_phase::scheduled;
   }
   if (state_.paused)
     return event_phase::paused;
@@ -29,7 +29,7 @@ event_phase sale_schedule::phase(const event_definition& d, wall_time now, const
 }
 
 bool sale_schedule::has_opened(const event_definition& d, wall_time now, bool awaits_warm_up) const {
-  return has_opened(phase_at(d, now), now, awaits_warm_up);
+  return has_opened(*phase_at(d, now), now, awaits_warm_up);
 }
 
 bool sale_schedule::has_opened(const sale_phase& due, wall_time now, bool awaits_warm_up) const {
@@ -38,23 +38,23 @@ bool sale_schedule::has_opened(const sale_phase& due, wall_time now, bool awaits
 
 std::optional<std::string> sale_schedule::follow_clock(event_context& ctx) {
   auto due = phase_at(ctx.definition(), ctx.now().wall);
-  if (due.id == state_.phase_id)
+  if (due->id == state_.phase_id)
     return std::nullopt;
   state_.opened_by_hand = state_.draining = false;
   state_.is_clearing = true;
-  ctx.record_change("phase", {}, due.id);
+  ctx.record_change("phase", {}, due->id);
   ctx.mark_board_changed();
-  return std::exchange(state_.phase_id, due.id);
+  return std::exchange(state_.phase_id, due->id);
 }
 
 log_time sale_schedule::earliest_resumption(const event_definition& d, const entry_time& now) const {
   auto due = phase_at(d, now.wall);
-  return due.opens_after(now.wall) && !state_.opened_by_hand ? now.log + (*due.opens_at - now.wall) : now.log;
+  return due->opens_after(now.wall) && !state_.opened_by_hand ? now.log + (*due->opens_at - now.wall) : now.log;
 }
 
 std::optional<log_time> sale_schedule::next_deadline(const event_definition& d, const entry_time& now) const {
   auto phase = phase_at(d, now.wall);
-  if (is_changing_to(phase))
+  if (is_changing_to(*phase))
     return now.log;
   std::optional<log_time> next;
   auto consider = [&](const std::optional<wall_time>& at) {
@@ -64,11 +64,11 @@ std::optional<log_time> sale_schedule::next_deadline(const event_definition& d, 
     next = next ? std::min(*next, due) : due;
   };
   if (!state_.opened_by_hand) {
-    consider(phase.queue_opens_at());
-    consider(phase.opens_at);
+    consider(phase->queue_opens_at());
+    consider(phase->opens_at);
   }
   if (!state_.closed_by_hand || !d.phases.empty())
-    consider(phase.closes_at);
+    consider(phase->closes_at);
   return next;
 }
 
@@ -81,10 +81,10 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
   case event_action::open:
     if (factors.is_cancelled)
       return "the event is cancelled and cannot be opened again; create a new event";
-    if (due.has_closed_by(now))
+    if (due->has_closed_by(now))
       return "the sale window is over; move sale.closesAt first";
     // Reopening a sale between two phases must not skip the pre-queue of the next.
-    if (!state_.closed_by_hand || d.phases.empty() || !due.opens_after(now))
+    if (!state_.closed_by_hand || d.phases.empty() || !due->opens_after(now))
       state_.opened_by_hand = true;
     state_.closed_by_hand = state_.paused = state_.draining = false;
     break;
@@ -110,7 +110,7 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     if (d.phases.empty() && !has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
       return "the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens";
     state_.closed_by_hand = true;
-    if (ctx.is_active(schedule_level) && d.phases.empty() && due.opens_after(now) &&
+    if (ctx.is_active(schedule_level) && d.phases.empty() && due->opens_after(now) &&
         !is_planted(planted::closed_for_good))
       clear_overrides(); // closed until the schedule opens it
     break;
@@ -140,8 +140,8 @@ void sale_schedule::clear_overrides() {
 
 bool schedules_opening(const event_definition& before, const event_definition& after, wall_time now) {
   auto due = phase_at(after, now);
-  auto former = phase_named(before, due.id);
-  return due.opens_after(now) && (former.id != due.id || former.opens_at != due.opens_at);
+  auto former = phase_named(before, due->id);
+  return due->opens_after(now) && (former->id != due->id || former->opens_at != due->opens_at);
 }
 
 std::optional<refusal> why_needs_visit(const event_definition& d, event_phase phase) {
@@ -159,12 +159,11 @@ std::optional<refusal> why_not_their_phase(const event_definition& d, wall_time 
                                            const std::vector<std::string>& groups) {
   if (d.phases.empty() || state == event_phase::closed)
     return std::nullopt;
-  auto is_ahead = [now](const sale_phase& phase) { return !phase.has_closed_by(now); };
-  auto due = std::ranges::find_if(d.phases, is_ahead);
-  auto own = std::find_if(due, d.phases.end(), [&](const auto& phase) { return is_eligible(phase.eligible, groups); });
-  if (own == d.phases.end())
+  auto remaining = remaining_phases(d, now);
+  auto own = std::ranges::find_if(remaining, [&](const auto& phase) { return is_eligible(phase.eligible, groups); });
+  if (own == remaining.end())
     return refusal{errc::not_eligible, "none of the remaining phases of the sale is open to this buyer", {}};
-  if (own == due && !is_before_opening(state))
+  if (own == remaining.begin() && !is_before_opening(state))
     return std::nullopt;
   const auto& name = own->name.empty() ? own->id : own->name;
   return refusal{errc::event_not_open,

@@ -27,8 +27,8 @@ void schedule_announcement::follow_definition(event_context& ctx, const event_de
   const auto& d = ctx.definition();
   auto phase = phase_at(d, ctx.now().wall);
   auto former = phase_at(before, ctx.now().wall);
-  schedule_change change{before.starts_at, d.starts_at, (former.id == phase.id ? former : phase).opens_at,
-                         phase.opens_at};
+  schedule_change change{before.starts_at, d.starts_at, (former->id == phase->id ? former : phase)->opens_at,
+                         phase->opens_at};
   bool is_current = ctx.is_active(announcements_level);
   if (is_current)
     change.set_venues(before.venue, d.venue);

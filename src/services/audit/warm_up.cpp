@@ -76,7 +76,7 @@ void warm_up::run_due() {
     if (queue_.is_stopping() || !plan || !is_before || !parts_.leads(event->number()) ||
         (last != wall_time{} && rests_until_.contains(event->number())))
       continue;
-    if (!domain::phase_at(plan->definition(), wall_now()).opens_after(wall_now() + ahead) && run(event->number(), {}))
+    if (!domain::phase_at(plan->definition(), wall_now())->opens_after(wall_now() + ahead) && run(event->number(), {}))
       rests_until_[event->number()] = std::chrono::steady_clock::now() + every;
   }
 }

@@ -63,9 +63,9 @@ void operator_client::postpone(std::size_t which) {
   auto d = shows_[which].book->postponed();
   define(which, d);
   auto due = domain::phase_at(d, run_.wall());
-  if (!due.raffle || !due.opens_after(run_.wall()))
+  if (!due->raffle || !due->opens_after(run_.wall()))
     return;
-  auto wait = ((*due.opens_at - run_.wall()).count() + queue_dice_.between(0, 800)) * ms;
+  auto wait = ((*due->opens_at - run_.wall()).count() + queue_dice_.between(0, 800)) * ms;
   later(which, wait, [this, which] {
     auto choice = queue_dice_.below(6);
     if (choice < 2)
@@ -174,7 +174,7 @@ void operator_client::draw(std::size_t which) {
   auto seed = std::to_string(run_.dice.next());
   net_.call(
       entity_ref::of_event(shows_[which].number),
-      [seed, phase = domain::phase_at(shows_[which].book->current(), run_.wall()).id] {
+      [seed, phase = domain::phase_at(shows_[which].book->current(), run_.wall())->id] {
         return domain::draw_places{seed, "root", phase};
       },
       [](const outcome&) {});

@@ -17,7 +17,7 @@ void group_checker::on(const entry_stamp& at, event_number event, const domain::
 
 void group_checker::check_phase(const entry_stamp& at, event_number event, const std::string& user, const char* what) {
   auto groups = model_.most_groups(at, event, user);
-  auto is_open_to_user = [&](const auto* d) { return is_admissible(domain::phase_at(*d, at.wall).eligible, groups); };
+  auto is_open_to_user = [&](const auto* d) { return is_admissible(domain::phase_at(*d, at.wall)->eligible, groups); };
   if (std::ranges::none_of(lines_.in_force(event, at.index), is_open_to_user))
     fail_at(run_, "phases", at, event, user + " " + what + " in another group's phase");
 }

@@ -23,7 +23,7 @@ void phase_settings::vary_phases(domain::event_definition& d) {
     return fit(d);
   }
   auto now = run_.wall();
-  auto due = std::ranges::find(d.phases, domain::phase_at(d, now).id, &domain::sale_phase::id);
+  auto due = std::ranges::find(d.phases, domain::phase_at(d, now)->id, &domain::sale_phase::id);
   switch (dice_.below(12)) {
   case 0: // it ends early
     if (due->closes_at > now && !due->opens_after(now - milliseconds{1}))
@@ -69,7 +69,7 @@ void phase_settings::add_phase(domain::event_definition& d) {
 void phase_settings::postpone(domain::event_definition& d) const {
   if (d.phases.empty())
     return;
-  auto due = std::ranges::find(d.phases, domain::phase_at(d, run_.wall()).id, &domain::sale_phase::id);
+  auto due = std::ranges::find(d.phases, domain::phase_at(d, run_.wall())->id, &domain::sale_phase::id);
   auto delay = std::max(*d.sale_opens_at - due->opens_at.value_or(run_.wall()), milliseconds{});
   due->opens_at = due->opens_at.value_or(run_.wall());
   for (; due != d.phases.end(); ++due) {

@@ -170,7 +170,7 @@ std::string sale_state(const domain::event_definition& d, std::string_view phase
                        wall_time now) {
   auto due = domain::phase_at(d, now);
   auto state =
-      (due.id.empty() || phase == "CLOSED" ? "" : "phase " + due.name + ": ") + phase_state(d, due, phase, now);
+      (due->id.empty() || phase == "CLOSED" ? "" : "phase " + due->name + ": ") + phase_state(d, *due, phase, now);
   if (stopped.empty())
     return state;
   return (phase_shown(phase, stopped) == phase ? state + "; " : "") + stop_text(d.id, stopped);

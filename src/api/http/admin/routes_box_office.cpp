@@ -1,9 +1,9 @@
 // The admin route that books for a guest or at the box office.
-#include "api/http/exchange_request.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/ticket_access.hpp"
-#include "api/http/rebooking_request.hpp"
+#include "api/http/requests/exchange_request.hpp"
+#include "api/http/requests/rebooking_request.hpp"
 #include "api/http/session_lookup.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"

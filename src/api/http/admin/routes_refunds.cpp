@@ -1,8 +1,8 @@
 // Admin routes that show, refund and exchange one reservation, settle money that is owed, assign a restored reservation, and
 // cancel an area or an event. The lists of reservations and refunds are in routes_sale.cpp.
 #include "api/http/admin/reservation_lookup.hpp"
-#include "api/http/exchange_request.hpp"
 #include "api/http/feed_calls.hpp"
+#include "api/http/requests/exchange_request.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"

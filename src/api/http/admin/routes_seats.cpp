@@ -1,6 +1,6 @@
 // Admin routes that list, release and withhold seats kept off sale.
 #include "api/http/admin/admin_calls.hpp"
-#include "api/http/change_request.hpp"
+#include "api/http/requests/change_request.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "platform/rpc/request_id.hpp"

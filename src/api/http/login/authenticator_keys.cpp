@@ -1,6 +1,6 @@
 // The authenticator's part for the admin API: keys, console sessions and staff.
 #include "api/http/authenticator.hpp"
-#include "api/http/request_parsing.hpp"
+#include "api/http/requests/request_parsing.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 

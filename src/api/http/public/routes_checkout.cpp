@@ -1,8 +1,8 @@
 // External checkout: the shop's server pins a hold, takes the money itself, and books the hold. These routes need a key with
 // the role `caller`, and no token of the buyer.
-#include "api/http/exchange_request.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/shop_calls.hpp"
+#include "api/http/requests/exchange_request.hpp"
 #include "api/http/session_lookup.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"

@@ -1,6 +1,6 @@
 // A buyer exchanges items of a hold or a booking, or returns part of a booking.
-#include "api/http/exchange_request.hpp"
 #include "api/http/public/own_reservation.hpp"
+#include "api/http/requests/exchange_request.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/views.hpp"
 

@@ -1,7 +1,7 @@
 // Holds: seats or places set aside for an admitted user.
 #include "api/http/login/address_check.hpp"
 #include "api/http/public/hold_request.hpp"
-#include "api/http/rebooking_request.hpp"
+#include "api/http/requests/rebooking_request.hpp"
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"

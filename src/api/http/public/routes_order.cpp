@@ -79,7 +79,7 @@ void order(bridge& b, const call_ptr& c) {
   w.begin_object().field("event", d.id).field("phase", word_of(board.phase));
   if (!statement.empty())
     w.field("statement", statement).key("says").raw(auth::text_of_statement(statement));
-  if (domain::phase_named(d, board.phase_id).raffle || board.raffle.entrants)
+  if (domain::phase_named(d, board.phase_id)->raffle || board.raffle.entrants)
     write_raffle(w.key("raffle"), b, c, board.phase_id, board.raffle, false);
   if (!d.phases.empty() || !board.past_raffles.empty())
     write_raffles(w, b, c, board);

@@ -346,7 +346,7 @@ void line(bridge& b, const call_ptr& c) {
     return ask_for_script(b, c);
   if (auto why = d.sells() ? std::nullopt : c->event->with_board(why_nobody_joins)) {
     page.paragraph(reason_for(page, *why));
-    if (auto opens = domain::phase_at(d, b.clock().wall()).opens_at; *why == errc::event_not_open && opens)
+    if (auto opens = domain::phase_at(d, b.clock().wall())->opens_at; *why == errc::event_not_open && opens)
       page.add("<dl class=\"facts\">")
           .fact(page.say("The sale opens", "판매 시작"), page.time(*opens, d.time_zone))
           .add("</dl>");

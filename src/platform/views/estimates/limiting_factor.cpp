@@ -47,9 +47,9 @@ sale_state sale_state::of(const domain::event_definition& d, const domain::board
   s.sells = d.sells();
   s.takes_payments = s.sells && !d.pays_externally() && domain::takes_money(d);
   auto phase = domain::phase_named(d, figures.phase_id);
-  s.awaits_draw = phase.raffle && figures.raffle.at == domain::raffle_state::stage::closed;
-  s.opens_at = phase.opens_at;
-  s.closes_at = phase.closes_at;
+  s.awaits_draw = phase->raffle && figures.raffle.at == domain::raffle_state::stage::closed;
+  s.opens_at = phase->opens_at;
+  s.closes_at = phase->closes_at;
   s.gate = d.gate;
   s.has_lanes = !d.lanes.empty();
   return s;

@@ -138,17 +138,17 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                         : is_closed_early                        ? "close"
                                                                  : "";
   auto due = domain::phase_at(next, now);
-  bool moves_opening = due.opens_at != domain::phase_at(current, now).opens_at;
+  bool moves_opening = due->opens_at != domain::phase_at(current, now)->opens_at;
   if (!command.empty() && domain::schedules_opening(current, next, now))
-    doubts.push_back({domain::pointer_in_phase(next, due, "opensAt"),
+    doubts.push_back({domain::pointer_in_phase(next, *due, "opensAt"),
                       "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
-                          json::local_text(*due.opens_at, next.time_zone) + ". Choose a time at which it may open"});
+                          json::local_text(*due->opens_at, next.time_zone) + ". Choose a time at which it may open"});
   doubt_second_draws(event, next, now, doubts);
-  if (auto former = domain::phase_named(current, due.id);
-      !due.id.empty() && former.id == due.id && former.has_closed_by(now) && !due.has_closed_by(now))
-    doubts.push_back({domain::pointer_in_phase(next, due, "closesAt"),
+  if (auto former = domain::phase_named(current, due->id);
+      !due->id.empty() && former->id == due->id && former->has_closed_by(now) && !due->has_closed_by(now))
+    doubts.push_back({domain::pointer_in_phase(next, *due, "closesAt"),
                       "reopens this phase. To leave it closed, write the time at which it closed: " +
-                          json::local_text(*former.closes_at, next.time_zone)});
+                          json::local_text(*former->closes_at, next.time_zone)});
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
     doubts.push_back({"/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +
@@ -159,7 +159,7 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
       event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
   bool tells_queue = has_queue && (next.starts_at != current.starts_at ||
-                                   (moves_opening && due.id == domain::phase_at(current, now).id));
+                                   (moves_opening && due->id == domain::phase_at(current, now)->id));
   if (next.notices != domain::notice_languages::off && feature_level >= domain::queue_rules_level &&
       (tells_buyers || tells_queue))
     doubts.push_back({"/notices", std::string{"sends the new time to everybody "} +

@@ -18,7 +18,7 @@ bool is_still_to_draw(const domain::sale_phase& phase, const domain::board_updat
 
 bool promises_raffle(const domain::event_definition& d, const domain::board_update& board) {
   bool is_used_up = board.raffle.replaced && domain::is_before_opening(board.phase);
-  return domain::phase_named(d, board.phase_id).raffle && !is_used_up;
+  return domain::phase_named(d, board.phase_id)->raffle && !is_used_up;
 }
 
 void write_phase_times(json::json_writer& w, const domain::sale_phase& phase) {
@@ -31,7 +31,7 @@ void write_phase_times(json::json_writer& w, const domain::sale_phase& phase) {
 }
 
 void write_sale_window(json::json_writer& w, const domain::event_definition& d, const domain::board_update& board) {
-  auto current = domain::phase_named(d, board.phase_id);
+  auto current = *domain::phase_named(d, board.phase_id);
   current.closes_at = d.sale_closes_at; // clients that know no phases take it for the end of the sale
   write_phase_times(w.key("saleWindow").begin_object(), current);
   if (!d.phases.empty()) {

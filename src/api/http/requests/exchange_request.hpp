@@ -1,7 +1,7 @@
 // The request for an exchange, which buyers, the shop and operators send alike.
 #pragma once
 
-#include "api/http/change_request.hpp"
+#include "api/http/requests/change_request.hpp"
 #include "api/http/routes.hpp"
 
 namespace sluice::http::routes {

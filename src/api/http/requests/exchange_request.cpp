@@ -1,4 +1,4 @@
-#include "api/http/exchange_request.hpp"
+#include "api/http/requests/exchange_request.hpp"
 
 #include "base/core/text/letters.hpp"
 #include "base/crypto/crypto.hpp"

@@ -1,4 +1,4 @@
-#include "api/http/rebooking_request.hpp"
+#include "api/http/requests/rebooking_request.hpp"
 
 #include "api/http/routes.hpp"
 #include "domain/payment/restores.hpp"

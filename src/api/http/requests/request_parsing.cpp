@@ -1,4 +1,4 @@
-#include "api/http/request_parsing.hpp"
+#include "api/http/requests/request_parsing.hpp"
 
 #include "base/core/text/ascii.hpp"
 

@@ -1,6 +1,6 @@
-#include "api/http/change_request.hpp"
+#include "api/http/requests/change_request.hpp"
 
-#include "api/http/request_parsing.hpp"
+#include "api/http/requests/request_parsing.hpp"
 #include "platform/views/json/change_view.hpp"
 #include "services/delivery/delivery_policy.hpp"
 
