@@ -92,7 +92,8 @@ public:
   ed25519_key& operator=(ed25519_key&&) noexcept;
 
   std::string sign(std::string_view text) const; // 64 bytes; deterministic
-  bool verify(std::string_view text, std::string_view signature) const;
+  /// Whether `sign` gives this signature. In constant time, and much faster than `is_signed_by`.
+  bool has_signed(std::string_view text, std::string_view signature) const;
   std::string public_key() const; // 32 bytes
 
 private:
@@ -100,7 +101,7 @@ private:
   std::unique_ptr<pair> pair_;
 };
 
-/// The same with the public half alone, 32 bytes.
+/// Verifies with the public key, 32 bytes.
 bool is_signed_by(std::string_view public_key, std::string_view text, std::string_view signature);
 
 /// Encrypts with AES-256-GCM and a 32-byte key. The result is a random nonce, the ciphertext and the tag.

@@ -17,9 +17,12 @@ std::size_t value_length(std::string_view text) {
       ++end;
     return end;
   }
-  for (end = 1; end < text.size(); end += text[end] == '\\' ? 2 : 1)
+  for (end = 1; end < text.size(); ++end) {
     if (text[end] == '"')
       return end + 1;
+    if (text[end] == '\\') [[unlikely]]
+      ++end;
+  }
   return 0;
 }
 

@@ -43,43 +43,64 @@ struct written_claims {
   std::optional<std::uint64_t> expires;
 };
 
+/// A short name as a number, for a `switch`; 0 for longer ones.
+constexpr std::uint64_t claim_code(std::string_view name) {
+  std::uint64_t code = 0;
+  if (name.size() <= sizeof(code))
+    for (char c : name)
+      code = code << 8 | static_cast<unsigned char>(c);
+  return code;
+}
+
 /// False: the claim has the wrong type. Unknown claims are ignored, since a newer node may have added them.
 bool take_claim(const claim_reader& r, written_claims& to) {
   constexpr std::uint64_t number_max = 0xFFFF'FFFF;
   constexpr std::uint64_t seconds_max = 4 * number_max;
-  auto name = r.name();
-  if (name == "iss")
+  switch (claim_code(r.name())) {
+  case claim_code("iss"):
     return r.read(to.issuer);
-  if (name == "aud")
+  case claim_code("aud"):
     return r.read(to.who.audience);
-  if (name == "sub")
+  case claim_code("sub"):
     return r.read(to.who.user);
-  if (name == "jti")
+  case claim_code("jti"):
     return r.read(to.id);
-  if (name == "int")
+  case claim_code("int"):
     return r.read(to.who.intent);
-  if (name == "adr")
+  case claim_code("adr"):
     return r.read(to.who.address);
-  if (name == "sid")
+  case claim_code("sid"):
     return r.read(to.login);
-  if (name == "tkt")
+  case claim_code("tkt"):
     to.who.ticket.value = static_cast<std::uint32_t>(r.number(number_max).value_or(0));
-  else if (name == "evn")
+    break;
+  case claim_code("evn"):
     to.who.event.value = static_cast<std::uint32_t>(r.number(number_max).value_or(0));
-  else if (name == "prv")
+    break;
+  case claim_code("prv"):
     to.who.proven = r.number(1) == 1U;
-  else if (name == "epoch")
+    break;
+  case claim_code("epoch"):
     to.epoch = r.number(number_max);
-  else if (name == "iat")
+    break;
+  case claim_code("iat"):
     to.issued = r.number(seconds_max);
-  else if (name == "nbf")
+    break;
+  case claim_code("nbf"):
     to.not_before = r.number(seconds_max);
-  else if (name == "exp")
+    break;
+  case claim_code("exp"):
     to.expires = r.number(seconds_max);
-  else if (name == "one")
+    break;
+  case claim_code("one"):
     to.who.login.is_for_one_event = r.number(1).value_or(0) == 1;
-  else if (name == "sxp")
+    break;
+  case claim_code("sxp"):
     to.login_expires = r.number(seconds_max);
+    break;
+  default:
+    break;
+  }
   return true;
 }
 
@@ -343,7 +364,7 @@ result<claims> token_office::verify(std::string_view token) {
     if (header != admission_headers_[i])
       continue;
     if (!verified_->contains(token)) {
-      if (!keys_->admission()[i].pair.verify(signed_part, *signature))
+      if (!keys_->admission()[i].pair.has_signed(signed_part, *signature))
         return invalid_token();
       verified_->add(token);
     }

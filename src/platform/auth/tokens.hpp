@@ -99,7 +99,7 @@ struct claims {
   std::string address = {}; // buyer tokens only: if set, the token reaches only what has this e-mail address now
 };
 
-/// Remembers admission tokens that this node signed or verified, so that the slow Ed25519 check runs once per token.
+/// Remembers admission tokens that this node signed or verified, so that a signature is checked once per token.
 /// A lossy table of seeded 64-bit hashes. Each hash may take any of `ways` places: with a single one, two tokens that
 /// share it would keep evicting each other. Thread-safe; shared by all I/O threads.
 class verified_tokens {
