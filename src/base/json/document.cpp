@@ -214,6 +214,46 @@ void append_json(std::string& out, std::string_view text) {
   out += '"';
 }
 
+namespace {
+
+/// Appends a string literal with the punctuation around it. A short one without escapes takes a single `append`.
+void append_between(std::string& out, bool has_comma, std::string_view text, bool has_colon) {
+  std::array<char, 64> buffer; // NOLINT(cppcoreguidelines-pro-type-member-init): written before it is read
+  if (text.size() + 4 <= buffer.size()) {
+    char* to = buffer.data();
+    *to++ = ',';
+    *to++ = '"';
+    bool needs_escape = false;
+    for (char c : text) {
+      needs_escape |= static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
+      *to++ = c;
+    }
+    *to++ = '"';
+    *to = ':';
+    if (!needs_escape) {
+      out.append(buffer.data() + (has_comma ? 0 : 1), text.size() + 2 + (has_comma ? 1 : 0) + (has_colon ? 1 : 0));
+      return;
+    }
+  }
+  if (has_comma)
+    out += ',';
+  append_json(out, text);
+  if (has_colon)
+    out += ':';
+}
+
+} // namespace
+
+json_writer& json_writer::key(std::string_view name) {
+  append_between(out_, !std::exchange(fresh_, true), name, true);
+  return *this;
+}
+
+json_writer& json_writer::string(std::string_view text) {
+  append_between(out_, !std::exchange(fresh_, false), text, false);
+  return *this;
+}
+
 json_writer& json_writer::integer(std::int64_t value) {
   char digits[24];
   auto end = std::to_chars(digits, digits + sizeof(digits), value).ptr;

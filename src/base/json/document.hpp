@@ -129,20 +129,8 @@ public:
 
   json_writer& end_array() { return close(']'); }
 
-  json_writer& key(std::string_view name) {
-    comma();
-    append_json(out_, name);
-    out_ += ':';
-    fresh_ = true;
-    return *this;
-  }
-
-  json_writer& string(std::string_view text) {
-    comma();
-    append_json(out_, text);
-    return *this;
-  }
-
+  json_writer& key(std::string_view name);
+  json_writer& string(std::string_view text);
   json_writer& integer(std::int64_t value);
   json_writer& number(std::uint64_t value);
 

@@ -27,9 +27,9 @@ concept is_message = is_numbered<Body> &&
 
 template <is_message Body>
 std::string encode(const Body& body) {
-  std::string bytes;
-  wire::writer{bytes}.put(Body::wire_number, body);
-  return bytes;
+  wire::scratch_buffer bytes;
+  wire::writer{bytes.text()}.put(Body::wire_number, body);
+  return bytes.finish();
 }
 
 /// `Message` is what a kind of entity understands, such as `event_message`, or can be asked, such as `session_query`. Empty

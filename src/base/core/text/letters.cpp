@@ -1,5 +1,7 @@
 #include "base/core/text/letters.hpp"
 
+#include <algorithm>
+
 namespace sluice {
 
 namespace {
@@ -100,6 +102,8 @@ std::optional<odd_letter> control_in(std::string_view text) {
 }
 
 std::optional<odd_letter> hidden_in(std::string_view text) {
+  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c < 0x7F; })) // most user ids
+    return std::nullopt;
   char32_t before = 0;
   for (std::size_t at = 0; at < text.size();) {
     auto [length, value] = code_point_at(text, at);

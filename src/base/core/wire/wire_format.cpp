@@ -24,14 +24,37 @@ std::size_t encode_varint(char* to, std::uint64_t value) {
   return size;
 }
 
+/// Byte by byte, since most numbers have one or two: `append` would call the library and `memcpy`.
+void append_varint(std::string& out, std::uint64_t value) {
+  for (; value >= 128; value >>= 7)
+    out.push_back(static_cast<char>(value | 128));
+  out.push_back(static_cast<char>(value));
+}
+
 void append_tagged(std::string& out, std::uint32_t tag, std::uint64_t value) {
-  field_buffer buffer{};
-  auto size = encode_varint(buffer.data(), tag);
-  size += encode_varint(buffer.data() + size, value);
-  out.append(buffer.data(), size);
+  append_varint(out, tag);
+  append_varint(out, value);
+}
+
+std::string& spare_buffer() {
+  thread_local std::string spare; // empty while a scratch_buffer has it
+  return spare;
 }
 
 } // namespace
+
+scratch_buffer::scratch_buffer() : text_{std::move(spare_buffer())} {
+  text_.clear();
+}
+
+std::string scratch_buffer::finish() {
+  constexpr std::size_t reused_max = 4096;
+  if (text_.capacity() > reused_max)
+    return std::move(text_);
+  std::string written{text_};
+  spare_buffer() = std::move(text_);
+  return written;
+}
 
 void writer::put_varint(std::uint32_t number, std::uint64_t value) {
   append_tagged(out_, detail::tag_of(number, kind::varint), value);
@@ -51,9 +74,7 @@ void writer::put_bytes(std::uint32_t number, const void* data, std::size_t size)
 }
 
 void writer::varint(std::uint64_t value) {
-  for (; value >= 128; value >>= 7)
-    out_.push_back(static_cast<char>(value | 128));
-  out_.push_back(static_cast<char>(value));
+  append_varint(out_, value);
 }
 
 writer::length_slot writer::begin_nested(std::uint32_t number) {
@@ -64,6 +85,10 @@ writer::length_slot writer::begin_nested(std::uint32_t number) {
 }
 
 void writer::end_nested(length_slot length) {
+  if (auto content = out_.size() - length.at - length.size; length.size == 1 && content < 128) {
+    out_[length.at] = static_cast<char>(content);
+    return;
+  }
   field_buffer buffer{};
   auto size = encode_varint(buffer.data(), out_.size() - length.at - length.size);
   if (size > length.size)
@@ -78,6 +103,14 @@ reader& reader::bytes(std::uint32_t number, std::shared_ptr<const std::string>& 
     value.reset();
   while (is_next(number, kind::bytes))
     value = std::make_shared<const std::string>(take_bytes());
+  return *this;
+}
+
+reader& reader::bytes(std::uint32_t number, std::string_view& value) {
+  if (first_)
+    value = {};
+  while (is_next(number, kind::bytes))
+    value = take_bytes();
   return *this;
 }
 

@@ -13,11 +13,25 @@
 
 namespace sluice::wire {
 
+/// Space to write into before the size is known. Each thread reuses one buffer, so a small record costs one allocation.
+class scratch_buffer {
+public:
+  scratch_buffer();
+
+  std::string& text() { return text_; }
+
+  /// What was written.
+  std::string finish();
+
+private:
+  std::string text_;
+};
+
 template <class T>
 std::string write(const T& value) {
-  std::string bytes;
-  writer{bytes}.content(value);
-  return bytes;
+  scratch_buffer bytes;
+  writer{bytes.text()}.content(value);
+  return bytes.finish();
 }
 
 template <class T>

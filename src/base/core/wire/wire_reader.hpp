@@ -237,6 +237,8 @@ public:
   }
 
   reader& bytes(std::uint32_t number, std::shared_ptr<const std::string>& value);
+  /// Points into the input.
+  reader& bytes(std::uint32_t number, std::string_view& value);
 
 private:
   template <class T>
