@@ -25,6 +25,7 @@ struct config {
   std::string pulse;                                  // the encoded body of a pulse command
   std::function<bool(std::string_view)> is_exclusive; // of a command's body: an entry has one such for each event
   std::size_t entry_commands_max = 4096;              // upper limit; pace.hpp chooses the number
+  std::chrono::microseconds linger{0};                // the longest wait for more commands; see linger.hpp
   std::size_t entry_bytes_max = 1024 * 1024;
   std::size_t command_bytes_max = 8 * 1024 * 1024; // larger ones are refused: no link to a replica would carry them
   std::size_t waiting_commands_max = 16 * 1024;    // more are refused as overloaded; the same for their bytes

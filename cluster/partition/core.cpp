@@ -132,7 +132,7 @@ void core::on(const reading& now, received in, outputs& out) {
   consult(now, std::move(in.what), out);
 }
 
-void core::on(const reading&, propose in, outputs& out) {
+void core::on(const reading& now, propose in, outputs& out) {
   for (auto& p : in.proposals) {
     bool is_for_entity = !p.note && !p.ack && !p.is_step;
     if (!leader_.leads())
@@ -148,6 +148,7 @@ void core::on(const reading&, propose in, outputs& out) {
     else
       leader_.line_up(std::move(p));
   }
+  leader_.note_arrival(now.host);
 }
 
 void core::on(const reading& now, ask_all in, outputs& out) {

@@ -18,6 +18,11 @@ namespace sluice::partition {
 /// Owned by one partition core. The log determines the deadlines; only the leader knows which pulses are in progress.
 class deadline_index {
 public:
+  deadline_index() = default;
+  // A copy would point into the original.
+  deadline_index(deadline_index&&) = default;
+  deadline_index& operator=(deadline_index&&) = default;
+
   /// Sets the entity's next deadline, or removes it. A pulse in progress for the entity counts as done.
   void set(const entity_ref& entity, std::optional<log_time> at) {
     auto known = by_entity_.find(entity);
@@ -25,7 +30,7 @@ public:
       if (at && known->second.at == *at && !known->second.pulsing)
         return;
       if (!known->second.pulsing)
-        by_time_.erase({known->second.at, &known->first});
+        by_time_.erase(known->second.due);
       if (!at) {
         by_entity_.erase(known);
         return;
@@ -35,8 +40,8 @@ public:
     } else {
       return;
     }
-    known->second = {*at, false};
-    by_time_.insert({*at, &known->first});
+    // Most deadlines are later than all others.
+    known->second = {*at, false, by_time_.insert(by_time_.end(), {*at, &known->first})};
   }
 
   /// Sets the entity's next deadline, unless it has an earlier one.
@@ -67,7 +72,7 @@ public:
   void forget_pulses() {
     for (auto& [entity, s] : by_entity_)
       if (std::exchange(s.pulsing, false))
-        by_time_.insert({s.at, &entity});
+        s.due = by_time_.insert({s.at, &entity}).first;
   }
 
   /// The events with a deadline, the earliest first.
@@ -104,11 +109,6 @@ public:
   }
 
 private:
-  struct deadline {
-    log_time at;
-    bool pulsing = false;
-  };
-
   struct due_at {
     log_time at;
     const entity_ref* entity; // in by_entity_
@@ -116,6 +116,12 @@ private:
     friend bool operator<(const due_at& a, const due_at& b) {
       return a.at != b.at ? a.at < b.at : *a.entity < *b.entity;
     }
+  };
+
+  struct deadline {
+    log_time at;
+    bool pulsing = false;
+    std::set<due_at>::iterator due; // in by_time_, unless `pulsing`
   };
 
   std::unordered_map<entity_ref, deadline> by_entity_; // its order never shows outside

@@ -9,10 +9,10 @@
 namespace sluice::partition {
 
 bool entity_table::prepare(host_time now, delivery& d, outputs& out) {
-  auto known = entities_.find(d.to);
-  if (known != entities_.end() && known->second.stopping)
+  auto& s = entities_[d.to];
+  if (s.stopping)
     return false;
-  auto& s = touch(now, d.to, d.activate, d.record);
+  touch(now, d.to, s, d.activate, d.record);
   if (s.owes && !is_planted(planted::late_share))
     ask_share(d.to, s, out);
   if (!std::exchange(s.dirty, true))
@@ -21,10 +21,10 @@ bool entity_table::prepare(host_time now, delivery& d, outputs& out) {
 }
 
 bool entity_table::prepare(host_time now, const entity_ref& of, activation& activate, kept_pieces& record) {
-  auto known = entities_.find(of);
-  if (known != entities_.end() && known->second.stopping)
+  auto& s = entities_[of];
+  if (s.stopping)
     return false;
-  touch(now, of, activate, record);
+  touch(now, of, s, activate, record);
   return true;
 }
 
@@ -224,9 +224,7 @@ bool entity_table::is_active(const entity_ref& of) const {
   return known != entities_.end() && known->second.active && !known->second.stopping;
 }
 
-entity_table::tracked& entity_table::touch(host_time now, const entity_ref& of, activation& activate,
-                                           kept_pieces& record) {
-  auto& s = entities_[of];
+void entity_table::touch(host_time now, const entity_ref& of, tracked& s, activation& activate, kept_pieces& record) {
   auto& recent = recent_of(of);
   if (s.active) {
     activate = activation::none;
@@ -239,7 +237,6 @@ entity_table::tracked& entity_table::touch(host_time now, const entity_ref& of, 
     s.recent = recent.insert(recent.end(), of);
   }
   s.used = now;
-  return s;
 }
 
 void entity_table::ask_share(const entity_ref& of, tracked& s, outputs& out) {

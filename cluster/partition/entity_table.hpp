@@ -97,7 +97,7 @@ private:
   void passivate_idle_shared(host_time now, std::size_t most, outputs& out);
   void stop(const entity_ref& of, tracked& s, outputs& out);
   std::list<entity_ref>& recent_of(const entity_ref& of);
-  tracked& touch(host_time now, const entity_ref& of, activation& activate, kept_pieces& record);
+  void touch(host_time now, const entity_ref& of, tracked& s, activation& activate, kept_pieces& record);
   void ask_share(const entity_ref& of, tracked& s, outputs& out);
   void hand_in_record(const entity_ref& of, const tracked& s, outputs& out);
 

@@ -6,6 +6,100 @@
 
 namespace sluice::partition {
 
+namespace {
+
+// The messages of log_entry.proto that every command passes through. Their texts point to a proposal or into an entry's
+// bytes; the generated classes would allocate eight times for each command.
+
+struct entity_record {
+  event_number event;
+  std::uint32_t kind = 0;
+  block_number block;
+  std::string_view user;
+
+  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.kind)(3, m.block).bytes(4, m.user); }
+};
+
+struct origin_record : origin {
+  static void fields(auto& m, auto& f) { f(1, m.node).fixed(2, m.incarnation).fixed(3, m.request); }
+};
+
+struct note_record : note_source {
+  static void fields(auto& m, auto& f) { f(1, m.partition)(2, m.sequence); }
+};
+
+struct command_record {
+  std::optional<entity_record> to;
+  std::string_view request_id;
+  std::optional<origin_record> from;
+  std::string_view body;
+  std::optional<note_record> note;
+  note_source ack;
+  bool is_step = false;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.to).bytes(2, m.request_id)(3, m.from).bytes(4, m.body)(5, m.note);
+    f(6, m.ack.sequence)(7, m.ack.partition)(8, m.is_step);
+  }
+};
+
+struct fault_of_entry {
+  log_index index = 0;
+  entity_record unit;
+  std::string_view cause;
+
+  static void fields(auto& m, auto& f) { f(1, m.index)(2, m.unit).bytes(3, m.cause); }
+};
+
+struct entry_record {
+  entry_time now;
+  std::vector<command_record> commands = {};
+  std::vector<fault_of_entry> suspends = {};
+
+  static void fields(auto& m, auto& f) { f(1, m.now.log)(2, m.now.wall)(3, m.now.level)(4, m.commands)(5, m.suspends); }
+};
+
+entity_ref entity_from(const entity_record& r) {
+  return {r.event, static_cast<entity_kind>(r.kind), r.block, std::string{r.user}};
+}
+
+command_record record_of(const proposal& p) {
+  command_record c;
+  if (p.ack) {
+    c.ack = *p.ack;
+    return c;
+  }
+  c.is_step = p.is_step;
+  if (!p.is_step)
+    c.to = {p.to.event, static_cast<std::uint32_t>(p.to.kind), p.to.block, p.to.user};
+  c.request_id = p.request_id;
+  if (p.from.node)
+    c.from = {p.from};
+  c.body = p.body;
+  if (p.note)
+    c.note = {*p.note};
+  return c;
+}
+
+logged_command command_from(const command_record& c) {
+  logged_command command;
+  if (c.ack.sequence != 0) {
+    command.ack = c.ack;
+    return command;
+  }
+  command.is_step = c.is_step;
+  if (!c.is_step)
+    command.to = entity_from(c.to.value_or(entity_record{}));
+  command.body = c.body;
+  if (c.from)
+    command.from = *c.from;
+  if (c.note)
+    command.note = *c.note;
+  return command;
+}
+
+} // namespace
+
 void encode(const proposal& p, proto::Command& c) {
   if (p.ack) {
     c.set_note_ack_from(p.ack->partition.value);
@@ -32,15 +126,18 @@ void encode(const proposal& p, proto::Command& c) {
 }
 
 std::string encode_entry(const entry_time& now, const std::vector<proposal>& proposals) {
-  proto::LogEntry out;
-  out.set_log_time_ms(static_cast<std::uint64_t>(to_ms(now.log)));
-  out.set_wall_time_ms(to_ms(now.wall));
-  out.set_feature_level(now.level);
-  out.mutable_commands()->Reserve(static_cast<int>(proposals.size()));
+  entry_record entry{now};
+  entry.commands.reserve(proposals.size());
+  std::size_t size = 32;
   for (const auto& p : proposals)
-    if (!p.is_step || !p.body.empty()) // an empty step only asks for an entry, for its stamps
-      encode(p, *out.add_commands());
-  return out.SerializeAsString();
+    if (!p.is_step || !p.body.empty()) { // an empty step only asks for an entry, for its stamps
+      entry.commands.push_back(record_of(p));
+      size += p.bytes();
+    }
+  std::string bytes;
+  bytes.reserve(size);
+  sluice::wire::writer{bytes}.content(entry);
+  return bytes;
 }
 
 std::string encode_decision(const std::vector<entry_fault>& suspends) {
@@ -66,32 +163,17 @@ proposal release_of(const entry_fault& suspended) {
 }
 
 std::optional<log_entry> decode_entry(const std::string& bytes) {
-  auto in = std::make_shared<proto::LogEntry>();
-  if (!in->ParseFromString(bytes))
+  auto owner = std::make_shared<const std::string>(bytes);
+  entry_record in;
+  if (!sluice::wire::read(*owner, in))
     return std::nullopt;
-  log_entry entry;
-  entry.now = {log_time_from_ms(static_cast<std::int64_t>(in->log_time_ms())), wall_time_from_ms(in->wall_time_ms()),
-               std::max(in->feature_level(), 1u)};
-  entry.commands.reserve(static_cast<std::size_t>(in->commands_size()));
-  for (const auto& c : in->commands()) {
-    logged_command command;
-    if (c.note_ack() != 0) {
-      command.ack = note_source{{c.note_ack_from()}, c.note_ack()};
-    } else {
-      command.is_step = c.is_step();
-      if (!command.is_step)
-        command.to = decode(c.to());
-      command.body = c.body();
-      if (c.has_origin())
-        command.from = {{c.origin().node()}, c.origin().incarnation(), c.origin().request()};
-      if (c.has_note())
-        command.note = note_source{{c.note().partition()}, c.note().sequence()};
-    }
-    entry.commands.push_back(std::move(command));
-  }
-  for (const auto& fault : in->suspends())
-    entry.suspends.push_back(decode(fault));
-  entry.owner = std::move(in);
+  log_entry entry{in.now, {}, std::move(owner)};
+  entry.now.level = std::max(entry.now.level, 1u);
+  entry.commands.reserve(in.commands.size());
+  for (const auto& c : in.commands)
+    entry.commands.push_back(command_from(c));
+  for (const auto& fault : in.suspends)
+    entry.suspends.push_back({fault.index, entity_from(fault.unit), std::string{fault.cause}});
   return entry;
 }
 

@@ -3,11 +3,35 @@
 
 #include "base/core/hash/hash.hpp"
 #include "base/core/planted.hpp"
-#include "sluice/fact.pb.h"
+#include "base/core/wire/wire_format.hpp"
+#include "sluice/log_entry.pb.h"
 
 #include <utility>
 
 namespace sluice::partition {
+
+namespace {
+
+/// A FeedRecord of fact.proto that points to its facts.
+struct feed_record_view {
+  struct item {
+    event_number event;
+    std::string_view fact;
+    log_time log{}; // with the next two: only if the event's clock is not the partition's
+    wall_time wall{};
+    log_index index = 0;
+
+    static void fields(auto& m, auto& f) { f(1, m.event).bytes(2, m.fact)(3, m.log)(4, m.wall)(5, m.index); }
+  };
+
+  entry_time at;
+  std::vector<item> items;
+  log_index wall_fell_at = 0;
+
+  static void fields(auto& m, auto& f) { f(1, m.at.log)(2, m.at.wall)(3, m.items)(4, m.wall_fell_at); }
+};
+
+} // namespace
 
 void core::run(const reading& now, outputs& out) {
   while (!failed_) {
@@ -113,6 +137,7 @@ bool core::is_for_nobody(const logged_command& c, outputs& out) {
 }
 
 void core::deliver(const reading& now, std::vector<delivery> deliveries, outputs& out) {
+  out.deliveries.reserve(out.deliveries.size() + deliveries.size());
   for (auto& d : deliveries) {
     if (d.to.kind != entity_kind::session)
       state_.roster.insert(d.to);
@@ -129,7 +154,7 @@ void core::deliver(const reading& now, std::vector<delivery> deliveries, outputs
 
 void core::finish_entry(const reading& now, outputs& out) {
   auto index = step_.index();
-  auto entry = step_.entry();
+  auto entry = step_.take_entry();
   auto results = step_.finish();
   leader_.executed_entry(now.host, entry.commands.size());
   std::vector<event_number> ended;
@@ -207,40 +232,38 @@ void core::carry_out(const entity_ref& from, delivered& d, outputs& out) {
   }
   for (auto& e : d.effects) {
     state_.state_hash = hash_of(e.key, hash_of(e.body, state_.state_hash));
-    auto key = std::make_pair(from, e.key);
-    if (e.body.empty()) {
-      state_.open_effects.erase(key);
-      continue;
-    }
-    if (leader_.leads() || is_planted(planted::followers_charge))
+    if (!e.body.empty() && (leader_.leads() || is_planted(planted::followers_charge)))
       out.effects.push_back({from, e.key, e.body});
-    state_.open_effects[std::move(key)] = std::move(e.body);
+    auto key = std::make_pair(from, std::move(e.key));
+    if (e.body.empty())
+      state_.open_effects.erase(key);
+    else
+      state_.open_effects[std::move(key)] = std::move(e.body);
   }
 }
 
 void core::write_feed(log_index index, const entry_time& now,
                       const std::vector<std::pair<entity_ref, delivered>>& results, outputs& out) {
-  proto::FeedRecord feed;
+  feed_record_view feed{now, {}, state_.wall_fell_at};
+  feed.items.reserve(2 * results.size());
+  std::size_t size = 32;
   for (const auto& [from, d] : results)
     for (const auto& f : d.facts) {
       state_.state_hash = hash_of(f, state_.state_hash);
-      auto& item = *feed.add_items();
-      item.set_event(from.event.value);
-      item.set_fact(f);
+      size += f.size() + 12;
+      feed.items.push_back({from.event, f});
       if (!state_.slots.is_shifted(from.event))
         continue;
       auto at = state_.slots.time_of(from.event, now);
-      item.set_log_time_ms(to_ms(at.log));
-      item.set_wall_time_ms(to_ms(at.wall));
-      item.set_index(state_.slots.index_of(from.event, index));
+      feed.items.back() = {from.event, f, at.log, at.wall, state_.slots.index_of(from.event, index)};
     }
   state_.state_hash = mix(state_.state_hash ^ mix(index));
-  if (feed.items_size() == 0)
+  if (feed.items.empty())
     return;
-  feed.set_log_time_ms(to_ms(now.log));
-  feed.set_wall_time_ms(to_ms(now.wall));
-  feed.set_wall_fell_at(state_.wall_fell_at);
-  out.feed.push_back({index, feed.SerializeAsString()});
+  std::string record;
+  record.reserve(size);
+  sluice::wire::writer{record}.content(feed);
+  out.feed.push_back({index, std::move(record)});
 }
 
 void core::at_boundary(const reading& now, outputs& out) {

@@ -104,6 +104,11 @@ void leadership::line_up(proposal p) {
   waiting_.push_back(std::move(p));
 }
 
+void leadership::note_arrival(host_time now) {
+  if (!waiting_.empty())
+    linger_.note_arrival(now);
+}
+
 void leadership::propose_step(std::string step) {
   proposal p;
   p.is_step = true;
@@ -161,12 +166,16 @@ void leadership::refuse(const proposal& p, errc why, outputs& out, std::optional
     out.refusals.push_back({p.from, why, moved});
 }
 
+std::optional<host_time> leadership::lingers_until() const {
+  return waiting_.size() < linger::enough ? linger_.until() : std::nullopt;
+}
+
 bool leadership::may_propose(host_time now, std::size_t unexecuted) const {
   // While committed entries wait for execution, commands stay in waiting_, where the limits for new ones apply.
   if (!leads_ || waiting_.empty() || unexecuted >= pace::under_way_max || propose_from_ > now)
     return false;
   auto under_way = proposed_ > committed_to_ ? proposed_ - committed_to_ : 0;
-  if (under_way >= pace::under_way_max)
+  if (under_way >= pace::under_way_max || now < lingers_until().value_or(now))
     return false;
   bool is_full = waiting_.size() >= pace_.entry_commands(config_.entry_commands_max, waiting_.size()) ||
                  waiting_bytes_ >= config_.entry_bytes_max;
@@ -192,6 +201,7 @@ std::vector<proposal> leadership::next_batch() {
 void leadership::proposed(host_time now, log_index index, std::size_t commands) {
   proposed_ = index;
   pace_.proposed(now, index, commands);
+  linger_.note_entry(now);
 }
 
 /// Consensus may have refused it only because leadership is being handed over. Clients are told. Pulses, notes and steps
@@ -224,6 +234,7 @@ std::optional<host_time> leadership::next_due(host_time now) const {
   if (needs_watch_)
     next = next ? std::min(*next, watch_at_) : watch_at_;
   auto from = std::max(propose_from_, pace_.next().value_or(propose_from_));
+  from = std::max(from, lingers_until().value_or(from));
   if (!waiting_.empty() && from > now)
     next = next ? std::min(*next, from) : from;
   return next;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/partition/config.hpp"
+#include "cluster/partition/linger.hpp"
 #include "cluster/partition/pace.hpp"
 #include "cluster/partition/state.hpp"
 #include "cluster/partition/types.hpp"
@@ -16,7 +17,8 @@ namespace sluice::partition {
 /// Owned by one partition core.
 class leadership {
 public:
-  leadership(const config& settings, state& replicated) : config_{settings}, state_{replicated} {}
+  leadership(const config& settings, state& replicated)
+      : config_{settings}, state_{replicated}, linger_{settings.linger} {}
 
   /// True from the execution of the first entry of the own term on.
   bool leads() const { return leads_; }
@@ -51,6 +53,8 @@ public:
   }
 
   void line_up(proposal p);
+  /// After proposals were lined up.
+  void note_arrival(host_time now);
   /// A step of the partition's own.
   void propose_step(std::string step);
   /// Pulses for entities whose deadline has come. They precede commands, so that a backlog never delays a deadline.
@@ -81,6 +85,7 @@ public:
   std::optional<host_time> next_due(host_time now) const;
 
 private:
+  std::optional<host_time> lingers_until() const;
   bool is_pulse(const proposal& p) const;
   bool is_exclusive(const proposal& p) const;
   /// Notices that the wall clock was set, or that the log is far ahead of it.
@@ -97,6 +102,7 @@ private:
   host_time watch_at_{};       // when to compare them again
   bool needs_watch_ = false;   // an idle leader wakes up for that
   pace pace_;
+  linger linger_;
   log_index proposed_ = 0; // index of this leader's latest proposal; 0: none
   log_index committed_to_ = 0;
   host_time propose_from_{};        // no proposals before, since consensus refused one

@@ -3,6 +3,7 @@
 #include "base/core/planted.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <set>
 #include <utility>
 
@@ -26,6 +27,7 @@ std::vector<delivery> superstep::next() {
   };
 
   std::vector<routed> tells;
+  tells.reserve(2 * results_.size());
   for (std::uint32_t i = 0; i < results_.size(); ++i) {
     auto position = is_planted(planted::arrival_order) ? arrived_[i] : i;
     completed_.emplace_back(std::move(addressed_[position]), std::move(*results_[position]));
@@ -34,14 +36,16 @@ std::vector<delivery> superstep::next() {
   for (auto i = first; i < completed_.size(); ++i)
     for (auto& t : completed_[i].second.tells)
       tells.push_back({t.ordinal, &t});
+  expect_messages(tells.size() + deferred_.size());
   // Stable: messages caused by one command stay in the order of the deliveries and of each entity's own sequence.
-  std::stable_sort(tells.begin(), tells.end(), [](const auto& a, const auto& b) { return a.ordinal < b.ordinal; });
+  if (!std::ranges::is_sorted(tells, {}, &routed::ordinal))
+    std::ranges::stable_sort(tells, {}, &routed::ordinal);
   ++step_;
   for (auto& t : tells)
     if (t.tell->is_deferred)
       deferred_.push_back(std::move(*t.tell));
     else
-      add_message(t.tell->to, {t.ordinal, {}, std::move(t.tell->body)});
+      add_message(std::move(t.tell->to), {t.ordinal, {}, std::move(t.tell->body)});
   if (!deferred_.empty())
     release_deferred();
   return take_deliveries();
@@ -71,27 +75,36 @@ void superstep::start(log_index index, log_entry entry) {
   entry_ = std::move(entry);
   step_ = 1;
   completed_.clear();
+  completed_.reserve(2 * entry_.commands.size());
+  expect_messages(entry_.commands.size());
 }
 
-void superstep::add_message(const entity_ref& to, inbound message) {
-  auto [known, fresh] = position_of_.try_emplace(to, static_cast<std::uint32_t>(gathering_.size()));
-  if (fresh) {
-    delivery d;
-    d.to = to;
+void superstep::expect_messages(std::size_t count) {
+  position_of_.assign(std::bit_ceil(2 * count), 0);
+  gathering_.reserve(std::min<std::size_t>(count, 64)); // many messages may be for one entity
+}
+
+void superstep::add_message(entity_ref to, inbound message) {
+  auto mask = position_of_.size() - 1;
+  auto at = std::hash<entity_ref>{}(to)&mask;
+  while (position_of_[at] != 0 && gathering_[position_of_[at] - 1].to != to)
+    at = (at + 1) & mask;
+  if (position_of_[at] == 0) {
+    auto& d = gathering_.emplace_back();
+    position_of_[at] = static_cast<std::uint32_t>(gathering_.size());
+    d.to = std::move(to);
     d.index = index_;
     d.step = step_;
-    d.position = known->second;
+    d.position = position_of_[at] - 1;
     d.now = entry_.now;
     d.owner = entry_.owner;
-    gathering_.push_back(std::move(d));
   }
-  gathering_[known->second].messages.push_back(std::move(message));
+  gathering_[position_of_[at] - 1].messages.push_back(std::move(message));
 }
 
 std::vector<delivery> superstep::take_deliveries() {
   auto deliveries = std::move(gathering_);
   gathering_.clear();
-  position_of_.clear();
   addressed_.clear();
   for (const auto& d : deliveries)
     addressed_.push_back(d.to);

@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 namespace sluice::partition {
@@ -36,7 +35,8 @@ public:
 
   log_index index() const { return index_; }
 
-  const log_entry& entry() const { return entry_; }
+  /// Call only when the entry is complete.
+  log_entry take_entry() { return std::move(entry_); }
 
   /// Takes the results of one delivery. False: no such delivery is open, which is a broken invariant.
   bool accept(delivered d);
@@ -54,7 +54,9 @@ public:
 
 private:
   void start(log_index index, log_entry entry);
-  void add_message(const entity_ref& to, inbound message);
+  void add_message(entity_ref to, inbound message);
+  /// Makes room for the deliveries of so many messages.
+  void expect_messages(std::size_t count);
   /// Adds the deferred messages of the events that have no other message in the next step.
   void release_deferred();
   std::vector<delivery> take_deliveries();
@@ -63,10 +65,10 @@ private:
   log_entry entry_;
   std::uint32_t step_ = 0;
   std::size_t missing_ = 0;
-  std::vector<delivery> gathering_;                           // deliveries of the next step
-  std::unordered_map<entity_ref, std::uint32_t> position_of_; // in gathering_; never iterated
-  std::vector<entity_ref> addressed_;                         // entities of the open step, by position
-  std::vector<std::optional<delivered>> results_;             // results of the open step, by position
+  std::vector<delivery> gathering_;               // deliveries of the next step
+  std::vector<std::uint32_t> position_of_;        // open hash table of positions in gathering_, plus one; 0: free
+  std::vector<entity_ref> addressed_;             // entities of the open step, by position
+  std::vector<std::optional<delivered>> results_; // results of the open step, by position
   std::vector<delivered::tell> deferred_;
   std::vector<std::uint32_t> arrived_; // positions in the order their results came; only for planted::arrival_order
   std::vector<std::pair<entity_ref, delivered>> completed_; // results of earlier steps

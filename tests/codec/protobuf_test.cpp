@@ -63,32 +63,42 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
   check.compare<domain::ranking_state>(proto::RankingRecord{});
 
   check.check_all_fields_reached();
-  check.check_all_records_reached(test::records_under(test::codec_record_folders()),
-                                  {
-                                      // Their fields are part of other records' lists, and are compared there.
-                                      "sluice::domain::payment",
-                                      "sluice::domain::raffle_state",
-                                      "sluice::domain::rule_set",
-                                      "sluice::domain::share_ledger",
-                                      "sluice::domain::waiting_room::counters",
-                                      // Likewise, the components of `session_state`.
-                                      "sluice::domain::active_visit",
-                                      "sluice::domain::announcement_inbox",
-                                      "sluice::domain::area_removals",
-                                      "sluice::domain::contact_store",
-                                      "sluice::domain::exchange_history",
-                                      "sluice::domain::group_membership",
-                                      "sluice::domain::key_store",
-                                      "sluice::domain::offer_table",
-                                      "sluice::domain::purchase_limit",
-                                      "sluice::domain::quota_usage",
-                                      "sluice::domain::reservation_table",
-                                      "sluice::domain::session_holds",
-                                      "sluice::domain::standing_reporter",
-                                      // Only written; tests/cluster/wire_test.cpp parses them as a PeerItem.
-                                      "sluice::wire::raft_item",
-                                      "sluice::wire::raft_item::addressed",
-                                  });
+  check.check_all_records_reached(
+      test::records_under(test::codec_record_folders()),
+      {
+          // They point into other strings. The tests of entries and of the feed use the generated code.
+          "sluice::partition::command_record",
+          "sluice::partition::entity_record",
+          "sluice::partition::entry_record",
+          "sluice::partition::fault_of_entry",
+          "sluice::partition::feed_record_view",
+          "sluice::partition::feed_record_view::item",
+          "sluice::partition::note_record",
+          "sluice::partition::origin_record",
+          // Their fields are part of other records' lists, and are compared there.
+          "sluice::domain::payment",
+          "sluice::domain::raffle_state",
+          "sluice::domain::rule_set",
+          "sluice::domain::share_ledger",
+          "sluice::domain::waiting_room::counters",
+          // Likewise, the components of `session_state`.
+          "sluice::domain::active_visit",
+          "sluice::domain::announcement_inbox",
+          "sluice::domain::area_removals",
+          "sluice::domain::contact_store",
+          "sluice::domain::exchange_history",
+          "sluice::domain::group_membership",
+          "sluice::domain::key_store",
+          "sluice::domain::offer_table",
+          "sluice::domain::purchase_limit",
+          "sluice::domain::quota_usage",
+          "sluice::domain::reservation_table",
+          "sluice::domain::session_holds",
+          "sluice::domain::standing_reporter",
+          // Only written; tests/cluster/wire_test.cpp parses them as a PeerItem.
+          "sluice::wire::raft_item",
+          "sluice::wire::raft_item::addressed",
+      });
 }
 
 } // namespace protobuf_test

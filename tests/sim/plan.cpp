@@ -308,6 +308,8 @@ plan plan::of(const run_options& options) {
     p.flip_every = 4 * second;
     p.cores.compare_entries = 8 + options.seed % 57;
   }
+  if (options.seed % 3 == 0)
+    p.cores.linger = std::chrono::microseconds{4'200};
   p.users = std::min(p.users, options.users_max);
   p.events = std::min(p.events, options.events_max);
   p.partitions = std::min(p.partitions, options.partitions_max);

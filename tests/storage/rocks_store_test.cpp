@@ -261,6 +261,26 @@ TEST_CASE("storage: the log writer gathers what comes during a sync, and complet
   CHECK(found == count);
 }
 
+TEST_CASE("storage: feed records are written without a batch, whether the writer was busy or idle", "[storage]") {
+  shaky_store s;
+  log_writer writer{*s.store, [](const std::vector<durable>&) {}};
+  auto has_record = [&](log_index index) {
+    bool is_found = false;
+    s.store->scan_feed({0}, index - 1, [&](log_index, std::string_view) { return is_found = true; });
+    return is_found;
+  };
+  for (log_index index = 1; index <= 4; ++index) {
+    if (index == 4)
+      std::this_thread::sleep_for(std::chrono::milliseconds{100});
+    writer.append_feed({0}, index, "fact");
+    if (index == 2)
+      writer.drain_feed();
+    for (int looks = index == 2 ? 0 : 30'000; looks > 0 && !has_record(index); --looks)
+      std::this_thread::sleep_for(std::chrono::milliseconds{1});
+    CHECK(has_record(index));
+  }
+}
+
 TEST_CASE("storage: checkpoints wait for their number, flush the feed too, and clean up behind them", "[storage]") {
   shaky_store s;
   std::promise<std::uint64_t> flushed;

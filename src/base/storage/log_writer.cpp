@@ -24,7 +24,7 @@ void log_writer::submit(log_batch batch, std::uint64_t write_id) {
   bool first = false;
   {
     std::lock_guard lock{lock_};
-    first = batches_.empty() && feed_.empty();
+    first = batches_.empty();
     batches_.push_back(std::move(batch));
     waiting_.push_back(d);
     backlog_ = batches_.size();
@@ -37,7 +37,7 @@ void log_writer::append_feed(partition_id partition, log_index index, std::strin
   bool first = false;
   {
     std::lock_guard lock{lock_};
-    first = batches_.empty() && feed_.empty();
+    first = is_idle_ && feed_.empty();
     feed_.push_back({partition, index, std::move(record)});
     ++feed_submitted_;
   }
@@ -47,7 +47,9 @@ void log_writer::append_feed(partition_id partition, log_index index, std::strin
 
 void log_writer::drain_feed() {
   std::unique_lock lock{lock_};
-  auto until = feed_submitted_;
+  auto until = feed_awaited_ = feed_submitted_;
+  if (feed_written_ < until)
+    wake_.notify_one();
   fed_.wait(lock, [&] { return feed_written_ >= until; });
 }
 
@@ -83,7 +85,13 @@ void log_writer::run() {
   for (;;) {
     {
       std::unique_lock lock{lock_};
+      // Under load, feed records wait for the next batch instead of waking this thread once more.
+      constexpr std::chrono::milliseconds feed_delay_max{20};
+      wake_.wait_for(lock, feed_delay_max,
+                     [&] { return stopping_ || !batches_.empty() || feed_written_ < feed_awaited_; });
+      is_idle_ = true;
       wake_.wait(lock, [&] { return stopping_ || !batches_.empty() || !feed_.empty(); });
+      is_idle_ = false;
       if (batches_.empty() && feed_.empty())
         return;
       batches.swap(batches_);

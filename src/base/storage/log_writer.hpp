@@ -36,7 +36,7 @@ public:
   log_writer& operator=(const log_writer&) = delete;
 
   void submit(log_batch batch, std::uint64_t write_id);
-  /// Written after the next sync, without one of its own.
+  /// Written after the next sync or within 20 ms, without a sync of its own.
   void append_feed(partition_id partition, log_index index, std::string record);
   /// Blocks until all feed records submitted before are in the store.
   void drain_feed();
@@ -71,6 +71,8 @@ private:
   std::vector<feed_record> feed_;
   std::uint64_t feed_submitted_ = 0;
   std::uint64_t feed_written_ = 0;
+  std::uint64_t feed_awaited_ = 0; // by `drain_feed`
+  bool is_idle_ = false;           // the thread waits without a timeout
   bool stopping_ = false;
   std::atomic<std::uint64_t> backlog_{0};
   std::atomic<std::uint64_t> syncs_{0};

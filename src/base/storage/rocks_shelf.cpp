@@ -6,6 +6,8 @@
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
 
+#include <algorithm>
+
 namespace sluice::storage {
 
 namespace {
@@ -40,11 +42,21 @@ void rocks_store::apply(const changes& all) {
     return;
   wait_for_room(feed_);
   rocksdb::WriteBatch batch;
-  for (const auto& [key, value] : all)
-    if (value)
-      batch.Put(feed_, on_shelf(key), *value);
+  // The memtable inserts ascending keys faster. The last change of a key must stay the last.
+  std::vector<const changes::value_type*> sorted;
+  sorted.reserve(all.size());
+  for (const auto& change : all)
+    sorted.push_back(&change);
+  std::ranges::stable_sort(sorted, {}, &changes::value_type::first);
+  auto key = on_shelf({});
+  auto prefix_size = key.size();
+  for (const auto* change : sorted) {
+    key.replace(prefix_size, std::string::npos, change->first);
+    if (change->second)
+      batch.Put(feed_, key, *change->second);
     else
-      batch.Delete(feed_, on_shelf(key));
+      batch.Delete(feed_, key);
+  }
   must(db_->Write(unlogged(), &batch), "writing an index", settings_.folder);
 }
 

@@ -194,6 +194,7 @@ partition::config replica_host::partition_config(partition_id partition) const {
   }
   c.pulse = codec::encode(domain::pulse{});
   c.is_exclusive = codec::is_exclusive;
+  c.linger = std::chrono::microseconds{4'200};
   c.checkpoint_log_bytes = parts_.settings.checkpoint_log_mib * 1024 * 1024;
   c.entities.active_sessions_max = parts_.settings.active_sessions_max;
   c.reports_executed = !parts_.settings.backup_destination.location.empty();
