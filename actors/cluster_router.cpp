@@ -101,7 +101,8 @@ void cluster_router::propose(partition_id to, std::vector<partition::proposal> b
     return local_.propose(to, std::move(batch));
   bool sent = false;
   if (leader && leader != local_.node()) {
-    proto::PeerItem item;
+    google::protobuf::Arena arena;
+    auto& item = *google::protobuf::Arena::CreateMessage<proto::PeerItem>(&arena);
     auto& out = *item.mutable_commands();
     out.set_partition(to.value);
     for (const auto& p : batch)

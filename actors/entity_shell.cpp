@@ -32,6 +32,9 @@ partition::boxed_message boxed_tell(decltype(domain::tell::body)&& body) {
 
 /// Moves a machine's effects into the partition's result, each kind into its own list.
 void carry(domain::effects& effects, std::uint32_t ordinal, partition::delivered& out) {
+  if (out.facts.empty())
+    out.facts.reserve(static_cast<std::size_t>(
+        std::ranges::count_if(effects, [](const auto& e) { return std::holds_alternative<domain::fact>(e); })));
   for (auto& e : effects)
     std::visit(overloaded{
                    [&](domain::answer& a) {

@@ -95,7 +95,7 @@ struct flushed {
 };
 
 struct time_passed {
-  std::uint64_t timer = 0; // its number; only the timer set last counts
+  host_time due;
 };
 
 /// Time to publish the status to the partition_status_table.

@@ -1,5 +1,6 @@
 #include "actors/job_scheduler.hpp"
 
+#include "actors/aligned_timer.hpp"
 #include "actors/exceptions.hpp"
 #include "base/core/at_work.hpp"
 
@@ -50,7 +51,7 @@ job_actor::behavior_type host_job(job_actor::pointer self, std::shared_ptr<job_s
   stop_on_exceptions(*self);
   auto reschedule = [self](const job_rescheduled& next) {
     if (next.delay)
-      self->delayed_send(self, *next.delay, job_due{});
+      self->scheduled_send(self, aligned_due(self->clock().now(), *next.delay), job_due{});
     else
       self->quit();
   };
@@ -60,7 +61,12 @@ job_actor::behavior_type host_job(job_actor::pointer self, std::shared_ptr<job_s
         if (job->is_stopped || job->queue == nullptr)
           return reschedule(run_step(*job, self->clock().now()));
         auto in_queue = [job, host = job_actor{self}, &clock = self->clock()] {
-          caf::anon_send(host, run_step(*job, clock.now()));
+          auto next = run_step(*job, clock.now());
+          auto now = clock.now();
+          if (next.delay) // directly, since a message would wake the actor only to set the timer
+            caf::delayed_anon_send(host, aligned_due(now, *next.delay) - now, job_due{});
+          else
+            caf::anon_send(host, next);
         };
         if (!job->queue->run(std::move(in_queue)))
           reschedule({full_queue_retry_delay});

@@ -1,4 +1,4 @@
-// Runs background jobs. Each job is hosted by a typed actor with its own timer, so one job cannot delay another's timer.
+// Runs background jobs. Each job is hosted by a typed actor with its own timer.
 #pragma once
 
 #include "actors/thread_pool.hpp"
@@ -14,7 +14,8 @@
 
 namespace sluice::actors {
 
-/// A job's steps never overlap, and the delay before a step counts from the end of the previous one. Not thread-safe.
+/// A job's steps never overlap, and the delay before a step counts from the end of the previous one. Round delays are adjusted by
+/// `aligned_due`. Not thread-safe.
 class job_scheduler {
 public:
   using time_point = std::chrono::steady_clock::time_point;

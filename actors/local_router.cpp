@@ -67,8 +67,10 @@ void local_router::give_back(std::vector<partition::answer_out> answers, std::ve
     return o.node == node_ && o.incarnation == incarnation_ && port_of(o) < port_count_;
   };
   for (auto& a : answers)
-    if (is_ours(a.to))
+    if (is_ours(a.to)) {
+      answers_of[port_of(a.to)].reserve(answers.size());
       answers_of[port_of(a.to)].push_back(std::move(a));
+    }
   for (auto& r : refusals) {
     if (r.moved)
       learn(*r.moved);

@@ -54,9 +54,7 @@ partition_host::behavior_type partition_host::make_behavior() {
       },
       [this](const flushed& m) { feed(partition::checkpoint_flushed{m.checkpoint}); },
       [this](const time_passed& m) {
-        if (m.timer != timer_set_)
-          return; // a sooner timer replaced it; handling both would multiply timers
-        timer_.reset();
+        timers_.erase(m.due);
         feed(partition::tick{});
       },
       [this](const checkpoint_please&) {
@@ -326,11 +324,10 @@ void partition_host::set_timer() {
   auto at = *out_.timer;
   if (at > now + grid / 2)
     at = host_time{(at.time_since_epoch() + grid - std::chrono::microseconds{1}) / grid * grid};
-  if (timer_ && *timer_ <= at)
+  if (!timers_.empty() && *timers_.begin() <= at)
     return;
-  timer_ = at;
-  delayed_send(this, std::max<std::chrono::microseconds>(at - now, std::chrono::milliseconds{1}),
-               time_passed{++timer_set_});
+  timers_.insert(at);
+  delayed_send(this, std::max<std::chrono::microseconds>(at - now, std::chrono::milliseconds{1}), time_passed{at});
 }
 
 void partition_host::publish_status() {

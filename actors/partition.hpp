@@ -16,6 +16,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <unordered_map>
 
 namespace sluice::actors {
@@ -81,8 +82,7 @@ private:
   partition::start found_;
   partition::outputs out_;
   std::unordered_map<entity_ref, entity_actor> entities_;
-  std::optional<host_time> timer_;
-  std::uint64_t timer_set_ = 0;
+  std::set<host_time> timers_;  // that are running
   bool is_status_due_ = false;  // a `status_due` is under way
   std::deque<raft::send> held_; // each waits until the write it depends on is durable
   std::uint64_t durable_ = 0;   // id of the latest durable write

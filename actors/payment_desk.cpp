@@ -140,7 +140,7 @@ void leave(self_pointer self, const leave_charges& which) {
            (which.groups.empty() ||
             std::find(which.groups.begin(), which.groups.end(), c.session.event) != which.groups.end());
   };
-  auto drop = [&is_left](std::deque<charge_under_way>& line) { std::erase_if(line, is_left); };
+  auto drop = [&is_left](auto& line) { std::erase_if(line, is_left); };
   drop(state.waiting);
   for (auto& [reservation, line] : state.behind)
     drop(line);

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <vector>
@@ -99,7 +100,7 @@ struct payment_desk_state {
   std::uint64_t next = 1;
   std::map<std::uint64_t, charge_under_way> under_way;
   // Steps that wait for an earlier one of their reservation. A key is present while one of its steps is under way.
-  std::map<reservation_id, std::deque<charge_under_way>> behind;
+  std::map<reservation_id, std::list<charge_under_way>> behind;
   std::deque<charge_under_way> waiting; // beyond under_way_max
 };
 

@@ -212,7 +212,8 @@ void peer_desk::take(partition_id partition, const std::vector<partition::public
 // ---- called by the links ---------------------------------------------------------------------------------------------
 
 void peer_desk::received(node_id from, std::uint64_t incarnation, const std::string& envelope) {
-  proto::Envelope in;
+  google::protobuf::Arena arena;
+  auto& in = *google::protobuf::Arena::CreateMessage<proto::Envelope>(&arena);
   if (!in.ParseFromString(envelope)) {
     ++nonsense_;
     return;

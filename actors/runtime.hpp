@@ -9,7 +9,8 @@ namespace sluice::actors {
 
 class runtime {
 public:
-  explicit runtime(unsigned threads);
+  /// The threads have `name` in `top -H`.
+  runtime(const char* name, unsigned threads);
   ~runtime();
 
   caf::actor_system& system() { return *system_; }

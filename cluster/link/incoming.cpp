@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::chrono::seconds greeting_patience{5};
 constexpr std::chrono::seconds silence{5}; // pings come five times a second
-constexpr std::chrono::milliseconds pongs_apart{50};
+constexpr std::chrono::milliseconds pongs_apart{150};
 
 } // namespace
 
@@ -114,16 +114,22 @@ void links::incoming::answer(std::string welcome, bool stay) {
   channel_.write(answer_, [self = shared_from_this(), stay](const error_code& e) {
     if (e || !stay || self->closed_)
       return self->close();
+    self->watch_silence();
     self->listen();
   });
 }
 
-void links::incoming::listen() {
-  patience_.expires_after(silence);
+void links::incoming::watch_silence() {
+  if (closed_ || std::chrono::steady_clock::now() >= heard_ + silence)
+    return close();
+  patience_.expires_at(heard_ + silence);
   patience_.async_wait([self = shared_from_this()](const error_code& e) {
     if (!e)
-      self->close();
+      self->watch_silence();
   });
+}
+
+void links::incoming::listen() {
   channel_.read(frame_max, [self = shared_from_this()](const error_code& e, const std::string& envelope) {
     if (e || self->closed_)
       return self->close();

@@ -23,6 +23,7 @@ private:
   void answer_probe(std::uint64_t disk);
   void let_in(const join_request& request);
   void answer(std::string welcome, bool stay);
+  void watch_silence();
   void listen();
   void take(const std::string& envelope);
   void pong();

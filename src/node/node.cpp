@@ -4,6 +4,7 @@
 #include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "node/config/config.hpp"
+#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/monitoring/idle_monitor.hpp"
 #include "node/monitoring/log_level_service.hpp"
@@ -64,7 +65,7 @@ struct node::components {
 
   // Background jobs have their own actor system: they neither wait for a busy partition nor delay one. It is destroyed
   // last, since open calls hold handles of its actors.
-  actors::runtime job_actors{1};
+  actors::runtime job_actors{"jobs", 1};
   actors::job_scheduler jobs{job_actors.system()};
 
   // Bind first: a port in use is the most likely mistake, and nothing on disk has changed yet.
@@ -73,8 +74,8 @@ struct node::components {
   std::optional<control::cluster> cluster_storage{std::in_place, settings, folder.store()};
   const control::identity who = folder.claim(*cluster_storage, server.advertised_address());
 
-  actors::runtime sale_actors{settings.workers ? settings.workers
-                                               : std::max(2u, std::thread::hardware_concurrency()) - 1};
+  actors::runtime sale_actors{"sale", settings.workers ? settings.workers
+                                                       : std::max(2u, std::thread::hardware_concurrency()) - 1};
   actors::cluster_router routes{who.self, who.incarnation, who.partitions};
   rpc::rpc_channel calls{who.self, routes};
   control::cluster& peers = attach_cluster();
@@ -102,8 +103,9 @@ struct node::components {
                                       &routes,
                                       &metrics}};
   indexing::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
-  indexing::follower indexes{
-      {folder.store(), folder.store(), [this] { replicas.log().drain_feed(); }, [this] { return applied_indexes(); }}};
+  indexing::follower indexes{{folder.store(), folder.store(), [this] { replicas.log().drain_feed(); },
+                              [this] { return applied_indexes(); },
+                              [cpu = cpu_shortage{}]() mutable { return cpu.measure(); }}};
   analytics::analytics_service timelines{
       {models, pools, calls, event_feeds, indexes,
        [this](const std::string& account) { return peers.payments_away_since(account).has_value(); }}};

@@ -6,6 +6,7 @@
 #include <catch2/catch.hpp>
 
 #include <future>
+#include <set>
 
 namespace job_scheduler_test {
 
@@ -56,6 +57,20 @@ TEST_CASE_METHOD(scheduled_jobs, "jobs: each runs on its own timer, until the sc
   pass(1s);
   CHECK(fast == 11);
   CHECK(system.registry().running() == 0);
+}
+
+TEST_CASE_METHOD(scheduled_jobs, "jobs: those with round delays run together, whenever they began", "[actors]") {
+  std::set<actors::job_scheduler::time_point> wake_ups;
+  auto note = [&](auto now) {
+    wake_ups.insert(now);
+    return std::optional{100ms};
+  };
+  for (auto first : {3ms, 27ms, 41ms})
+    jobs.add("round", note, nullptr, first);
+  jobs.start();
+  for (int i = 0; i < 1'010; ++i)
+    pass(1ms);
+  CHECK(wake_ups.size() == 3 + 10);
 }
 
 TEST_CASE_METHOD(scheduled_jobs, "jobs: a step chooses the next delay, or ends the job", "[actors]") {

@@ -99,8 +99,10 @@ TEST_CASE("controller: it observes more often until the node serves", "[control]
   node.pass(100ms);
   CHECK(node.serviced == 21);
   report_of(node.seen, 1).serving = true;
-  node.pass(100ms);
+  node.pass(5ms);
   CHECK(node.serviced == 22);
+  node.pass(300ms);
+  CHECK(node.serviced == 25);
 }
 
 TEST_CASE("controller: nothing is placed or balanced before the bootstrap", "[control][controller]") {

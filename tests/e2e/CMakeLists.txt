@@ -39,13 +39,14 @@ sluice_program(store-text SOURCES programs/store_text.cpp LINKS sluice_storage R
 # For erasure_test.
 sluice_program(folder-search SOURCES programs/folder_search.cpp LINKS sluice_storage RocksDB::rocksdb-shared)
 
-# For clock_test and future_time_test.
+# To be preloaded: the first for clock_test and future_time_test, the second for allocations_test.
 add_library(shifted-clock MODULE programs/shifted_clock.cpp)
-set_target_properties(shifted-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+add_library(count-allocations MODULE programs/count_allocations.cpp)
+set_target_properties(shifted-clock count-allocations PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 # What suites may use beyond the programs of tools/run. Those of the basic check do without, so that it builds less.
 add_custom_target(e2e_programs)
-add_dependencies(e2e_programs sluice-bench sluiced-level-1 sluiced-faulty spoil-state store-text folder-search shifted-clock manual)
+add_dependencies(e2e_programs sluice-bench sluiced-level-1 sluiced-faulty spoil-state store-text folder-search shifted-clock count-allocations manual)
 
 e2e_test(contract_test TIMEOUT 120)
 e2e_test(contract_booking_test TIMEOUT 120)
@@ -79,6 +80,7 @@ e2e_test(rules_test TIMEOUT 120)
 e2e_test(race_test TIMEOUT 120)
 e2e_test(property_test TIMEOUT 240)
 e2e_test(ctl_test TIMEOUT 240)
+e2e_test(allocations_test TIMEOUT 120)
 e2e_test(sellout_test TIMEOUT 180 KIND load)
 e2e_test(onsale_test TIMEOUT 300 KIND load)
 e2e_test(sales_test TIMEOUT 300 KIND load)

@@ -8,6 +8,7 @@
 
 #include <future>
 #include <random>
+#include <semaphore>
 
 namespace follower_test {
 
@@ -161,6 +162,50 @@ TEST_CASE("follower: scan_event visits all of an event's records and few others"
     CHECK(std::includes(visited.begin(), visited.end(), std::ranges::upper_bound(own, after), own.end()));
     CHECK(visited.size() < 1'000);
   }
+}
+
+TEST_CASE("follower: it defers while the CPU is short, until a reader needs it", "[indexing]") {
+  actors::thread_pool pool{"test", 1};
+  test::written_feed feed;
+  test::memory_shelf shelf;
+  join_list joins;
+  std::atomic<log_index> applied{0};
+  std::atomic<bool> is_cpu_short{false};
+  std::counting_semaphore<> turns{0};
+  follower indexes{{feed.store, shelf, [] {}, [&] { return std::vector<log_index>(partition.value + 1, applied); },
+                    [&] {
+                      bool is_short = is_cpu_short;
+                      turns.release();
+                      return is_short;
+                    }}};
+  indexes.add(joins);
+  auto await_whole_turn = [&] {
+    while (turns.try_acquire()) {
+    }
+    turns.acquire();
+    turns.acquire();
+  };
+  auto join = [&](const std::string& user) {
+    feed.append({{{1}, domain::user_joined{{1}, user}}});
+    ++applied;
+  };
+  auto users = [&] { return indexes.section_of(joins, partition).get("users").value_or(""); };
+  indexes.start(pool);
+  turns.acquire();
+  is_cpu_short = true;
+  await_whole_turn();
+
+  join("a");
+  await_whole_turn();
+  CHECK(users().empty());
+  CHECK((indexes.is_deferred() && indexes.is_current()));
+  REQUIRE(indexes.catch_up(partition, to_the_end));
+  CHECK(users() == "a");
+
+  join("b");
+  await_whole_turn();
+  CHECK_FALSE(indexes.is_deferred());
+  CHECK(users() == "ab");
 }
 
 } // namespace follower_test

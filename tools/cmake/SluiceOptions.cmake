@@ -35,7 +35,7 @@ if(CCACHE_PROGRAM)
 endif()
 
 # All libraries are static, and a shared precompiled header needs the same flags in every target.
-add_compile_options(-fPIE)
+add_compile_options(-fPIE -fno-plt)
 add_compile_definitions(BOOST_ALL_NO_LIB FMT_SHARED SPDLOG_COMPILED_LIB SPDLOG_FMT_EXTERNAL SPDLOG_SHARED_LIB)
 
 find_program(MOLD_PROGRAM mold)

@@ -49,9 +49,7 @@ net::body_terms bridge::terms_for(const net::request& r) {
 }
 
 void bridge::handle(net::request& r, net::exchange reply) {
-  auto c = std::make_shared<call>();
-  c->req = std::move(r);
-  c->reply = std::move(reply);
+  auto c = std::make_shared<call>(std::move(r), std::move(reply));
   c->request_id = is_valid_name(c->req.request_id) ? c->req.request_id : next_request_id();
   if (c->req.method == net::method::options && !c->req.origin.empty())
     if (auto allowed = cors_preflight(services_.models, c->req))

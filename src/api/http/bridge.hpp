@@ -36,6 +36,8 @@ public:
   net::response refuse(errc why, const net::request& r) override;
   void tick(steady_time now) override;
 
+  bool is_busy() const override { return requester_.is_busy() || polls_.is_busy(); }
+
   // ---- parts, for the routes ----
 
   bridge_services& services() { return services_; }

@@ -19,6 +19,10 @@ struct route;
 
 /// One request while its route handles it. Shared by the callbacks that answer it.
 struct call {
+  call() = default;
+
+  call(net::request&& r, net::exchange to) : req{std::move(r)}, reply{std::move(to)} {}
+
   net::request req;
   net::exchange reply;
   std::vector<std::string> parameters; // of the path, decoded

@@ -39,6 +39,8 @@ public:
   using on_reservation = std::function<void(const domain::reservation_reply*)>;
   void await_reservation(const call& c, const reservation_id& id, awaited what, steady_time until, on_reservation done);
 
+  bool is_busy() const { return !pollers_.empty() || !waiters_.empty(); }
+
   void tick(steady_time now);
   void changed(const std::shared_ptr<const domain::reservation_update>& update) override;
 

@@ -1,5 +1,6 @@
 #include "base/net/io_thread.hpp"
 
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
 #include <netinet/tcp.h>
@@ -13,7 +14,7 @@ namespace {
 using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
 
 constexpr std::chrono::milliseconds tick_every{20};
-constexpr unsigned ticks_per_sweep = 25;  // check connection deadlines twice a second
+constexpr std::chrono::milliseconds sweep_every{500};
 constexpr std::uint64_t spare_max = 64;   // descriptors are kept free for them
 constexpr unsigned accepts_per_turn = 16; // of the event loop; as much work as one TLS handshake
 
@@ -51,13 +52,15 @@ void require_free(const asio::ip::tcp::endpoint& at) {
 }
 
 io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
-    : shared_{shared}, acceptor_{context_}, tick_{context_},
+    : shared_{shared}, acceptor_{context_}, tick_{context_, tick_every, [this] { return tick(); }},
+      sweep_{context_, sweep_every, [this] { return sweep(); }},
       accept_pause_{context_}, now_{std::chrono::steady_clock::now()} {
   acceptor_.open(at.protocol());
   acceptor_.set_option(asio::socket_base::reuse_address{true});
   acceptor_.set_option(reuse_port{true});
   acceptor_.non_blocking(true);
   acceptor_.set_option(asio::socket_base::enable_connection_aborted{true}); // or Asio would wait for the next one
+  report_unread_bytes(acceptor_.native_handle());
   acceptor_.bind(at);
   acceptor_.listen(65'535); // the kernel lowers it to net.core.somaxconn
 }
@@ -71,7 +74,8 @@ void io_thread::start(const std::string& name) {
   thread_ = std::thread{[this, name] {
     pthread_setname_np(pthread_self(), name.c_str());
     accept();
-    on_tick();
+    tick_.start();
+    auto work = asio::make_work_guard(context_);
     context_.run();
     connections_.clear();
   }};
@@ -100,7 +104,6 @@ void io_thread::stop() {
     stopping_ = true;
     boost::system::error_code ignored;
     acceptor_.close(ignored);
-    tick_.cancel();
     accept_pause_.cancel();
     auto all = connections_;
     for (auto& c : all)
@@ -176,6 +179,7 @@ void io_thread::add_connection(tcp_socket socket) {
     c->spare = is_full;
     c->place = connections_.size();
     connections_.push_back(c);
+    sweep_.start();
     c->start();
   }
 }
@@ -195,7 +199,8 @@ void io_thread::turn_away(tcp_socket socket) {
 }
 
 void io_thread::handle(request& r, exchange reply) {
-  now_ = std::chrono::steady_clock::now();
+  last_open_ = now_ = std::chrono::steady_clock::now();
+  tick_.start();
   handler_->handle(r, std::move(reply));
 }
 
@@ -218,23 +223,27 @@ void io_thread::answered(unsigned status) {
   ++shared_.figures.answers[std::min(status / 100, 5u)];
 }
 
-void io_thread::on_tick() {
+bool io_thread::tick() {
   now_ = std::chrono::steady_clock::now();
-  if (handler_)
-    handler_->tick(now_);
-  if (++ticks_ % ticks_per_sweep == 0) {
-    for (std::size_t i = 0; i < connections_.size();) {
-      auto c = connections_[i];
-      c->check_deadline(now_);
-      if (i < connections_.size() && connections_[i] == c)
-        ++i; // else it was closed, and another connection has its index
+  if (handler_ == nullptr || stopping_)
+    return false;
+  handler_->tick(now_);
+  return handler_->is_busy() || now_ - last_open_ < 2 * sweep_every;
+}
+
+bool io_thread::sweep() {
+  now_ = std::chrono::steady_clock::now();
+  for (std::size_t i = 0; i < connections_.size();) {
+    auto c = connections_[i];
+    if (c->is_answering()) {
+      last_open_ = now_;
+      tick_.start();
     }
+    c->check_deadline(now_);
+    if (i < connections_.size() && connections_[i] == c)
+      ++i; // else it was closed, and another connection has its index
   }
-  tick_.expires_after(tick_every);
-  tick_.async_wait([this](const boost::system::error_code& cancelled) {
-    if (!cancelled && !stopping_)
-      on_tick();
-  });
+  return !connections_.empty();
 }
 
 } // namespace sluice::net

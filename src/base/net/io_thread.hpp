@@ -4,6 +4,7 @@
 
 #include "base/net/connection.hpp"
 #include "base/net/limits.hpp"
+#include "base/net/ticker.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -28,8 +29,10 @@ public:
   virtual body_terms terms_for(const request& r) = 0;
   virtual void handle(request& r, exchange reply) = 0;
   virtual response refuse(errc why, const request& r) = 0;
-  /// Called every 20 ms.
+  /// Called every 20 ms while a request is open or the handler is busy.
   virtual void tick(std::chrono::steady_clock::time_point now) = 0;
+
+  virtual bool is_busy() const { return true; }
 };
 
 /// When something last happened. Thread-safe.
@@ -119,7 +122,9 @@ public:
 
   const server_limits& limits() const override { return shared_.limits; }
 
-  std::chrono::steady_clock::time_point now() const override { return now_; }
+  std::chrono::steady_clock::time_point now() const override {
+    return tick_.is_running() ? now_ : std::chrono::steady_clock::now();
+  }
 
   bool is_draining() const override { return draining_; }
 
@@ -137,17 +142,20 @@ private:
   void on_accept(const boost::system::error_code& ec, tcp_socket socket);
   void add_connection(tcp_socket socket);
   void turn_away(tcp_socket socket);
-  void on_tick();
+  bool tick();
+  /// Ends the connections that are past their deadline.
+  bool sweep();
 
   edge& shared_;
   asio::io_context context_{1};
   asio::basic_socket_acceptor<asio::ip::tcp, asio::io_context::executor_type> acceptor_;
-  asio::steady_timer tick_;
+  ticker tick_;
+  ticker sweep_;
   asio::steady_timer accept_pause_;
   request_handler* handler_ = nullptr;
   std::vector<std::shared_ptr<connection>> connections_;
   std::chrono::steady_clock::time_point now_;
-  unsigned ticks_ = 0;
+  std::chrono::steady_clock::time_point last_open_; // when a request was last seen to be open
   bool stopping_ = false;
   bool draining_ = false;
   std::thread thread_;

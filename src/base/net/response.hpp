@@ -20,6 +20,8 @@ struct response {
   bool cacheable = false; // false adds Cache-Control: no-store
 
   response& field(std::string_view name, std::string_view value) {
+    if (fields.empty())
+      fields.reserve(160); // most responses have a few
     fields += name;
     fields += ": ";
     fields += value;

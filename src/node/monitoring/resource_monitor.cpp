@@ -49,7 +49,7 @@ resource_monitor::resource_monitor(const parts& p) : parts_{p} {
   // The first status goes to other nodes before the jobs run.
   usage_.memory = memory_in_use();
   measure_disk();
-  p.jobs.every(milliseconds{100}, "processor and memory", [this](auto now) { measure_process(now); });
+  p.jobs.every(milliseconds{250}, "processor and memory", [this](auto now) { measure_process(now); });
   p.jobs.every(
       milliseconds{500}, "disk", [this](auto) { measure_disk(); }, &files_);
   p.jobs.every(

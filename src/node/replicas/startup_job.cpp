@@ -1,6 +1,7 @@
 #include "node/replicas/startup_job.hpp"
 
 #include "base/core/assert.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
 
@@ -10,6 +11,7 @@ startup_job::startup_job(const parts& p)
     : parts_{p}, key_recovery_{{p.settings.data, p.who.name, p.folder.store(), p.models, p.routes}} {
   p.jobs.add(
       "startup", [this](time_point now) { return step(now); }, &queue_);
+  p.jobs.every(milliseconds{100}, "signing keys", [this](time_point) { watch_keys(); });
   p.jobs.add("moved events", [this](time_point) -> std::optional<milliseconds> {
     if (parts_.health.has_served())
       return std::nullopt;
@@ -17,7 +19,7 @@ startup_job::startup_job(const parts& p)
     return std::chrono::seconds{1};
   });
   p.jobs.every(
-      milliseconds{250}, "admin key recovery", [this](time_point) { recover_key(); }, &queue_);
+      milliseconds{500}, "admin key recovery", [this](time_point) { recover_key(); }, &queue_);
 }
 
 /// Waits for the bootstrap, which may delete earlier keys. It does not wait for readiness: an operator may need the key to
@@ -40,7 +42,13 @@ void startup_job::locate_missing_events() {
       parts_.peers.place(event.number, [](const auto&) {});
 }
 
-milliseconds startup_job::step(time_point now) {
+/// Runs in the job's actor, so that the pool is not woken ten times a second for nothing.
+void startup_job::watch_keys() {
+  if (parts_.health.has_served() && hash_of(parts_.models.catalogue()->wrapped_keys) != installed_hash_)
+    queue_.run([this] { install_keys(); }, 4);
+}
+
+std::optional<milliseconds> startup_job::step(time_point now) {
   began_ = began_.value_or(now);
   install_keys();
   if (!parts_.health.has_served() && parts_.health.not_ready().empty()) {
@@ -50,8 +58,9 @@ milliseconds startup_job::step(time_point now) {
                   listen.address().to_string(), listen.port(), parts_.peers.peer_address(), parts_.who.partitions,
                   parts_.settings.data.string(), (now - *began_) / milliseconds{1});
   }
-  bool is_starting = !parts_.health.has_served() && now - *began_ < std::chrono::seconds{10};
-  return milliseconds{is_starting ? 5 : 100};
+  if (parts_.health.has_served())
+    return std::nullopt;
+  return milliseconds{now - *began_ < std::chrono::seconds{10} ? 5 : 100};
 }
 
 void startup_job::install_keys() {
@@ -73,6 +82,7 @@ void startup_job::install_keys() {
     logging::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,
                   (parts_.settings.data / "admin.key").string());
   installed_keys_ = catalogue->wrapped_keys;
+  installed_hash_ = hash_of(installed_keys_);
 }
 
 /// A restored cluster issues no tokens, and so sells nothing, until it has stopped the sales that may have

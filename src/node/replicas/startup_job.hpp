@@ -8,6 +8,7 @@
 #include "node/replicas/key_recovery.hpp"
 #include "services/audit/audit_jobs.hpp"
 
+#include <atomic>
 #include <optional>
 #include <string>
 
@@ -37,7 +38,8 @@ public:
 private:
   using time_point = actors::job_scheduler::time_point;
 
-  milliseconds step(time_point now);
+  std::optional<milliseconds> step(time_point now);
+  void watch_keys();
   void locate_missing_events();
   void install_keys();
   bool awaits_comparison();
@@ -47,6 +49,7 @@ private:
   key_recovery key_recovery_;
   std::optional<time_point> began_;
   std::string installed_keys_;                    // encrypted, as in the catalogue
+  std::atomic<std::uint64_t> installed_hash_{0};  // of those, for `watch_keys`
   actors::task_queue queue_{parts_.pools.system}; // a step may write to the store
 };
 

@@ -20,6 +20,7 @@ constexpr std::size_t batch_bytes = 512 * 1024;
 constexpr std::size_t batch_items = 1024; // decoded facts are large, and should stay in the processor's cache
 constexpr std::size_t cursor_bytes = 16;
 constexpr milliseconds pass_interval{500};
+constexpr std::chrono::seconds deferral_max{30}; // bounds the backlog that the first reader finds
 
 std::string key_of(partition_id partition, std::string_view rest) {
   return (static_cast<char>(storage::shelf_part::projections) + storage::partition_prefix(partition)).append(rest);
@@ -55,12 +56,24 @@ void follower::stop() {
 }
 
 void follower::schedule_pass(milliseconds delay) {
-  queue_->run_after(delay, [this] {
-    bool is_behind = pass();
-    if (!is_behind)
+  queue_->run_after(delay, [this, is_resting = delay > milliseconds{0}] {
+    bool defers = is_resting && should_defer(std::chrono::steady_clock::now());
+    bool is_behind = !defers && pass();
+    if (!is_behind) {
+      is_deferred_ = defers;
       caught_up_at_ = std::chrono::steady_clock::now();
+    }
     schedule_pass(is_behind ? milliseconds{0} : pass_interval);
   });
+}
+
+bool follower::should_defer(std::chrono::steady_clock::time_point now) {
+  if (!parts_.is_cpu_short()) {
+    short_since_.reset();
+    return false;
+  }
+  short_since_ = short_since_.value_or(now);
+  return now - *short_since_ < deferral_max && now - wanted_at_.load() >= deferral_max && is_current() && !has_backlog_;
 }
 
 bool follower::is_current() const {
@@ -94,7 +107,8 @@ std::unique_lock<std::mutex> follower::take_turn() {
 }
 
 bool follower::catch_up(partition_id partition, milliseconds budget) {
-  auto until = std::chrono::steady_clock::now() + budget;
+  wanted_at_ = std::chrono::steady_clock::now();
+  auto until = wanted_at_.load() + budget;
   parts_.drain();
   do {
     auto turn = take_turn();

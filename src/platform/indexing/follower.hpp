@@ -22,6 +22,8 @@ public:
     std::function<void()> drain = [] {};
     /// The last applied entry of each partition. A partition is read only when this changes.
     std::function<std::vector<log_index>()> applied = {};
+    /// Whether the sale has needed nearly all CPU time since the last call. Called before each pass.
+    std::function<bool()> is_cpu_short = [] { return false; };
   };
 
   using record_visitor = std::function<bool(log_index, std::string_view record)>;
@@ -42,8 +44,11 @@ public:
   /// Indexes what the partition's feed has, for about `budget` at most. False: there is more, as during a rebuild.
   bool catch_up(partition_id partition, milliseconds budget = milliseconds{100});
 
-  /// Whether the projections have reached the end of all feeds within the last seconds. Never blocks.
+  /// Whether the projections have reached the end of all feeds within the last seconds, or are only deferred. Never blocks.
   bool is_current() const;
+
+  /// Whether indexing has been put off for the sale, so that a reader must call `catch_up`. That ends the deferral.
+  bool is_deferred() const { return is_deferred_; }
 
   /// For reading.
   section section_of(const projection& p, partition_id partition) const;
@@ -68,6 +73,7 @@ private:
   };
 
   void schedule_pass(milliseconds delay);
+  bool should_defer(std::chrono::steady_clock::time_point now);
   /// Indexes one batch of each partition that has changed. True: a partition has more.
   bool pass();
   std::unique_lock<std::mutex> take_turn();
@@ -89,8 +95,11 @@ private:
   std::atomic<bool> stopping_{false};
   std::atomic<bool> has_backlog_{false}; // of a partition whose last applied entry may not change
   std::atomic<std::chrono::steady_clock::time_point> caught_up_at_{};
+  std::atomic<std::chrono::steady_clock::time_point> wanted_at_{}; // the last `catch_up`
+  std::atomic<bool> is_deferred_{false};                           // until a pass has reached the end again
   // On `queue_` only: `applied` when each partition's feed was last read to its end.
   std::vector<std::optional<log_index>> indexed_;
+  std::optional<std::chrono::steady_clock::time_point> short_since_; // likewise: since when the CPU is short
   std::optional<actors::task_queue> queue_;
 };
 

@@ -2,6 +2,8 @@
 
 #include "platform/rpc/awaited.hpp"
 
+#include <boost/asio/executor_work_guard.hpp>
+
 #include <pthread.h>
 
 namespace sluice::rpc {
@@ -10,7 +12,7 @@ command_port::command_port(actors::cluster_router& routes)
     : requester_{context_, routes, {}, in_flight_}, barriers_{routes} {
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "commands");
-    tick();
+    auto work = boost::asio::make_work_guard(context_);
     context_.run();
   }};
 }
@@ -26,13 +28,15 @@ void command_port::stop() {
     thread_.join();
 }
 
-void command_port::tick() {
+void command_port::confirm_leadership(event_number event, on_reply done) {
+  barriers_.confirm(event, std::move(done));
+  boost::asio::post(context_, [this] { ticker_.start(); });
+}
+
+bool command_port::tick() {
   auto now = std::chrono::steady_clock::now();
-  if (in_flight_ > 0)
-    requester_.tick(now);
-  barriers_.tick(now);
-  timer_.expires_after(milliseconds{100});
-  timer_.async_wait([this](const auto&) { tick(); });
+  requester_.tick(now);
+  return barriers_.tick(now) || requester_.is_busy();
 }
 
 domain::reply command_port::wait_for(const std::function<void(on_reply)>& begin) {

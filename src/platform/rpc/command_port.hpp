@@ -1,11 +1,11 @@
 // Sends commands and queries of this node's background work to any entity, with a bridge's retries.
 #pragma once
 
+#include "base/net/ticker.hpp"
 #include "platform/rpc/read_barriers.hpp"
 #include "platform/rpc/requester.hpp"
 
 #include <boost/asio/post.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <stop_token>
 #include <thread>
@@ -27,6 +27,7 @@ public:
   template <entity_kind Kind, class Body>
   void post(const entity_at<Kind>& to, const Body& body, on_reply done) {
     boost::asio::post(context_, [this, to, body, done = std::move(done)] {
+      ticker_.start();
       auto pass_on = [done](const domain::reply& reply, log_index) { done(reply); };
       if constexpr (domain::is_for<Body, Kind>)
         requester_.propose(to, body, std::move(pass_on));
@@ -42,14 +43,14 @@ public:
   }
 
   /// A read barrier; see read_barriers::confirm.
-  void confirm_leadership(event_number event, on_reply done) { barriers_.confirm(event, std::move(done)); }
+  void confirm_leadership(event_number event, on_reply done);
 
 private:
   domain::reply wait_for(const std::function<void(on_reply)>& begin);
-  void tick();
+  bool tick();
 
   boost::asio::io_context context_{1};
-  boost::asio::steady_timer timer_{context_};
+  net::ticker ticker_{context_, milliseconds{100}, [this] { return tick(); }};
   std::atomic<std::uint64_t> in_flight_{0};
   requester requester_;
   read_barriers barriers_;

@@ -14,14 +14,16 @@ void read_barriers::confirm(event_number event, on_reply done) {
   routes_.local().ask(partition, {{entity_ref::of_event(event), routes_.origin_of(port_, number), {}, true}});
 }
 
-void read_barriers::tick(std::chrono::steady_clock::time_point now) {
+bool read_barriers::tick(std::chrono::steady_clock::time_point now) {
   std::vector<std::uint64_t> late;
   std::unique_lock lock{lock_};
   for (auto next = waiting_.begin(); next != waiting_.end() && next->second.deadline <= now; ++next)
     late.push_back(next->first);
+  bool has_more = waiting_.size() > late.size();
   lock.unlock();
   for (auto number : late)
     finish(number, false);
+  return has_more;
 }
 
 void read_barriers::take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) {

@@ -24,7 +24,8 @@ public:
   void confirm(event_number event, on_reply done);
 
   /// Fails those that wait for too long. To be called several times a second.
-  void tick(std::chrono::steady_clock::time_point now);
+  /// Returns whether any barrier is still open.
+  bool tick(std::chrono::steady_clock::time_point now);
 
   void take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) override;
 

@@ -97,7 +97,10 @@ void requester::send(waiting& w) {
     p.to = w.to;
     p.from = origin;
     p.body = w.body;
-    proposals_[partition].push_back(std::move(p));
+    auto& batch = proposals_[partition];
+    if (batch.size() == 1)
+      batch.reserve(32);
+    batch.push_back(std::move(p));
   }
   if (!w.request_id.empty())
     (w.is_query ? query_ids_ : proposal_ids_)[partition].push_back(w.request_id);

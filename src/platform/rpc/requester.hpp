@@ -51,6 +51,9 @@ public:
   /// Fails requests that are past their deadline, and sends retries. To be called several times a second.
   void tick(std::chrono::steady_clock::time_point now);
 
+  /// Whether any request is open, and so needs `tick`.
+  bool is_busy() const { return free_.size() < requests_.size(); }
+
   void take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) override;
 
   std::uint8_t port() const { return port_; }

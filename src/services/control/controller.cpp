@@ -1,5 +1,6 @@
 #include "services/control/controller.hpp"
 
+#include "actors/aligned_timer.hpp"
 #include "actors/exceptions.hpp"
 
 #include <chrono>
@@ -61,7 +62,7 @@ void on_time_to_observe(controller_pointer self) {
   auto interval = !state.is_deciding ? controller_state::stopping_interval
                   : is_starting      ? controller_state::starting_interval
                                      : controller_state::observe_interval;
-  self->delayed_send(self, interval, time_to_observe{});
+  self->scheduled_send(self, actors::aligned_due(self->clock().now(), interval), time_to_observe{});
 }
 
 /// Runs one round of a periodic policy on a new observation.
@@ -79,7 +80,7 @@ void run_round(controller_pointer self, const Policy& decide) {
 
 void place_replicas(controller_pointer self) {
   run_round(self, replica_placer::place);
-  self->delayed_send(self, replica_placer::interval, time_to_place{});
+  self->scheduled_send(self, actors::aligned_due(self->clock().now(), replica_placer::interval), time_to_place{});
 }
 
 void balance_leaders(controller_pointer self, leader_balancer::round kind) {

@@ -106,6 +106,7 @@ private:
       boost::system::error_code ignored;
       self->socket_.non_blocking(true, ignored);
       self->socket_.set_option(asio::ip::tcp::no_delay{true}, ignored);
+      net::report_unread_bytes(self->socket_.native_handle());
       self->write();
     });
   }
@@ -141,15 +142,15 @@ private:
   }
 
   void read() {
-    socket_.async_read_some(asio::buffer(in_.data() + in_size_, in_.size() - in_size_),
-                            [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
-                              if (ec == asio::error::eof)
-                                return self->end();
-                              if (ec)
-                                return self->fail();
-                              self->in_size_ += size;
-                              self->parse();
-                            });
+    net::async_read_available(socket_, asio::buffer(in_.data() + in_size_, in_.size() - in_size_),
+                              [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
+                                if (ec == asio::error::eof)
+                                  return self->end();
+                                if (ec)
+                                  return self->fail();
+                                self->in_size_ += size;
+                                self->parse();
+                              });
   }
 
   /// The provider closed the connection, which completes an answer without a length.
@@ -236,11 +237,10 @@ private:
 };
 
 provider_client::provider_client(const settings& s)
-    : settings_{s}, host_{s.at.text()}, tick_{context_}, resolver_{context_} {
+    : settings_{s}, host_{s.at.text()}, tick_{context_, tick_every, [this] { return tick(); }}, resolver_{context_} {
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "payments");
     auto stay = asio::make_work_guard(context_);
-    on_tick();
     context_.run();
   }};
 }
@@ -252,10 +252,7 @@ provider_client::~provider_client() {
 void provider_client::join() {
   if (!thread_.joinable())
     return;
-  asio::post(context_, [this] {
-    stopping_ = true;
-    context_.stop();
-  });
+  asio::post(context_, [this] { context_.stop(); });
   thread_.join();
 }
 
@@ -272,6 +269,7 @@ void provider_client::submit(wanted w) {
   if (queue.size() >= settings_.waiting_max)
     return w.done({{}, call_failure::busy, "too many calls wait for a connection"});
   queue.push_back(std::move(w));
+  tick_.start();
   pump();
 }
 
@@ -286,10 +284,10 @@ void provider_client::pump() {
 bool provider_client::begin_first(std::deque<wanted>& queue, std::size_t lines_max) {
   if (queue.empty())
     return false;
-  auto busy = std::count_if(lines_.begin(), lines_.end(), [](const auto& l) { return l->busy(); });
-  if (static_cast<std::size_t>(busy) >= lines_max)
+  auto is_busy = [](const auto& l) { return l->busy(); };
+  if (lines_.size() >= lines_max && static_cast<std::size_t>(std::ranges::count_if(lines_, is_busy)) >= lines_max)
     return false;
-  auto free = std::find_if(lines_.begin(), lines_.end(), [](const auto& l) { return !l->busy(); });
+  auto free = std::ranges::find_if_not(lines_, is_busy);
   if (free == lines_.end()) {
     lines_.push_back(std::make_shared<line>(*this));
     free = std::prev(lines_.end());
@@ -303,7 +301,8 @@ bool provider_client::begin_first(std::deque<wanted>& queue, std::size_t lines_m
 void provider_client::released(line& l, bool usable) {
   if (!usable)
     std::erase_if(lines_, [&](const auto& known) { return known.get() == &l; });
-  asio::post(context_, [this] { pump(); });
+  if (!waiting_.empty() || !banks_.empty())
+    asio::post(context_, [this] { pump(); });
 }
 
 /// Fails calls past their deadline. Checks the whole queue, since calls have different timeouts.
@@ -319,18 +318,14 @@ void provider_client::drop_late(std::deque<wanted>& queue, clock::time_point now
     w.done({{}, call_failure::expired, "no connection became free in time"});
 }
 
-void provider_client::on_tick() {
+bool provider_client::tick() {
   auto now = clock::now();
   auto all = lines_;
   for (auto& l : all)
     l->tick(now);
   drop_late(banks_, now);
   drop_late(waiting_, now);
-  tick_.expires_after(tick_every);
-  tick_.async_wait([this](const boost::system::error_code& cancelled) {
-    if (!cancelled && !stopping_)
-      on_tick();
-  });
+  return !banks_.empty() || !waiting_.empty() || std::ranges::any_of(lines_, [](const auto& l) { return l->busy(); });
 }
 
 // ---- addresses ------------------------------------------------------------------------------------------------------

@@ -4,6 +4,7 @@
 
 #include "base/core/text/host_port.hpp"
 #include "base/net/client_socket.hpp"
+#include "base/net/ticker.hpp"
 #include "services/payments/transport.hpp"
 
 #include <boost/asio/io_context.hpp>
@@ -61,7 +62,7 @@ private:
   void pump();
   bool begin_first(std::deque<wanted>& queue, std::size_t lines_max);
   static void drop_late(std::deque<wanted>& queue, clock::time_point now);
-  void on_tick();
+  bool tick();
   void released(line& l, bool usable);
 
   // the provider's addresses
@@ -72,7 +73,7 @@ private:
   settings settings_;
   std::string host_;
   asio::io_context context_{1};
-  asio::steady_timer tick_;
+  net::ticker tick_;
   asio::ip::tcp::resolver resolver_;
   std::deque<wanted> banks_;   // authorisations: up to a minute each, so limited to 3/4 of the connections
   std::deque<wanted> waiting_; // all other calls
@@ -81,7 +82,6 @@ private:
   bool look_up_ = true;
   bool looking_up_ = false;
   std::vector<std::function<void()>> finding_;
-  bool stopping_ = false;
   std::thread thread_;
 };
 

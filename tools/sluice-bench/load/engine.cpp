@@ -73,7 +73,8 @@ public:
       resume_waiting(now);
       if (now >= next_sweep_)
         sweep(now);
-      wait_and_serve(now);
+      if (retired_ < lanes_.size())
+        wait_and_serve(now);
     }
     figures_.cpu_seconds = thread_cpu_seconds() - cpu_before;
     conclude(now);

@@ -4,6 +4,7 @@
 #include "api/http/push/push_stream.hpp"
 #include "api/http/push/seats_stream.hpp"
 
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
@@ -37,7 +38,12 @@ std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<views::event_view
 } // namespace
 
 push_hub::push_hub(net::edge& shared, views::read_models& models, const clock_source& clock)
-    : shared_{shared}, models_{models}, clock_{clock}, tick_{context_} {
+    : shared_{shared}, models_{models}, clock_{clock}, tick_{context_, tick_every, [this] {
+                                                               tick();
+                                                               return !streams_.empty() || requester_->is_busy() ||
+                                                                      pace_.back_interval() >
+                                                                          position_pace::interval_min;
+                                                             }} {
   models_.add_listener(*this);
 }
 
@@ -52,9 +58,11 @@ void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_fl
 
 void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
   connect(routes, in_flight);
+  has_thread_ = true;
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "push");
-    on_tick();
+    tick();
+    auto work = asio::make_work_guard(context_);
     context_.run();
     streams_.clear();
   }};
@@ -64,7 +72,6 @@ void push_hub::stop() {
   if (!thread_.joinable())
     return;
   asio::post(context_, [this] {
-    stopping_ = true;
     for (auto& s : streams_)
       s.stream->close();
     context_.stop();
@@ -116,6 +123,8 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
                stream->address = address;
                stream->sends_pings = pings;
                streams_.push_back({stream, {}});
+               if (has_thread_) // else the caller drives the ticks
+                 tick_.start();
                if (const auto* who = stream->listener()) {
                  by_user_.emplace(key_of(who->event, who->user), stream.get());
                  reservation_streams_ = by_user_.size();
@@ -193,15 +202,6 @@ void push_hub::tick() {
   });
   if (!looking_)
     look_at(0);
-}
-
-void push_hub::on_tick() {
-  tick();
-  tick_.expires_after(tick_every);
-  tick_.async_wait([this](const boost::system::error_code& cancelled) {
-    if (!cancelled && !stopping_)
-      on_tick();
-  });
 }
 
 void push_hub::look_at(std::size_t from) {

@@ -4,6 +4,7 @@
 
 #include "api/http/bridge.hpp"
 #include "api/http/push/position_pace.hpp"
+#include "base/net/ticker.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -75,14 +76,14 @@ private:
   using broadcasts = std::unordered_map<const views::event_view*, std::weak_ptr<Broadcast>>;
 
   void forget(const push_stream& s);
-  void on_tick();
   void look_at(std::size_t from);
 
   net::edge& shared_;
   views::read_models& models_;
   const clock_source& clock_;
   asio::io_context context_{1};
-  asio::steady_timer tick_;
+  net::ticker tick_;
+  bool has_thread_ = false;
   std::unique_ptr<rpc::requester> requester_;
   std::vector<open_stream> streams_;
   std::unordered_multimap<std::string, push_stream*> by_user_; // streams that receive reservation changes
@@ -91,7 +92,6 @@ private:
   broadcasts<seats_broadcast> seats_broadcasts_;
   position_pace pace_;
   bool looking_ = false;
-  bool stopping_ = false;
   std::thread thread_;
 };
 
