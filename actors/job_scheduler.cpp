@@ -12,7 +12,9 @@
 
 namespace sluice::actors {
 
-struct job_due {};
+struct job_due {
+  job_scheduler::time_point at;
+};
 
 /// A step has ended, or the job starts.
 struct job_rescheduled {
@@ -41,7 +43,9 @@ using job_actor = caf::typed_actor<caf::reacts_to<job_due>, caf::reacts_to<job_r
 
 constexpr std::chrono::milliseconds full_queue_retry_delay{100};
 
-job_rescheduled run_step(const job_scheduler::job& job, job_scheduler::time_point now) {
+job_rescheduled run_step(const job_scheduler::job& job, const job_due& due, job_scheduler::time_point actual) {
+  constexpr std::chrono::milliseconds jitter_max{20};
+  auto now = actual - due.at < jitter_max ? due.at : actual;
   if (job.is_stopped)
     return {};
   return {must_do([&] { return "the job '" + job.name + "'"; }, [&] { return job.run(now); })};
@@ -50,23 +54,24 @@ job_rescheduled run_step(const job_scheduler::job& job, job_scheduler::time_poin
 job_actor::behavior_type host_job(job_actor::pointer self, std::shared_ptr<job_scheduler::job> job) {
   stop_on_exceptions(*self);
   auto reschedule = [self](const job_rescheduled& next) {
-    if (next.delay)
-      self->scheduled_send(self, aligned_due(self->clock().now(), *next.delay), job_due{});
-    else
-      self->quit();
+    if (!next.delay)
+      return self->quit();
+    auto at = aligned_due(self->clock().now(), *next.delay);
+    self->scheduled_send(self, at, job_due{at});
   };
   return {
-      [self, job, reschedule](const job_due&) {
+      [self, job, reschedule](const job_due& due) {
         std::lock_guard lock{job->in_actor};
         if (job->is_stopped || job->queue == nullptr)
-          return reschedule(run_step(*job, self->clock().now()));
-        auto in_queue = [job, host = job_actor{self}, &clock = self->clock()] {
-          auto next = run_step(*job, clock.now());
+          return reschedule(run_step(*job, due, self->clock().now()));
+        auto in_queue = [job, due, host = job_actor{self}, &clock = self->clock()] {
+          auto next = run_step(*job, due, clock.now());
+          if (!next.delay)
+            return caf::anon_send(host, next);
+          // Directly, since a message would wake the actor only to set the timer.
           auto now = clock.now();
-          if (next.delay) // directly, since a message would wake the actor only to set the timer
-            caf::delayed_anon_send(host, aligned_due(now, *next.delay) - now, job_due{});
-          else
-            caf::anon_send(host, next);
+          auto at = aligned_due(now, *next.delay);
+          caf::delayed_anon_send(host, at - now, job_due{at});
         };
         if (!job->queue->run(std::move(in_queue)))
           reschedule({full_queue_retry_delay});

@@ -19,7 +19,8 @@ namespace sluice::actors {
 class job_scheduler {
 public:
   using time_point = std::chrono::steady_clock::time_point;
-  /// Returns the delay before the next step; nothing ends the job.
+  /// Returns the delay before the next step; nothing ends the job. Unless the step is late, `now` is when it was due, so that the
+  /// times of steps differ by whole periods.
   using step = std::function<std::optional<std::chrono::milliseconds>(time_point now)>;
 
   /// `system` must outlive the scheduler and every queue given to it.

@@ -51,11 +51,14 @@ TEST_CASE_METHOD(scheduled_jobs, "jobs: each runs on its own timer, until the sc
     pass(100ms);
   CHECK(fast == 11);
   REQUIRE(slow.size() == 2);
-  CHECK(slow[1] - slow[0] == 1s);
+  pass(1s + 7ms);
+  CHECK(slow.at(2) - slow[1] == 1s); // without the timer's jitter
+  pass(1s + 500ms);
+  CHECK(slow.at(3) - slow[2] > 1s + 500ms);
 
   jobs.stop();
   pass(1s);
-  CHECK(fast == 11);
+  CHECK(fast == 13);
   CHECK(system.registry().running() == 0);
 }
 

@@ -29,6 +29,7 @@ bridge::~bridge() = default;
 
 /// Refuses unauthorised event files before any memory is allocated for them.
 net::body_terms bridge::terms_for(const net::request& r) {
+  refresh_secrets();
   auto usual = [this](errc beyond) { return net::body_terms{limits().body_bytes_max, beyond, nullptr}; };
   const auto* found = router_.find(r.method, r.path).found;
   if (found != nullptr && found->body == body_kind::webhook) {

@@ -40,7 +40,8 @@ private:
   asio::mutable_buffer into_;
 };
 
-/// Like `socket.async_read_some`, for a non-blocking socket. Do not mix it with other reads that take bytes.
+/// Like `socket.async_read_some`. Do not mix it with other reads. A reset that arrives together with the last bytes does not end the
+/// next read, so the caller needs a short timeout or must write next.
 template <class Handler>
 void async_read_available(tcp_socket& socket, asio::mutable_buffer into, Handler handler) {
   struct with_handler final : socket_read {

@@ -44,12 +44,10 @@ edge_watch::edge_watch(parts p) : parts_{std::move(p)} {
 }
 
 void edge_watch::tick() {
-  constexpr std::chrono::milliseconds every{250};
   constexpr std::size_t clients_max = 5'000;
   auto* state = parts_.edge();
-  if (state == nullptr || clock::now() - told_ < every)
+  if (state == nullptr)
     return;
-  told_ = clock::now();
   audit(*state);
   auto others = parts_.reachable_others();
   auto news = state->spent.news(clients_max, now());

@@ -39,7 +39,6 @@ private:
   void audit(const abuse::state& state);
 
   parts parts_;
-  clock::time_point told_{};
   clock::time_point audited_{};
   edge_audit audit_;
 };

@@ -106,7 +106,6 @@ private:
       boost::system::error_code ignored;
       self->socket_.non_blocking(true, ignored);
       self->socket_.set_option(asio::ip::tcp::no_delay{true}, ignored);
-      net::report_unread_bytes(self->socket_.native_handle());
       self->write();
     });
   }
@@ -142,15 +141,15 @@ private:
   }
 
   void read() {
-    net::async_read_available(socket_, asio::buffer(in_.data() + in_size_, in_.size() - in_size_),
-                              [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
-                                if (ec == asio::error::eof)
-                                  return self->end();
-                                if (ec)
-                                  return self->fail();
-                                self->in_size_ += size;
-                                self->parse();
-                              });
+    socket_.async_read_some(asio::buffer(in_.data() + in_size_, in_.size() - in_size_),
+                            [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
+                              if (ec == asio::error::eof)
+                                return self->end();
+                              if (ec)
+                                return self->fail();
+                              self->in_size_ += size;
+                              self->parse();
+                            });
   }
 
   /// The provider closed the connection, which completes an answer without a length.

@@ -11,6 +11,7 @@
 #include "services/login/link_mail.hpp"
 
 #include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
 
@@ -62,7 +63,8 @@ void sign_out_buyer(bridge& b, const call_ptr& c) {
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
-void mail_link(bridge& b, const std::string& email, bool is_korean, const rpc::found_holdings& found) {
+/// False: nothing that was found has this address.
+bool mail_link(bridge& b, const std::string& email, bool is_korean, const rpc::found_holdings& found) {
   for (auto own = found.all.rbegin(); own != found.all.rend(); ++own) { // the latest event first
     auto view = b.services().models.find(own->event);
     auto plan = view ? view->summary() : nullptr;
@@ -74,11 +76,27 @@ void mail_link(bridge& b, const std::string& email, bool is_korean, const rpc::f
       continue;
     auth::login who{.ref = auth::new_login_ref(b.clock().wall() + login::link_lifetime), .name = lower, .email = lower};
     auto link = public_url_of(b) + "/#/link/" + b.auth().logins().seal(auth::login_use::mail_link, who);
-    return b.services().node.mail->send(plan->definition().id,
-                                        login::link_mail(plan->definition(), email, link, is_korean));
+    b.services().node.mail->send(plan->definition().id, login::link_mail(plan->definition(), email, link, is_korean));
+    return true;
   }
-  if (found.is_incomplete)
-    logging::warn("login.mail-failed: a node did not answer or is still indexing, so the address was not found");
+  return false;
+}
+
+/// Nobody waits for the result, so an incomplete lookup is repeated here. After a busy sale the index needs a few seconds.
+void look_up_and_mail(bridge& b, const std::string& email, bool is_korean, unsigned tries) {
+  auto use = [&b, email, is_korean, tries](const rpc::found_holdings& found) {
+    if (mail_link(b, email, is_korean, found) || !found.is_incomplete)
+      return;
+    if (tries == 1)
+      return logging::warn(
+          "login.mail-failed: a node did not answer or is still indexing, so the address was not found");
+    auto pause = std::make_shared<asio::steady_timer>(b.context(), std::chrono::seconds{3});
+    pause->async_wait(
+        [&b, email, is_korean, tries, pause](const auto&) { look_up_and_mail(b, email, is_korean, tries - 1); });
+  };
+  b.services().node.buyers->find_latest(email, [&b, use](rpc::found_holdings found) {
+    asio::post(b.context(), [use, found = std::move(found)] { use(found); });
+  });
 }
 
 /// It answers before it looks the address up, so that neither the response nor its time tells who has booked.
@@ -102,10 +120,7 @@ void ask_for_link(bridge& b, const call_ptr& c) {
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
   answer_done(b, c, domain::done{});
-  b.services().node.buyers->find_latest(email, [&b, email, is_korean = language == "ko"](rpc::found_holdings found) {
-    asio::post(b.context(),
-               [&b, email, is_korean, found = std::move(found)] { mail_link(b, email, is_korean, found); });
-  });
+  look_up_and_mail(b, email, language == "ko", 10);
 }
 
 /// The login has the link's id, so signing out also ends the link.
