@@ -1,4 +1,5 @@
 // Signing in to the console, and what its cookie can and cannot do.
+#include "api/http/bridge_services.hpp"
 #include "platform/auth/admin_session.hpp"
 #include "support/test_node.hpp"
 
@@ -65,6 +66,18 @@ TEST_CASE_METHOD(signed_in, "session: it has its key's role", "[console]") {
   auto unknown = node.post("/admin/v1/session", {}, "slk_wrong", {cookie, token});
   CHECK(unknown.problem() == "401 UNAUTHENTICATED");
   CHECK(unknown.field("Set-Cookie").empty());
+}
+
+TEST_CASE_METHOD(signed_in, "session: a large upload is checked with the current secrets, also on an idle thread",
+                 "[console]") {
+  auto own = *node.services().secrets();
+  auto other = own;
+  ++other.epoch;
+  node.services().set_secrets(other);
+  REQUIRE(send("GET", "/admin/v1/session").status == 401);
+  node.services().set_secrets(own);
+  auto file = node.admin("GET", "/events/show").body + std::string(70'000, ' ');
+  CHECK(send("POST", "/admin/v1/events/show/plan", file).status == 200);
 }
 
 TEST_CASE_METHOD(signed_in, "session: it needs both cookie and token, its own origin and the admin API", "[console]") {
