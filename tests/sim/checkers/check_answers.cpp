@@ -103,7 +103,8 @@ void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& 
   auto is_ended_payment = [&](const auto& b) { return b.second.hold == m.hold && b.second.changed_at == at_.index; };
   bool may_be_gone = asked_.released(m.hold, to_->user) || lines_.visit_changed(to_->event, to_->user, at_.index) ||
                      lines_.cancelled_at(to_->event) || stock_.has_reason_to_end(m.hold) ||
-                     stock_.has_stopped_blocks(to_->event) || std::ranges::any_of(money_.bookings(), is_ended_payment);
+                     stock_.had_stopped_blocks(to_->event, at_.index) ||
+                     std::ranges::any_of(money_.bookings(), is_ended_payment);
   if (is_current_ && !may_be_gone && !stock_.stage_of(m.hold))
     return fail("hold " + to_text(m.hold) + " was extended, but is gone");
   auto& ends = extended_to_[m.hold];

@@ -33,6 +33,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
     return fail(at, event, "a lost sale was booked twice");
   if (f.what != "mismatch" && f.what != "agreed")
     return;
+  if (!events_[event].stopped.empty())
+    events_[event].was_stopped_at = at.index;
   events_[event].stopped = {f.stopped.begin(), f.stopped.end()};
   events_[event].stopped_at = at.index;
 }
@@ -545,6 +547,10 @@ bool stock_checker::is_stopped(event_number event, block_number number) const {
 
 bool stock_checker::has_stopped_blocks(event_number event) const {
   return events_.contains(event) && !events_.at(event).stopped.empty();
+}
+
+bool stock_checker::had_stopped_blocks(event_number event, log_index in_entry) const {
+  return has_stopped_blocks(event) || (events_.contains(event) && events_.at(event).was_stopped_at == in_entry);
 }
 
 bool stock_checker::was_cancelled(event_number event, block_number number) const {

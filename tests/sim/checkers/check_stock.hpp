@@ -100,6 +100,8 @@ public:
   bool is_taken(event_number event, block_number number, seat_index seat) const;
   bool is_stopped(event_number event, block_number number) const;
   bool has_stopped_blocks(event_number event) const;
+  /// The same, or they were stopped when the current entry began.
+  bool had_stopped_blocks(event_number event, log_index in_entry) const;
   bool has_holds_in(event_number event, block_number number) const;
   /// The user has seats there, in whatever stage.
   bool has_any(event_number event, const std::string& user) const;
@@ -134,7 +136,8 @@ private:
     std::uint64_t overbooked = 0; // places that were ever taken with the override `capacity`
     std::set<block_number> cancelled;
     std::set<block_number> stopped;
-    log_index stopped_at = 0; // the entry that changed them last
+    log_index stopped_at = 0;     // the entry that changed them last
+    log_index was_stopped_at = 0; // the last one that changed them while some were stopped
   };
 
   /// What the entry being retold did to one event.

@@ -39,11 +39,9 @@ double thread_cpu_seconds() {
 
 class engine final : public socket_listener {
 public:
-  engine(const stage_settings& settings, std::optional<schedule> plan, std::uint32_t lanes, workload& work)
-      : settings_{settings}, work_{work}, plan_{std::move(plan)},
-        nodes_{static_cast<lane_number>(settings.to.others.size() + 1)}, sockets_{settings.to.all_nodes(),
-                                                                                  std::size_t{lanes} * nodes_},
-        lanes_(lanes) {
+  engine(const stage_settings& settings, const std::optional<schedule>& plan, std::uint32_t lanes, workload& work)
+      : settings_{settings}, work_{work}, plan_{plan}, nodes_{static_cast<lane_number>(settings.to.others.size() + 1)},
+        sockets_{settings.to.all_nodes(), std::size_t{lanes} * nodes_}, lanes_(lanes) {
     for (auto name : work_.kinds())
       figures_.kinds.push_back({std::string{name}, {}});
     prctl(PR_SET_TIMERSLACK, 1000); // open loop: wake when the next arrival is due, not 50 µs later
