@@ -3,6 +3,7 @@
 #include "actors/entity_shell.hpp"
 #include "actors/log_guard.hpp"
 #include "actors/request_scope.hpp"
+#include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/reply.hpp"
@@ -99,19 +100,7 @@ void cluster_router::propose(partition_id to, std::vector<partition::proposal> b
   auto leader = leader_of(to);
   if (leader == local_.node() && local_.handle_of(to))
     return local_.propose(to, std::move(batch));
-  bool sent = false;
-  if (leader && leader != local_.node()) {
-    google::protobuf::Arena arena;
-    auto& item = *google::protobuf::Arena::CreateMessage<proto::PeerItem>(&arena);
-    auto& out = *item.mutable_commands();
-    out.set_partition(to.value);
-    for (const auto& p : batch)
-      partition::encode(p, *out.add_commands());
-    for (const auto& id : request_scope::ids())
-      out.add_request_ids(id);
-    sent = send(leader, item.SerializeAsString());
-  }
-  if (sent)
+  if (leader && leader != local_.node() && send(leader, partition::encode_forwarded(to, batch, request_scope::ids())))
     return;
   refuse(batch);
 }

@@ -66,11 +66,14 @@ void local_router::give_back(std::vector<partition::answer_out> answers, std::ve
   auto is_ours = [&](const partition::origin& o) {
     return o.node == node_ && o.incarnation == incarnation_ && port_of(o) < port_count_;
   };
+  std::erase_if(answers, [&](const auto& a) { return !is_ours(a.to); });
+  std::array<std::size_t, 64> counts{};
+  for (const auto& a : answers)
+    ++counts[port_of(a.to)];
+  for (std::uint8_t port = 0; port < port_count_; ++port)
+    answers_of[port].reserve(counts[port]);
   for (auto& a : answers)
-    if (is_ours(a.to)) {
-      answers_of[port_of(a.to)].reserve(answers.size());
-      answers_of[port_of(a.to)].push_back(std::move(a));
-    }
+    answers_of[port_of(a.to)].push_back(std::move(a));
   for (auto& r : refusals) {
     if (r.moved)
       learn(*r.moved);

@@ -19,7 +19,7 @@ void core::accept_committed(std::vector<raft::entry>& entries) {
   for (auto& e : entries) {
     last_committed_ = {e.index, e.term};
     if (e.payload && is_decision(*e.payload))
-      if (auto entry = decode_entry(*e.payload))
+      if (auto entry = decode_entry(e.payload))
         decisions_.insert(decisions_.end(), entry->suspends.begin(), entry->suspends.end());
     if (!stall_ || !stall_->has_given_up())
       committed_.push_back(std::move(e));
@@ -31,7 +31,7 @@ std::optional<fault_report> core::obstacle_at(const raft::entry& e) const {
   for (const auto& r : faults_) {
     if (r.fault.index != e.index || r.attempts < fault_record::attempts_max || !e.payload || is_decided(r.fault))
       continue;
-    auto entry = decode_entry(*e.payload);
+    auto entry = decode_entry(e.payload);
     if (r.is_promised && entry && std::max(entry->now.level, state_.last.level) >= suspension_level)
       return fault_report{r.fault, config_.forced_suspension == e.index ? fault_stage::forced : fault_stage::promised};
     if (r.build == config_.build)

@@ -59,6 +59,22 @@ struct entry_record {
   static void fields(auto& m, auto& f) { f(1, m.now.log)(2, m.now.wall)(3, m.now.level)(4, m.commands)(5, m.suspends); }
 };
 
+// Of peer.proto.
+
+struct forwarded_commands {
+  partition_id partition;
+  std::vector<command_record> commands;
+  std::vector<std::string> request_ids;
+
+  static void fields(auto& m, auto& f) { f(1, m.partition)(2, m.commands)(180, m.request_ids); }
+};
+
+struct peer_item {
+  std::optional<forwarded_commands> commands;
+
+  static void fields(auto& m, auto& f) { f(2, m.commands); }
+};
+
 entity_ref entity_from(const entity_record& r) {
   return {r.event, static_cast<entity_kind>(r.kind), r.block, std::string{r.user}};
 }
@@ -100,29 +116,13 @@ logged_command command_from(const command_record& c) {
 
 } // namespace
 
-void encode(const proposal& p, proto::Command& c) {
-  if (p.ack) {
-    c.set_note_ack_from(p.ack->partition.value);
-    c.set_note_ack(p.ack->sequence);
-    return;
-  }
-  if (p.is_step)
-    c.set_is_step(true);
-  else
-    encode(p.to, *c.mutable_to());
-  if (!p.request_id.empty())
-    c.set_request_id(p.request_id);
-  if (p.from.node) {
-    auto& o = *c.mutable_origin();
-    o.set_node(p.from.node.value);
-    o.set_incarnation(p.from.incarnation);
-    o.set_request(p.from.request);
-  }
-  c.set_body(p.body);
-  if (p.note) {
-    c.mutable_note()->set_partition(p.note->partition.value);
-    c.mutable_note()->set_sequence(p.note->sequence);
-  }
+std::string encode_forwarded(partition_id to, const std::vector<proposal>& proposals,
+                             std::span<const std::string> request_ids) {
+  peer_item item{{{to, {}, {request_ids.begin(), request_ids.end()}}}};
+  item.commands->commands.reserve(proposals.size());
+  for (const auto& p : proposals)
+    item.commands->commands.push_back(record_of(p));
+  return sluice::wire::write(item);
 }
 
 std::string encode_entry(const entry_time& now, const std::vector<proposal>& proposals) {
@@ -162,12 +162,11 @@ proposal release_of(const entry_fault& suspended) {
   return p;
 }
 
-std::optional<log_entry> decode_entry(const std::string& bytes) {
-  auto owner = std::make_shared<const std::string>(bytes);
+std::optional<log_entry> decode_entry(std::shared_ptr<const std::string> bytes) {
   entry_record in;
-  if (!sluice::wire::read(*owner, in))
+  if (!sluice::wire::read(*bytes, in))
     return std::nullopt;
-  log_entry entry{in.now, {}, std::move(owner)};
+  log_entry entry{in.now, {}, std::move(bytes)};
   entry.now.level = std::max(entry.now.level, 1u);
   entry.commands.reserve(in.commands.size());
   for (const auto& c : in.commands)

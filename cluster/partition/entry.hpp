@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,10 @@ struct log_entry {
 
 std::string encode_entry(const entry_time& now, const std::vector<proposal>& proposals);
 
+/// The `PeerItem` that takes commands to their partition's leader.
+std::string encode_forwarded(partition_id to, const std::vector<proposal>& proposals,
+                             std::span<const std::string> request_ids);
+
 /// The decision to suspend events from an earlier entry on. Appended to the bytes of that entry, it becomes a part of it.
 std::string encode_decision(const std::vector<entry_fault>& suspends);
 bool is_decision(std::string_view bytes);
@@ -37,6 +42,10 @@ bool is_decision(std::string_view bytes);
 proposal release_of(const entry_fault& suspended);
 
 /// Empty if this version cannot read the bytes. That is fatal, since no entry may be skipped.
-std::optional<log_entry> decode_entry(const std::string& bytes);
+std::optional<log_entry> decode_entry(std::shared_ptr<const std::string> bytes);
+
+inline std::optional<log_entry> decode_entry(std::string bytes) {
+  return decode_entry(std::make_shared<const std::string>(std::move(bytes)));
+}
 
 } // namespace sluice::partition

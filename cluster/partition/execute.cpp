@@ -66,7 +66,7 @@ void core::begin_entry(const reading& now, outputs& out) {
   state_.applied_term = e.term;
   payload_ = e.payload;
   if (e.kind != raft::entry_kind::commands || is_decision(*e.payload)) {
-    if (auto decision = e.payload ? decode_entry(*e.payload) : std::nullopt)
+    if (auto decision = e.payload ? decode_entry(e.payload) : std::nullopt)
       confirm_decision(decision->suspends, out);
     state_.state_hash = mix(state_.state_hash ^ mix(e.index));
     mark_applied(e.index, out);
@@ -77,7 +77,7 @@ void core::begin_entry(const reading& now, outputs& out) {
       begin_leading(now, out);
     return;
   }
-  auto entry = decode_entry(*e.payload);
+  auto entry = decode_entry(e.payload);
   if (!entry)
     return fail("log entry " + std::to_string(e.index) +
                     " was written by another version and cannot be skipped: start the version that wrote it",

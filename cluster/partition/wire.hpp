@@ -25,10 +25,6 @@ inline entity_ref decode(const proto::EntityRef& from) {
   return {{from.event()}, static_cast<entity_kind>(from.kind()), {from.block()}, from.user()};
 }
 
-/// Encodes a command as part of a log entry. Defined in entry.cpp.
-struct proposal;
-void encode(const proposal& from, proto::Command& to);
-
 inline void encode(const entry_fault& from, proto::EntryFault& to) {
   to.set_index(from.index);
   encode(from.unit, *to.mutable_unit());

@@ -2,6 +2,7 @@
 #include "cluster/partition/entry.hpp"
 
 #include "cluster/partition/wire.hpp"
+#include "sluice/peer.pb.h"
 
 #include <catch2/catch.hpp>
 
@@ -9,6 +10,34 @@ namespace entry_test {
 
 using namespace sluice;
 using namespace sluice::partition;
+
+namespace {
+
+void generate(const proposal& p, proto::Command& c) {
+  if (p.ack) {
+    c.set_note_ack_from(p.ack->partition.value);
+    c.set_note_ack(p.ack->sequence);
+    return;
+  }
+  if (p.is_step)
+    c.set_is_step(true);
+  else
+    encode(p.to, *c.mutable_to());
+  c.set_request_id(p.request_id);
+  if (p.from.node) {
+    auto& o = *c.mutable_origin();
+    o.set_node(p.from.node.value);
+    o.set_incarnation(p.from.incarnation);
+    o.set_request(p.from.request);
+  }
+  c.set_body(p.body);
+  if (p.note) {
+    c.mutable_note()->set_partition(p.note->partition.value);
+    c.mutable_note()->set_sequence(p.note->sequence);
+  }
+}
+
+} // namespace
 
 TEST_CASE("entry: each kind of command has the bytes of the generated code, and is read back", "[cluster][partition]") {
   const entry_time now{log_time_from_ms(12'345), wall_time_from_ms(1'800'000'000'000), 6};
@@ -25,8 +54,14 @@ TEST_CASE("entry: each kind of command has the bytes of the generated code, and 
   expected.set_wall_time_ms(1'800'000'000'000);
   expected.set_feature_level(6);
   for (const auto& c : commands)
-    encode(c, *expected.add_commands());
+    generate(c, *expected.add_commands());
   REQUIRE(encode_entry(now, commands) == expected.SerializeAsString());
+
+  proto::PeerItem forwarded;
+  forwarded.mutable_commands()->set_partition(3);
+  *forwarded.mutable_commands()->mutable_commands() = expected.commands();
+  forwarded.mutable_commands()->add_request_ids("logged");
+  CHECK(encode_forwarded({3}, commands, std::vector<std::string>{"logged"}) == forwarded.SerializeAsString());
 
   auto read = decode_entry(expected.SerializeAsString() + encode_decision({fault})).value();
   CHECK((read.now.log == now.log && read.now.wall == now.wall && read.now.level == now.level));

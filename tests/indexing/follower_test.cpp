@@ -198,13 +198,12 @@ TEST_CASE("follower: it defers while the CPU is short, until a reader needs it",
   join("a");
   await_whole_turn();
   CHECK(users().empty());
-  CHECK((indexes.is_deferred() && indexes.is_current()));
-  REQUIRE(indexes.catch_up(partition, to_the_end));
+  CHECK(indexes.is_current());
+  REQUIRE(indexes.catch_up_if_deferred(partition));
   CHECK(users() == "a");
 
   join("b");
   await_whole_turn();
-  CHECK_FALSE(indexes.is_deferred());
   CHECK(users() == "ab");
 }
 

@@ -38,28 +38,25 @@ TEST_CASE("io_thread: a backlog of connections is accepted in few turns of a bus
   CHECK(turns <= waiting / 8);
 }
 
-TEST_CASE("io_thread: ticks end when nothing is open, and last for as long as a request is", "[net]") {
-  using clock = std::chrono::steady_clock;
-
-  // Responds from a tick, long after the request.
+TEST_CASE("io_thread: ticks end while the handler has no work, and begin again when it has", "[net]") {
+  // Responds on the third tick of its work, which begins long after the request.
   struct slow_handler final : request_handler {
     body_terms terms_for(const request&) override { return {}; }
 
     response refuse(sluice::errc, const request&) override { return {}; }
 
-    void handle(request&, exchange to) override {
-      open = {std::move(to), clock::now() + std::chrono::milliseconds{1'600}};
-    }
+    void handle(request&, exchange to) override { open = std::move(to); }
 
-    void tick(clock::time_point now) override {
+    void tick(std::chrono::steady_clock::time_point) override {
       ++ticks;
-      if (now >= open.second)
-        open.first.answer({});
+      if (work > 0 && --work == 0)
+        open.answer({});
     }
 
-    bool is_busy() const override { return false; }
+    bool is_busy() const override { return work > 0; }
 
-    std::pair<exchange, clock::time_point> open;
+    exchange open;
+    int work = 0;
     std::atomic<int> ticks{0};
   } handler;
 
@@ -68,13 +65,22 @@ TEST_CASE("io_thread: ticks end when nothing is open, and last for as long as a 
   io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
   server.set_handler(handler);
   server.start("test");
-  std::this_thread::sleep_for(std::chrono::milliseconds{200});
-  CHECK(handler.ticks <= 1);
+  while (handler.ticks == 0)
+    std::this_thread::yield();
 
   asio::io_context client_context;
   asio::ip::tcp::socket client{client_context};
   client.connect(server.endpoint());
   client.send(asio::buffer(std::string_view{"GET / HTTP/1.1\r\nHost: a\r\n\r\n"}));
+  while (handler.ticks == 1)
+    std::this_thread::yield();
+  std::this_thread::sleep_for(std::chrono::milliseconds{200});
+  CHECK(handler.ticks == 2);
+
+  asio::post(server.context(), [&] {
+    handler.work = 3;
+    server.start_ticks();
+  });
   std::string status(12, ' ');
   client.async_receive(asio::buffer(status), [](auto...) {});
   client_context.run_for(std::chrono::seconds{30});

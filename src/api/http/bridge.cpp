@@ -25,6 +25,11 @@ bridge::bridge(asio::io_context& context, bridge_services& services)
   services_.models.add_listener(polls_);
 }
 
+bridge::bridge(net::io_thread& thread, bridge_services& services) : bridge{thread.context(), services} {
+  requester_.on_work([&thread] { thread.start_ticks(); });
+  polls_.on_work([&thread] { thread.start_ticks(); });
+}
+
 bridge::~bridge() = default;
 
 /// Refuses unauthorised event files before any memory is allocated for them.

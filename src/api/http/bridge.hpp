@@ -26,8 +26,7 @@ public:
   /// All calls on the thread that runs `context`.
   bridge(asio::io_context& context, bridge_services& services);
 
-  bridge(net::io_thread& thread, bridge_services& services) : bridge{thread.context(), services} {}
-
+  bridge(net::io_thread& thread, bridge_services& services);
   ~bridge() override;
 
   // request_handler

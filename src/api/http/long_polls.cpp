@@ -10,6 +10,11 @@ bool has_arrived(awaited what, const domain::reservation_reply& r) {
   return r.state != domain::reservation_state::paying || (what == awaited::redirect && !r.redirect_url.empty());
 }
 
+void long_polls::add(poller p) {
+  pollers_.push_back(std::move(p));
+  wake_();
+}
+
 void long_polls::at(steady_time due, std::function<void()> then) {
   add([due, then = std::move(then)](steady_time now) {
     if (now >= due)
@@ -44,6 +49,7 @@ void long_polls::await_reservation(const call& c, const reservation_id& id, awai
                                    on_reservation done) {
   waiters_.emplace(id, reservation_waiter{c.reply, c.event, c.who.user, what, until, std::move(done)});
   ++waiter_count_;
+  wake_();
 }
 
 void long_polls::changed(const std::shared_ptr<const domain::reservation_update>& update) {

@@ -28,7 +28,7 @@ public:
   /// Runs on every tick until it returns true.
   using poller = std::function<bool(steady_time now)>;
 
-  void add(poller p) { pollers_.push_back(std::move(p)); }
+  void add(poller p);
 
   /// Calls `then` on the first tick at or after `due`.
   void at(steady_time due, std::function<void()> then);
@@ -40,6 +40,9 @@ public:
   void await_reservation(const call& c, const reservation_id& id, awaited what, steady_time until, on_reservation done);
 
   bool is_busy() const { return !pollers_.empty() || !waiters_.empty(); }
+
+  /// `wake` is called for each new wait, for a host that ticks only while there is one.
+  void on_work(std::function<void()> wake) { wake_ = std::move(wake); }
 
   void tick(steady_time now);
   void changed(const std::shared_ptr<const domain::reservation_update>& update) override;
@@ -55,6 +58,7 @@ private:
   };
 
   asio::io_context& context_;
+  std::function<void()> wake_ = [] {};
   std::list<poller> pollers_;
   std::multimap<reservation_id, reservation_waiter> waiters_;
   std::atomic<std::size_t> waiter_count_{0}; // size of waiters_, for actor threads

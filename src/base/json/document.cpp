@@ -162,6 +162,10 @@ void object_reader::finish() {
 
 namespace {
 
+constexpr bool needs_escape(char c) {
+  return static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
+}
+
 /// How many bytes at the start of `text` certainly need no escape. Looks at eight at a time: tokens are long.
 std::size_t unescaped_prefix(std::string_view text) {
   constexpr std::uint64_t ones = 0x0101'0101'0101'0101;
@@ -184,9 +188,9 @@ void append_json(std::string& out, std::string_view text) {
   out += '"';
   std::size_t from = 0;
   for (std::size_t i = unescaped_prefix(text); i < text.size(); ++i) {
-    auto c = static_cast<unsigned char>(text[i]);
-    if (c >= 0x20 && c != '"' && c != '\\')
+    if (!needs_escape(text[i]))
       continue;
+    auto c = static_cast<unsigned char>(text[i]);
     out.append(text, from, i - from);
     from = i + 1;
     out += '\\';
@@ -223,14 +227,14 @@ void append_between(std::string& out, bool has_comma, std::string_view text, boo
     char* to = buffer.data();
     *to++ = ',';
     *to++ = '"';
-    bool needs_escape = false;
+    bool has_escape = false;
     for (char c : text) {
-      needs_escape |= static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
+      has_escape |= needs_escape(c);
       *to++ = c;
     }
     *to++ = '"';
     *to = ':';
-    if (!needs_escape) {
+    if (!has_escape) {
       out.append(buffer.data() + (has_comma ? 0 : 1), text.size() + 2 + (has_comma ? 1 : 0) + (has_colon ? 1 : 0));
       return;
     }

@@ -85,8 +85,6 @@ public:
   /// True between requests, when closing the connection loses nothing.
   bool is_idle() const { return phase_ == phase::idle; }
 
-  bool is_answering() const { return phase_ == phase::answering; }
-
   const std::string& peer() const { return peer_; }
 
   bool counted() const { return counted_; }

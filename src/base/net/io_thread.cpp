@@ -199,7 +199,7 @@ void io_thread::turn_away(tcp_socket socket) {
 }
 
 void io_thread::handle(request& r, exchange reply) {
-  last_open_ = now_ = std::chrono::steady_clock::now();
+  now_ = std::chrono::steady_clock::now();
   tick_.start();
   handler_->handle(r, std::move(reply));
 }
@@ -228,17 +228,13 @@ bool io_thread::tick() {
   if (handler_ == nullptr || stopping_)
     return false;
   handler_->tick(now_);
-  return handler_->is_busy() || now_ - last_open_ < 2 * sweep_every;
+  return handler_->is_busy();
 }
 
 bool io_thread::sweep() {
   now_ = std::chrono::steady_clock::now();
   for (std::size_t i = 0; i < connections_.size();) {
     auto c = connections_[i];
-    if (c->is_answering()) {
-      last_open_ = now_;
-      tick_.start();
-    }
     c->check_deadline(now_);
     if (i < connections_.size() && connections_[i] == c)
       ++i; // else it was closed, and another connection has its index

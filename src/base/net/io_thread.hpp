@@ -29,7 +29,7 @@ public:
   virtual body_terms terms_for(const request& r) = 0;
   virtual void handle(request& r, exchange reply) = 0;
   virtual response refuse(errc why, const request& r) = 0;
-  /// Called every 20 ms while a request is open or the handler is busy.
+  /// Called every 20 ms while the handler is busy, from a request or from `io_thread::start_ticks` on.
   virtual void tick(std::chrono::steady_clock::time_point now) = 0;
 
   virtual bool is_busy() const { return true; }
@@ -116,6 +116,9 @@ public:
   void stop();
   void join();
 
+  /// On the thread: the handler has become busy.
+  void start_ticks() { tick_.start(); }
+
   asio::io_context& context() { return context_; }
 
   asio::ip::tcp::endpoint endpoint() const { return acceptor_.local_endpoint(); }
@@ -155,7 +158,6 @@ private:
   request_handler* handler_ = nullptr;
   std::vector<std::shared_ptr<connection>> connections_;
   std::chrono::steady_clock::time_point now_;
-  std::chrono::steady_clock::time_point last_open_; // when a request was last seen to be open
   bool stopping_ = false;
   bool draining_ = false;
   std::thread thread_;

@@ -7,10 +7,14 @@
 
 namespace sluice::node {
 
+std::chrono::microseconds cpu_used() {
+  timespec used{};
+  clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+  return std::chrono::seconds{used.tv_sec} + std::chrono::microseconds{used.tv_nsec / 1'000};
+}
+
 bool cpu_shortage::measure() {
-  timespec cpu{};
-  clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &cpu);
-  auto used = std::chrono::seconds{cpu.tv_sec} + std::chrono::nanoseconds{cpu.tv_nsec};
+  auto used = cpu_used();
   auto now = std::chrono::steady_clock::now();
   if (3 * (used - std::exchange(used_, used)) <= now - std::exchange(at_, now)) {
     all_ticks_ = 0;

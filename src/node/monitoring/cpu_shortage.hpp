@@ -6,6 +6,9 @@
 
 namespace sluice::node {
 
+/// The CPU time of this process so far.
+std::chrono::microseconds cpu_used();
+
 /// Not thread-safe.
 class cpu_shortage {
 public:
@@ -15,7 +18,7 @@ public:
 
 private:
   std::chrono::steady_clock::time_point at_{};
-  std::chrono::nanoseconds used_{};
+  std::chrono::microseconds used_{};
   std::uint64_t idle_ticks_ = 0; // of all cores
   std::uint64_t all_ticks_ = 0;  // 0: not watched
 };

@@ -4,6 +4,7 @@
 #include "base/logging/logging.hpp"
 #include "base/net/ca_bundle.hpp"
 #include "base/net/health_call.hpp"
+#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/memory_pressure.hpp"
 
 #include <algorithm>
@@ -11,20 +12,12 @@
 #include <thread>
 #include <utility>
 
-#include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 namespace sluice::node {
 
 namespace {
-
-std::chrono::microseconds cpu_used() {
-  rusage used{};
-  getrusage(RUSAGE_SELF, &used);
-  auto in_us = [](const timeval& t) { return std::chrono::seconds{t.tv_sec} + std::chrono::microseconds{t.tv_usec}; };
-  return in_us(used.ru_utime) + in_us(used.ru_stime);
-}
 
 /// This process's resident memory, in bytes.
 std::uint64_t memory_in_use() {

@@ -66,7 +66,8 @@ std::optional<milliseconds> startup_job::step(time_point now) {
 void startup_job::install_keys() {
   const auto& who = parts_.who;
   auto catalogue = parts_.models.catalogue();
-  if (!catalogue->founded || catalogue->epoch < who.founding_epoch || catalogue->wrapped_keys == installed_keys_ ||
+  auto keys_hash = hash_of(catalogue->wrapped_keys);
+  if (!catalogue->founded || catalogue->epoch < who.founding_epoch || keys_hash == installed_hash_ ||
       awaits_comparison() || !parts_.peers.follows(*catalogue))
     return;
   auto opened = crypto::unseal(who.seal_key, catalogue->wrapped_keys);
@@ -78,11 +79,10 @@ void startup_job::install_keys() {
                              catalogue->epoch,
                              std::make_shared<const auth::key_ring>(std::move(*ring)),
                              {who.seal_key}});
-  if (!who.founded && installed_keys_.empty())
+  if (!who.founded && installed_hash_ == 0)
     logging::info("cluster.founded id={} admin-key={}", catalogue->cluster_id,
                   (parts_.settings.data / "admin.key").string());
-  installed_keys_ = catalogue->wrapped_keys;
-  installed_hash_ = hash_of(installed_keys_);
+  installed_hash_ = keys_hash;
 }
 
 /// A restored cluster issues no tokens, and so sells nothing, until it has stopped the sales that may have

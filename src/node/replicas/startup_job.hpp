@@ -48,8 +48,7 @@ private:
   parts parts_;
   key_recovery key_recovery_;
   std::optional<time_point> began_;
-  std::string installed_keys_;                    // encrypted, as in the catalogue
-  std::atomic<std::uint64_t> installed_hash_{0};  // of those, for `watch_keys`
+  std::atomic<std::uint64_t> installed_hash_{0};  // of the encrypted keys in use; 0: none yet
   actors::task_queue queue_{parts_.pools.system}; // a step may write to the store
 };
 

@@ -124,7 +124,7 @@ std::string inspection_service::log(partition_id partition, std::optional<log_in
   for (const auto& e : parts_.store.read_log(partition, from, from + limit - 1, 1024 * 1024)) {
     w.begin_object().field("index", e.index).field("term", e.term);
     w.field("kind", e.kind == 1 ? "commands" : e.kind == 0 ? "noop" : "members");
-    if (auto entry = e.kind == 1 ? partition::decode_entry(*e.payload) : std::nullopt) {
+    if (auto entry = e.kind == 1 ? partition::decode_entry(e.payload) : std::nullopt) {
       w.field("logTimeMs", to_ms(entry->now.log)).field("wallTimeMs", to_ms(entry->now.wall));
       w.key("commands").begin_array();
       for (const auto& c : entry->commands)

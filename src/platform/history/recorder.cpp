@@ -76,8 +76,7 @@ std::vector<partition::proposal> commands_for(stretch& s, const partition::log_e
 void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& stored, storage::shelf::items& out) {
   bool has_commands =
       stored.kind == static_cast<std::uint8_t>(raft::entry_kind::commands) && !partition::is_decision(*stored.payload);
-  auto entry =
-      (has_commands ? partition::decode_entry(*stored.payload) : std::nullopt).value_or(partition::log_entry{});
+  auto entry = (has_commands ? partition::decode_entry(stored.payload) : std::nullopt).value_or(partition::log_entry{});
   std::set<event_number> addressed;
   bool is_for_all = false;
   for (const auto& c : entry.commands) {

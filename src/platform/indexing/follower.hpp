@@ -47,8 +47,8 @@ public:
   /// Whether the projections have reached the end of all feeds within the last seconds, or are only deferred. Never blocks.
   bool is_current() const;
 
-  /// Whether indexing has been put off for the sale, so that a reader must call `catch_up`. That ends the deferral.
-  bool is_deferred() const { return is_deferred_; }
+  /// Before a read that can do with `is_current`: `catch_up`, if indexing has been put off for the sale. That ends the deferral.
+  bool catch_up_if_deferred(partition_id partition) { return !is_deferred_ || catch_up(partition); }
 
   /// For reading.
   section section_of(const projection& p, partition_id partition) const;

@@ -39,6 +39,7 @@ requester::waiting* requester::enter(const entity_ref& to, on_reply done) {
   }
   if (done)
     ++in_flight_;
+  wake_();
   if (free_.empty()) {
     free_.push_back(static_cast<std::uint32_t>(requests_.size()));
     requests_.emplace_back();

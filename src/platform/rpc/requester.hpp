@@ -54,6 +54,9 @@ public:
   /// Whether any request is open, and so needs `tick`.
   bool is_busy() const { return free_.size() < requests_.size(); }
 
+  /// `wake` is called for each new request, for a host that ticks only while the requester is busy.
+  void on_work(std::function<void()> wake) { wake_ = std::move(wake); }
+
   void take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) override;
 
   std::uint8_t port() const { return port_; }
@@ -88,6 +91,7 @@ private:
   limits settings_;
   std::atomic<std::uint64_t>& in_flight_; // requests in flight on all threads
   std::uint8_t port_;
+  std::function<void()> wake_ = [] {};
   std::vector<waiting> requests_;
   std::vector<std::uint32_t> free_;
   std::uint64_t generation_ = 0;

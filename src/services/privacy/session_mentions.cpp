@@ -53,7 +53,7 @@ std::set<event_number> find_sessions(storage::log_store& store, partition_id par
       if (stored.kind != static_cast<std::uint8_t>(raft::entry_kind::commands) || !stored.payload ||
           stored.payload->find(user) == std::string::npos)
         continue;
-      auto entry = partition::decode_entry(*stored.payload).value_or(partition::log_entry{});
+      auto entry = partition::decode_entry(stored.payload).value_or(partition::log_entry{});
       for (const auto& command : entry.commands)
         if (command.to.user == user && events.contains(command.to.event))
           found.insert(command.to.event);

@@ -101,8 +101,9 @@ void buyer_service::replay(rpc::buyer_records found, const on_found& done) {
 rpc::buyer_records buyer_service::read_here(const rpc::buyer_query& query) const {
   rpc::buyer_records found{{}, {}, !indexes_.is_current()};
   for (auto partition : query.partitions) {
-    if ((query.catches_up || indexes_.is_deferred()) && !found.is_incomplete)
-      found.is_incomplete = !indexes_.catch_up({partition});
+    if (!found.is_incomplete)
+      found.is_incomplete =
+          !(query.catches_up ? indexes_.catch_up({partition}) : indexes_.catch_up_if_deferred({partition}));
     buyer_index::read(indexes_.section_of(index_, {partition}), query, found);
   }
   return found;

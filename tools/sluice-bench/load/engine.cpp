@@ -168,6 +168,7 @@ private:
   }
 
   void count_unit(const lane& l, bool well, time_point now) {
+    figures_.finished_in_all += well ? 1 : 0;
     if (!counts(l.unit_due, now))
       return;
     ++(well ? figures_.finished : figures_.failed);

@@ -56,9 +56,10 @@ struct kind_figures {
 };
 
 struct stage_figures {
-  double seconds = 0;         // measured
-  std::uint64_t requests = 0; // answered in the measured time
-  std::uint64_t finished = 0; // units of work
+  double seconds = 0;                // measured
+  std::uint64_t requests = 0;        // answered in the measured time
+  std::uint64_t finished = 0;        // units of work
+  std::uint64_t finished_in_all = 0; // also during the warm-up
   std::uint64_t failed = 0;
   std::uint64_t unanswered = 0; // given up: charged with the time waited
   std::uint64_t timeouts = 0;

@@ -140,10 +140,9 @@ double stage_report::units_per_second() const {
 }
 
 double stage_report::cpu_microseconds_per_unit() const {
-  auto rate = units_per_second();
-  if (server.size() < 2 || rate == 0)
+  if (server.size() < 2 || figures.finished_in_all == 0)
     return 0;
-  return 1e6 * change(server, &server_sample::cpu_seconds) / change(server, &server_sample::at) / rate;
+  return 1e6 * change(server, &server_sample::cpu_seconds) / static_cast<double>(figures.finished_in_all);
 }
 
 void report::say(const std::string& line) const {

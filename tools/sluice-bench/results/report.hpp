@@ -22,7 +22,7 @@ struct stage_report {
 
   double requests_per_second() const;
   double units_per_second() const;
-  /// CPU time of the node. Samples begin before and end after the measured time, hence by rates; 0: unknown.
+  /// CPU time of the nodes, over the whole stage with its warm-up; 0: unknown.
   double cpu_microseconds_per_unit() const;
 };
 

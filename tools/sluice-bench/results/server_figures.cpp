@@ -110,7 +110,7 @@ double cpu_seconds_of(const std::vector<pid_t>& processes) {
 }
 
 server_watch::server_watch(const target& to, std::chrono::milliseconds every) : to_{to}, every_{every} {
-  thread_ = std::thread{[this, pid = listener_of(to.at), nodes = listeners_of(to)] {
+  thread_ = std::thread{[this, nodes = listeners_of(to)] {
     plain_client client{to_, std::chrono::seconds{5}};
     auto began = clock::now();
     for (bool is_last = false; !is_last;) {
@@ -127,8 +127,8 @@ server_watch::server_watch(const target& to, std::chrono::milliseconds every) : 
       s.connections = m["sluice_http_connections"];
       s.checkpoints = m["sluice_checkpoint_bytes_total"];
       s.fsyncs = m["sluice_fsync_total"];
-      if (pid) {
-        auto f = look_at(*pid);
+      if (!nodes.empty()) {
+        auto f = look_at(nodes.back()); // the one at `to.at`
         s.resident_bytes = static_cast<double>(f.resident_bytes);
         s.descriptors = static_cast<double>(f.descriptors);
       }

@@ -32,13 +32,11 @@ struct cost_case {
   cost_sample (*measure)(node_under_test&, const options&, report&);
 };
 
-/// The CPU time of the whole stage counts, since nothing warms up.
 cost_sample cost_of(const stage_report& s, report& r) {
   judge_errors(r, s);
-  if (s.server.empty() || s.figures.finished == 0)
+  if (s.cpu_microseconds_per_unit() == 0)
     throw std::runtime_error{s.name + ": nothing was measured"};
-  auto cpu_seconds = s.server.back().cpu_seconds - s.server.front().cpu_seconds;
-  return {1e6 * cpu_seconds / static_cast<double>(s.figures.finished), s.units_per_second(),
+  return {s.cpu_microseconds_per_unit(), s.units_per_second(),
           std::chrono::duration<double, std::milli>(s.figures.units.at(0.99)).count()};
 }
 

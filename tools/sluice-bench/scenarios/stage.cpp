@@ -37,6 +37,7 @@ void stage_figures::merge(const stage_figures& other) {
   seconds = std::max(seconds, other.seconds);
   requests += other.requests;
   finished += other.finished;
+  finished_in_all += other.finished_in_all;
   failed += other.failed;
   unanswered += other.unanswered;
   timeouts += other.timeouts;

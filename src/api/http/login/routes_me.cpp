@@ -11,7 +11,6 @@
 #include "services/login/link_mail.hpp"
 
 #include <boost/asio/post.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
 
@@ -90,9 +89,8 @@ void look_up_and_mail(bridge& b, const std::string& email, bool is_korean, unsig
     if (tries == 1)
       return logging::warn(
           "login.mail-failed: a node did not answer or is still indexing, so the address was not found");
-    auto pause = std::make_shared<asio::steady_timer>(b.context(), std::chrono::seconds{3});
-    pause->async_wait(
-        [&b, email, is_korean, tries, pause](const auto&) { look_up_and_mail(b, email, is_korean, tries - 1); });
+    b.polls().at(b.clock().steady() + std::chrono::seconds{3},
+                 [&b, email, is_korean, tries] { look_up_and_mail(b, email, is_korean, tries - 1); });
   };
   b.services().node.buyers->find_latest(email, [&b, use](rpc::found_holdings found) {
     asio::post(b.context(), [use, found = std::move(found)] { use(found); });

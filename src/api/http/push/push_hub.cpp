@@ -38,12 +38,7 @@ std::shared_ptr<Broadcast> broadcast_for(const std::shared_ptr<views::event_view
 } // namespace
 
 push_hub::push_hub(net::edge& shared, views::read_models& models, const clock_source& clock)
-    : shared_{shared}, models_{models}, clock_{clock}, tick_{context_, tick_every, [this] {
-                                                               tick();
-                                                               return !streams_.empty() || requester_->is_busy() ||
-                                                                      pace_.back_interval() >
-                                                                          position_pace::interval_min;
-                                                             }} {
+    : shared_{shared}, models_{models}, clock_{clock} {
   models_.add_listener(*this);
 }
 
@@ -58,7 +53,7 @@ void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_fl
 
 void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
   connect(routes, in_flight);
-  has_thread_ = true;
+  ticker_.emplace(context_, tick_every, [this] { return tick(); });
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "push");
     tick();
@@ -123,8 +118,8 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
                stream->address = address;
                stream->sends_pings = pings;
                streams_.push_back({stream, {}});
-               if (has_thread_) // else the caller drives the ticks
-                 tick_.start();
+               if (ticker_)
+                 ticker_->start();
                if (const auto* who = stream->listener()) {
                  by_user_.emplace(key_of(who->event, who->user), stream.get());
                  reservation_streams_ = by_user_.size();
@@ -189,7 +184,7 @@ void push_hub::forget(const push_stream& s) {
   reservation_streams_ = by_user_.size();
 }
 
-void push_hub::tick() {
+bool push_hub::tick() {
   auto now = clock_.steady();
   requester_->tick(now);
   pace_.tick(now);
@@ -202,6 +197,7 @@ void push_hub::tick() {
   });
   if (!looking_)
     look_at(0);
+  return !streams_.empty() || requester_->is_busy() || pace_.back_interval() > position_pace::interval_min;
 }
 
 void push_hub::look_at(std::size_t from) {

@@ -14,6 +14,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <unordered_map>
@@ -40,7 +41,8 @@ public:
   // and calls `tick` every `tick_every`.
   static constexpr std::chrono::milliseconds tick_every{100};
   void connect(actors::router& routes, std::atomic<std::uint64_t>& in_flight);
-  void tick();
+  /// Returns whether another one is needed.
+  bool tick();
 
   asio::io_context& context() { return context_; }
 
@@ -82,8 +84,7 @@ private:
   views::read_models& models_;
   const clock_source& clock_;
   asio::io_context context_{1};
-  net::ticker tick_;
-  bool has_thread_ = false;
+  std::optional<net::ticker> ticker_; // of the hub's own thread
   std::unique_ptr<rpc::requester> requester_;
   std::vector<open_stream> streams_;
   std::unordered_multimap<std::string, push_stream*> by_user_; // streams that receive reservation changes

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstring>
+#include <iterator>
 #include <limits>
 
 namespace sluice::wire {
@@ -16,19 +17,21 @@ constexpr std::size_t varint_size_max = 10;
 /// Holds a tag and one number.
 using field_buffer = std::array<char, 2 * varint_size_max>;
 
-std::size_t encode_varint(char* to, std::uint64_t value) {
-  std::size_t size = 0;
+template <class Output>
+Output put_varint_bytes(Output to, std::uint64_t value) {
   for (; value >= 128; value >>= 7)
-    to[size++] = static_cast<char>(value | 128);
-  to[size++] = static_cast<char>(value);
-  return size;
+    *to++ = static_cast<char>(value | 128);
+  *to++ = static_cast<char>(value);
+  return to;
+}
+
+std::size_t encode_varint(char* to, std::uint64_t value) {
+  return static_cast<std::size_t>(put_varint_bytes(to, value) - to);
 }
 
 /// Byte by byte, since most numbers have one or two: `append` would call the library and `memcpy`.
 void append_varint(std::string& out, std::uint64_t value) {
-  for (; value >= 128; value >>= 7)
-    out.push_back(static_cast<char>(value | 128));
-  out.push_back(static_cast<char>(value));
+  put_varint_bytes(std::back_inserter(out), value);
 }
 
 void append_tagged(std::string& out, std::uint32_t tag, std::uint64_t value) {
