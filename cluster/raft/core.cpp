@@ -200,8 +200,9 @@ void core::impl::on(peer_down& in) {
     return;
   as_follower_.heard_leader.reset();
   leader_ = {};
-  as_follower_.election_at =
-      std::min(as_follower_.election_at, now_ + dice_.between(milliseconds{10}, milliseconds{50}));
+  as_follower_.dead_leader = in.node;
+  as_follower_.quick_retries = 3;
+  campaign_soon();
 }
 
 // ---- start ---------------------------------------------------------------------------------------------------------

@@ -139,6 +139,7 @@ void core::impl::campaign(bool asked_by_leader) {
   ++term_;
   vote_ = settings_.self;
   as_follower_.votes = {settings_.self};
+  as_follower_.refusals.clear();
   as_follower_.campaign_asked = asked_by_leader;
   persist_state();
   reset_election_timer();
@@ -167,11 +168,27 @@ void core::impl::on(node_id from, vote_reply& m) {
       campaign(false);
     return;
   }
-  if (heed_term(m.term) || role_ != role::candidate || m.pre_vote || m.term != term_ || !m.granted)
+  if (heed_term(m.term) || role_ != role::candidate || m.pre_vote || m.term != term_)
     return;
+  if (!m.granted)
+    return note_lost_vote(from);
   as_follower_.votes.insert(from);
   if (majority([this](node_id v) { return as_follower_.votes.contains(v); }))
     become_leader();
+}
+
+/// After a leader's death its followers campaign at nearly the same time, and often split the vote. One that cannot win any
+/// more tries again soon. It does so only a few times: on a slow network, only the long timeouts keep candidates apart.
+void core::impl::note_lost_vote(node_id voter) {
+  auto& own = as_follower_;
+  auto may_win = [&] { return majority([&](node_id v) { return v != own.dead_leader && !own.refusals.contains(v); }); };
+  if (own.quick_retries == 0 || !may_win())
+    return;
+  own.refusals.insert(voter);
+  if (may_win())
+    return;
+  --own.quick_retries;
+  campaign_soon();
 }
 
 // ---- changing roles -------------------------------------------------------------------------------------------------
@@ -181,6 +198,7 @@ void core::impl::become_leader() {
   role_ = role::leader;
   leader_ = settings_.self;
   as_follower_.votes.clear();
+  as_follower_.quick_retries = 0;
   as_follower_.campaign_when_durable = false;
   as_follower_.fetching.reset(); // all a checkpoint could bring is in this log
   as_leader_.round = 0;
@@ -198,6 +216,7 @@ void core::impl::become_leader() {
     append({as_leader_.term_start, term_, entry_kind::members, nullptr, std::make_shared<const membership>(members())});
   else
     append({as_leader_.term_start, term_, entry_kind::noop, nullptr, nullptr});
+  as_leader_.replicated_at = now_;
   as_leader_.heartbeat_at = next_beat();
 }
 
@@ -233,6 +252,11 @@ bool core::impl::heed_term(log_term term) {
     return false;
   become_follower(term, {});
   return true;
+}
+
+void core::impl::campaign_soon() {
+  as_follower_.election_at =
+      std::min(as_follower_.election_at, now_ + dice_.between(milliseconds{10}, milliseconds{50}));
 }
 
 void core::impl::reset_election_timer() {

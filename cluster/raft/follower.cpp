@@ -13,6 +13,7 @@ bool core::impl::accept_leader(node_id from, log_term term) {
     become_follower(term, from);
   as_follower_.heard_leader = now_;
   as_follower_.stands_in_the_way = false;
+  as_follower_.quick_retries = 0;
   as_follower_.campaign_when_durable = false;
   reset_election_timer();
   return true;

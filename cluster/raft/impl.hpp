@@ -136,6 +136,8 @@ private:
   void become_follower(log_term term, node_id new_leader);
   bool heed_term(log_term term);
   void reset_election_timer();
+  void campaign_soon();
+  void note_lost_vote(node_id voter);
 
   // ---- follower.cpp
   bool accept_leader(node_id from, log_term term);
@@ -277,6 +279,9 @@ private:
     bool campaign_when_durable = false;
     bool campaign_asked = false; // by the leader: a transfer
     std::set<node_id> votes;
+    std::set<node_id> refusals;     // in this campaign
+    node_id dead_leader;            // by a hint, since a leader was heard last
+    unsigned quick_retries = 0;     // of campaigns; left until a leader is heard
     bool stands_in_the_way = false; // of a candidate with a shorter log, since a leader was heard last
     std::optional<snapshot_ref> fetching;
     log_term offer_term = 0; // of the offer heard last
@@ -302,6 +307,8 @@ private:
     std::deque<sent_round> rounds; // those heartbeats began within the last election timeout
     log_index term_start = 0;      // our no-op
     host_time heartbeat_at{};
+    log_index last_at_beat = 0; // the log's last index at the last heartbeat
+    host_time replicated_at{};  // the last heartbeat that found something to replicate
     std::uint64_t last_load_id = 0;
     std::optional<membership> target;
     bool members_due = false; // something a membership change may wait for has happened

@@ -142,6 +142,63 @@ TEST_CASE("raft rule 5: a down hint shortens the wait to some ten milliseconds",
   CHECK(sent<vote_request>(r.out).front().second.pre_vote);
 }
 
+TEST_CASE("raft rule 5: a split vote after a down hint is repeated soon, but only a few times", "[cluster][raft]") {
+  auto r = loyal_follower();
+  bool has_hint = GENERATE(false, true);
+  if (has_hint)
+    r.give(peer_down{node_id{1}});
+  for (int round = 0; round < 5; ++round) {
+    CAPTURE(has_hint, round);
+    r.wait(has_hint && round <= 3 ? 50ms : 500ms);
+    REQUIRE(r.status().role == role::pre_candidate);
+    auto term = r.status().term + 1;
+    r.hear(3, vote_reply{term, true, true});
+    r.sync();
+    r.hear(3, vote_reply{term, false, false});
+    r.hear(3, vote_reply{term, false, false}); // a duplicate costs no retry
+    if (!has_hint || round >= 3) {
+      r.wait(250ms);
+      REQUIRE(r.status().role == role::candidate);
+    }
+  }
+}
+
+TEST_CASE("raft rule 5: a candidate that may still win waits for its votes", "[cluster][raft]") {
+  replica r{2, start_with(voters({1, 2, 3, 4, 5}), 1, commands(1, 3, 1))};
+  r.hear(1, append(2, 3, 1, {}));
+  r.sync();
+  r.give(peer_down{node_id{1}});
+  r.wait(50ms);
+  r.hear(3, vote_reply{3, true, true});
+  r.hear(4, vote_reply{3, true, true});
+  r.sync();
+  r.hear(3, vote_reply{3, false, false});
+  r.wait(100ms);
+  REQUIRE(r.status().role == role::candidate);
+  r.hear(4, vote_reply{3, false, false});
+  r.wait(50ms);
+  CHECK(r.status().role == role::pre_candidate);
+}
+
+TEST_CASE("raft rule 5: a leader with nothing to replicate sends half as many heartbeats", "[cluster][raft]") {
+  auto r = leader_of_three();
+  auto beats_in = [&](std::chrono::milliseconds time, log_index match) {
+    std::size_t beats = 0;
+    for (auto until = r.now + time; r.now < until;) {
+      beats += sent_to<append_request>(r.wait(10ms), 2).size();
+      for (std::uint32_t follower : {2, 3})
+        r.hear(follower, ack(r.status().term, match, match));
+    }
+    return beats;
+  };
+  beats_in(2s, r.status().last_index);
+  CHECK(beats_in(1s, r.status().last_index) == 10);
+  r.propose_text("x");
+  r.sync();
+  beats_in(100ms, r.status().last_index);
+  CHECK(beats_in(500ms, r.status().last_index) == 10);
+}
+
 TEST_CASE("raft rule 5: a leader nobody answers steps down within an election timeout", "[cluster][raft]") {
   auto r = leader_of_three();
   auto term = r.status().term;
