@@ -129,7 +129,8 @@ struct node::components {
                                      commands, pools, indexes, audits.history(), leads, secrets,
                                      [this] { server.abuse().book.forget_users(); }}};
 
-  staleness_monitor news{{who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs}};
+  staleness_monitor news{
+      {who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs, server.edge().is_starved}};
   idle_monitor idle{models, jobs, pools};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, pools, metrics}};
   alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, pools, metrics,

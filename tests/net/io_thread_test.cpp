@@ -1,8 +1,11 @@
 #include "base/net/io_thread.hpp"
+#include "support/temp_folder.hpp"
 
 #include <boost/asio/post.hpp>
 #include <catch2/catch.hpp>
 
+#include <algorithm>
+#include <cstdlib>
 #include <functional>
 #include <future>
 #include <vector>
@@ -36,6 +39,52 @@ TEST_CASE("io_thread: a backlog of connections is accepted in few turns of a bus
   server.start("test");
   REQUIRE(all_accepted.get_future().wait_for(std::chrono::seconds{30}) == std::future_status::ready);
   CHECK(turns <= waiting / 8);
+}
+
+TEST_CASE("io_thread: a starved node begins 100 handshakes a second, and those of preferred clients first", "[net]") {
+  sluice::test::temp_folder folder;
+  auto pem = (folder.path() / "both.pem").string();
+  auto command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout " + pem +
+                 " -out " + pem + " 2>/dev/null";
+  REQUIRE(std::system(command.c_str()) == 0); // NOLINT(cert-env33-c,concurrency-mt-unsafe)
+  edge shared;
+  shared.limits.connections_max = 1'000;
+  shared.limits.header_timeout = std::chrono::minutes{1};
+  shared.tls = std::make_shared<edge_tls>(pem, pem);
+  shared.is_starved = true;
+  shared.prefer(client_address::from("127.0.0.2").value(), std::chrono::steady_clock::now());
+  io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
+
+  // The node closes each connection as soon as it reads it, since this is not TLS.
+  constexpr std::size_t crowd = 31;
+  asio::io_context client_context;
+  std::vector<asio::ip::tcp::socket> clients;
+  std::vector<std::size_t> served;
+  clients.reserve(crowd + 1);
+  for (std::size_t i = 0; i <= crowd; ++i) {
+    asio::ip::tcp::endpoint from{asio::ip::make_address(i < crowd ? "127.0.0.1" : "127.0.0.2"), 0};
+    auto& client = clients.emplace_back(client_context, from);
+    client.connect(server.endpoint());
+    client.send(asio::buffer(std::string_view{"GET / HTTP/1.1\r\n\r\n"}));
+    client.async_wait(asio::ip::tcp::socket::wait_read, [&served, i](auto) { served.push_back(i); });
+  }
+  auto began = std::chrono::steady_clock::now();
+  server.start("test");
+  client_context.run();
+  CHECK(std::chrono::steady_clock::now() - began >= std::chrono::milliseconds{300});
+  CHECK(std::find(served.begin(), served.end(), crowd) - served.begin() < 10);
+  CHECK(shared.figures.connections_refused == 0);
+}
+
+TEST_CASE("preferred addresses: an address counts for a while, and no other does", "[net]") {
+  preferred_addresses preferred;
+  const std::chrono::steady_clock::time_point now{std::chrono::hours{1}};
+  auto address = [](int n) { return client_address::from("2001:db8::" + std::to_string(n)).value(); };
+  preferred.add(address(0), now);
+  CHECK(preferred.has(address(0), now + preferred_addresses::lifetime - std::chrono::seconds{1}));
+  CHECK_FALSE(preferred.has(address(0), now + preferred_addresses::lifetime));
+  for (int n = 1; n < 10'000; ++n)
+    REQUIRE_FALSE(preferred.has(address(n), now));
 }
 
 TEST_CASE("io_thread: ticks end while the handler has no work, and begin again when it has", "[net]") {

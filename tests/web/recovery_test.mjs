@@ -15,6 +15,7 @@ async function live(seed, code) {
   const world = new World(seed, { sendsPings: random() < 0.7, latency: pick(5, 50, 150) });
   world.streamFault = pick(null, null, null, 'headers only', 'first event only', 'refused');
   const { node } = world;
+  if (seed % 2) node.change({ position: 50_000, pollAfterMs: 25_000 });
   const tab = world.newTab();
   const move = () => node.change({ position: node.ticket.position - 1 });
   const check = (holds, what) => assert.ok(holds, `seed ${seed}, at ${world.time} ms: ${what}`);
@@ -60,6 +61,29 @@ async function liveAll(code) {
 }
 
 test('within 30 s after any outage, the page shows the true state and has claimed its turn', () => liveAll(layer));
+
+test('after a node fails, people near the front return at once, and the others over their polling interval', async () => {
+  async function delays(position) {
+    const all = [];
+    for (let seed = 1; seed <= 40; ++seed) {
+      const world = new World(seed, { sendsPings: true, latency: 5 });
+      world.node.change({ position, pollAfterMs: 20_000 });
+      const page = openPage(world.newTab());
+      await world.pass(1_000);
+      const [brokeAt, asked] = [world.time, world.requests.length];
+      world.breakAll();
+      await world.pass(13_000);
+      assert.equal(page.isConnected, world.requests.length > asked, 'old news must not count as current');
+      await world.pass(10_000);
+      assert.ok(page.isConnected);
+      all.push(world.requests[asked].at - brokeAt);
+    }
+    return all.sort((a, b) => a - b);
+  }
+  assert.ok((await delays(1_000)).at(-1) <= 3_600);
+  const back = await delays(1_001);
+  assert.ok(back[10] < 10_000 && back[30] > 10_000);
+});
 
 const plantedBugs = {
   'no watchdog': ['follower.js', 'platform.after(silenceMax, () => lose(0))', '() => {}'],

@@ -79,6 +79,7 @@ void bridge::handle(net::request& r, net::exchange reply) {
   if (found.role) {
     if (!authorise(c, *found.role))
       return;
+    prefer_client(*c);
     c->is_logged = request_recorder::is_logged(*c);
     if (!passes_admin_limits(c, found))
       return;
@@ -97,6 +98,8 @@ void bridge::run(const call_ptr& c, const route& r) {
   if (r.needs.token != token_need::none)
     if (auto why = auth_.authenticate(*c, r.needs))
       return fail(c, *why);
+  if (r.needs.token == token_need::admission)
+    prefer_client(*c);
   if (c->who.address.empty())
     return run_handler(c, r);
   check_address(*this, c, [this, c, &r] { run_handler(c, r); });

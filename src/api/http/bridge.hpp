@@ -55,6 +55,9 @@ public:
 
   const clock_source& clock() const { return services_.clock; }
 
+  /// For buyers and operators: their new connections do not wait behind those of the queue.
+  void prefer_client(const call& c) { services_.shared.prefer(c.req.peer, c.began); }
+
   const net::server_limits& limits() const { return services_.shared.limits; }
 
   // ---- checks that a route's row cannot declare; if one fails, it answers the call and returns false ----

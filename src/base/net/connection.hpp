@@ -85,6 +85,8 @@ public:
   /// True between requests, when closing the connection loses nothing.
   bool is_idle() const { return phase_ == phase::idle; }
 
+  tcp_socket& socket() { return socket_.next_layer(); }
+
   const std::string& peer() const { return peer_; }
 
   bool counted() const { return counted_; }
@@ -126,7 +128,7 @@ private:
   bool header_checked_ = false;
   bool reading_ = false; // an asynchronous read into in_ is pending
   bool keep_alive_ = true;
-  std::chrono::steady_clock::time_point deadline_{};
+  std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::time_point::max(); // none before `start`
   std::chrono::steady_clock::time_point body_began_{};
 };
 

@@ -15,10 +15,11 @@ using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT
 
 constexpr std::chrono::milliseconds tick_every{20};
 constexpr std::chrono::milliseconds sweep_every{500};
+constexpr std::chrono::milliseconds starved_handshake_every{10};
 constexpr std::uint64_t spare_max = 64;   // descriptors are kept free for them
 constexpr unsigned accepts_per_turn = 16; // of the event loop; as much work as one TLS handshake
 
-/// The client of a connection that was just accepted has closed it, or has waited so long that it soon will.
+/// The client of a connection that has not been read yet has closed it, or has waited so long that it soon will.
 bool has_waited_in_vain(tcp_socket& socket, std::chrono::milliseconds patience) {
   tcp_info info{};
   socklen_t size = sizeof info;
@@ -53,8 +54,8 @@ void require_free(const asio::ip::tcp::endpoint& at) {
 
 io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
     : shared_{shared}, acceptor_{context_}, tick_{context_, tick_every, [this] { return tick(); }},
-      sweep_{context_, sweep_every, [this] { return sweep(); }},
-      accept_pause_{context_}, now_{std::chrono::steady_clock::now()} {
+      sweep_{context_, sweep_every, [this] { return sweep(); }}, accept_pause_{context_},
+      handshake_pause_{context_}, now_{std::chrono::steady_clock::now()} {
   acceptor_.open(at.protocol());
   acceptor_.set_option(asio::socket_base::reuse_address{true});
   acceptor_.set_option(reuse_port{true});
@@ -77,6 +78,7 @@ void io_thread::start(const std::string& name) {
     tick_.start();
     auto work = asio::make_work_guard(context_);
     context_.run();
+    handshakes_.clear();
     connections_.clear();
   }};
 }
@@ -139,7 +141,7 @@ void io_thread::on_accept(const boost::system::error_code& ec, tcp_socket socket
   }
   add_connection(std::move(socket));
   // A busy thread's turn takes milliseconds. With one connection in each, a crowd would wait in the backlog for seconds.
-  for (unsigned accepted = 1; accepted < accepts_per_turn && !shared_.tls; ++accepted) {
+  for (unsigned accepted = 1; accepted < accepts_per_turn; ++accepted) {
     boost::system::error_code none; // an error recurs in the asynchronous call
     auto next = acceptor_.accept(context_, none);
     if (none)
@@ -156,13 +158,9 @@ void io_thread::add_connection(tcp_socket socket) {
   if (gone)
     return;
   ++shared_.figures.connections_total;
-  // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
-  if (shared_.tls && has_waited_in_vain(socket, shared_.limits.header_timeout)) {
-    shared_.figures.connections_refused += 1;
-    return;
-  }
   auto address = peer.address().to_string();
-  bool counted = shared_.counts(client_address::from(address).value_or(client_address{}));
+  auto client = client_address::from(address).value_or(client_address{});
+  bool counted = shared_.counts(client);
   // Streams left `connections`, but each one uses a file descriptor, too.
   bool is_at_limit = shared_.figures.connections + shared_.figures.streams >= shared_.limits.connections_max;
   if (is_at_limit)
@@ -180,8 +178,34 @@ void io_thread::add_connection(tcp_socket socket) {
     c->place = connections_.size();
     connections_.push_back(c);
     sweep_.start();
-    c->start();
+    if (!shared_.tls || is_full || shared_.preferred.has(client, now_))
+      return c->start();
+    handshakes_.push_back(std::move(c));
+    if (!is_starting_handshakes_)
+      start_next_handshake();
   }
+}
+
+void io_thread::start_next_handshake() {
+  for (; !handshakes_.empty(); handshakes_.pop_front()) {
+    auto& c = *handshakes_.front();
+    if (!c.is_idle()) // closed
+      continue;
+    if (!has_waited_in_vain(c.socket(), shared_.limits.header_timeout))
+      break;
+    // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
+    ++shared_.figures.connections_refused;
+    c.close();
+  }
+  is_starting_handshakes_ = !handshakes_.empty();
+  if (!is_starting_handshakes_)
+    return;
+  handshakes_.front()->start();
+  handshakes_.pop_front();
+  if (!shared_.is_starved)
+    return asio::post(context_, [this] { start_next_handshake(); });
+  handshake_pause_.expires_after(starved_handshake_every);
+  handshake_pause_.async_wait([this](const boost::system::error_code&) { start_next_handshake(); });
 }
 
 void io_thread::turn_away(tcp_socket socket) {

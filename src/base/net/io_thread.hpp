@@ -4,6 +4,7 @@
 
 #include "base/net/connection.hpp"
 #include "base/net/limits.hpp"
+#include "base/net/preferred_addresses.hpp"
 #include "base/net/ticker.hpp"
 
 #include <boost/asio/io_context.hpp>
@@ -13,6 +14,7 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -76,14 +78,22 @@ private:
 
 struct edge {
   server_limits limits;
-  std::shared_ptr<edge_tls> tls;      // null: plain HTTP
-  std::atomic<bool> crowded{false};   // this node's memory is nearly full: refuse new joins
-  std::atomic<bool> disk_full{false}; // its disk, likewise
+  std::shared_ptr<edge_tls> tls;       // null: plain HTTP
+  std::atomic<bool> crowded{false};    // this node's memory is nearly full: refuse new joins
+  std::atomic<bool> disk_full{false};  // its disk, likewise
+  std::atomic<bool> is_starved{false}; // it lacks the CPU time to keep up with the cluster: limit handshakes
   // By partition: memory or disk of a node with a replica is nearly full. Sized before the first request.
   std::vector<std::atomic<bool>> crowded_partitions;
   bool insecure_admin = false; // accept admin keys over plain HTTP from other machines
   edge_figures figures;
   address_counts addresses;
+  preferred_addresses preferred;
+
+  /// The next TLS handshakes of this client go before those of the crowd.
+  void prefer(const client_address& peer, std::chrono::steady_clock::time_point now) {
+    if (tls)
+      preferred.add(peer, now);
+  }
 
   /// Not a proxy that is believed, through which many people come.
   bool counts_as_client(const client_address& peer) const {
@@ -144,6 +154,8 @@ private:
   void accept();
   void on_accept(const boost::system::error_code& ec, tcp_socket socket);
   void add_connection(tcp_socket socket);
+  /// Starts one of `handshakes_` in each turn of the event loop, or in a starved node far fewer.
+  void start_next_handshake();
   void turn_away(tcp_socket socket);
   bool tick();
   /// Ends the connections that are past their deadline.
@@ -155,8 +167,11 @@ private:
   ticker tick_;
   ticker sweep_;
   asio::steady_timer accept_pause_;
+  asio::steady_timer handshake_pause_;
   request_handler* handler_ = nullptr;
   std::vector<std::shared_ptr<connection>> connections_;
+  std::deque<std::shared_ptr<connection>> handshakes_; // of `connections_`: not started yet
+  bool is_starting_handshakes_ = false;
   std::chrono::steady_clock::time_point now_;
   bool stopping_ = false;
   bool draining_ = false;

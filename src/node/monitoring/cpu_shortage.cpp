@@ -16,7 +16,11 @@ std::chrono::microseconds cpu_used() {
 bool cpu_shortage::measure() {
   auto used = cpu_used();
   auto now = std::chrono::steady_clock::now();
-  if (3 * (used - std::exchange(used_, used)) <= now - std::exchange(at_, now)) {
+  return machine_.is_high_while(3 * (used - std::exchange(used_, used)) > now - std::exchange(at_, now));
+}
+
+bool machine_load::is_high_while(bool matters) {
+  if (!matters) {
     all_ticks_ = 0;
     return false;
   }

@@ -30,8 +30,11 @@ void staleness_monitor::step(time_point now) {
         is_led[replica.partition()] = true;
     }
   }
-  std::lock_guard lock{lock_};
-  is_led_elsewhere_ = std::move(is_led);
+  {
+    std::lock_guard lock{lock_};
+    is_led_elsewhere_ = std::move(is_led);
+  }
+  parts_.is_starved = load_.is_high_while(!cut_off().empty());
 }
 
 std::vector<std::uint32_t> staleness_monitor::cut_off() const {

@@ -3,6 +3,7 @@
 #include "actors/cluster_router.hpp"
 #include "base/logging/logging.hpp"
 #include "base/net/descriptor_limit.hpp"
+#include "node/monitoring/cpu_shortage.hpp"
 #include "node/services/payment_service.hpp"
 #include "services/control/folder_lock.hpp"
 
@@ -102,7 +103,8 @@ void http_server::attach(actors::router& routes, views::read_models& models, htt
 }
 
 void http_server::start(actors::router& routes) {
-  pushes_->start(routes, services_->in_flight);
+  pushes_->start(routes, services_->in_flight,
+                 [load = machine_load{}](bool matters) mutable { return load.is_high_while(matters); });
   for (std::size_t i = 0; i < threads_.size(); ++i)
     threads_[i]->start("http-" + std::to_string(i));
 }

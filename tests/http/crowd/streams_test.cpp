@@ -129,6 +129,54 @@ TEST_CASE("queue stream: a busy node sends fewer positions behind the front, but
   CHECK_THAT(back.news(), Contains("event: expired"));
 }
 
+TEST_CASE("queue stream: those far from their turn leave a node last, and return last", "[http][stream]") {
+  test_node node;
+  node.put_event("show", R"("usersPerMinute":60)");
+  std::vector<customer> queue;
+  queue.reserve(http::queue_front + 100);
+  for (std::size_t i = 0; i < http::queue_front + 100; ++i)
+    queue.emplace_back(node, "show", "user-" + std::to_string(i)).join();
+  node.pass(200ms);
+  auto open = [&](std::size_t first) {
+    std::vector<listener> streams;
+    streams.reserve(40);
+    for (auto i = first; i < first + 40; ++i)
+      streams.push_back({node.begin("GET", queue[i].base + "/queue/stream", {}, queue[i].token)});
+    return streams;
+  };
+  auto longest_retry = [](std::vector<listener>& streams) {
+    int longest = 0;
+    for (auto& stream : streams) {
+      auto text = stream.news();
+      longest = std::max(longest, std::stoi(text.substr(text.rfind("retry: ") + 7)));
+    }
+    return milliseconds{longest};
+  };
+  auto front = open(500);
+  auto back = open(http::queue_front + 60);
+  CHECK(longest_retry(front) <= 5s);
+  auto longest = longest_retry(back);
+  CHECK((longest > 10s && longest <= 25s));
+
+  const auto& open_streams = node.services().shared.figures.streams;
+  node.cut_off(true);
+  node.pass(views::leader_liveness::silence_max + 1s);
+  for (auto& stream : front)
+    CHECK_THAT(stream.news(), Contains(": reconnect"));
+  auto kept = open_streams.load();
+  CHECK(kept >= 30);
+
+  SECTION("the others stay if news returns") {
+    node.cut_off(false);
+    node.pass(20s);
+    CHECK(open_streams.load() == kept);
+  }
+  SECTION("or follow within seconds") {
+    node.pass(http::position_pace::interval_max);
+    CHECK(open_streams.load() == 0);
+  }
+}
+
 TEST_CASE("position pace: the thread settles at a third of its time, and recovers", "[http][stream]") {
   constexpr std::size_t streams = 4'000;
   const auto round = GENERATE(as<std::chrono::microseconds>{}, 500ms, 1s, 2s); // of one update to every stream

@@ -32,8 +32,8 @@ std::string_view event_line(std::string_view event, std::string_view prefix) {
 
 } // namespace
 
-crowd_sockets::crowd_sockets(std::size_t lanes, in_addr source, bool has_tls, crowd_listener& listener)
-    : lanes_(lanes), source_{source}, has_tls_{has_tls}, listener_{listener}, epoll_{epoll_create1(EPOLL_CLOEXEC)},
+crowd_sockets::crowd_sockets(std::size_t lanes, bool has_tls, crowd_listener& listener)
+    : lanes_(lanes), has_tls_{has_tls}, listener_{listener}, epoll_{epoll_create1(EPOLL_CLOEXEC)},
       scratch_(std::size_t{256} * 1024) {
   if (epoll_ < 0)
     throw std::system_error{errno, std::generic_category(), "epoll_create1"};
@@ -45,7 +45,7 @@ crowd_sockets::~crowd_sockets() {
   ::close(epoll_);
 }
 
-void crowd_sockets::open(lane_number i, const sockaddr_in& to) {
+void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
   auto& l = lanes_[i];
   l.fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
   if (l.fd < 0)
@@ -55,7 +55,7 @@ void crowd_sockets::open(lane_number i, const sockaddr_in& to) {
   setsockopt(l.fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
   sockaddr_in from{};
   from.sin_family = AF_INET;
-  from.sin_addr = source_;
+  from.sin_addr = source;
   if (bind(l.fd, reinterpret_cast<const sockaddr*>(&from), sizeof from) != 0 ||
       (connect(l.fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0 && errno == EADDRNOTAVAIL))
     throw std::system_error{errno, std::generic_category(), "no source port is free; use more --clients"};

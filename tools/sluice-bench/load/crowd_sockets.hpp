@@ -28,8 +28,7 @@ public:
 
 class crowd_sockets {
 public:
-  /// `source`: the address that connections come from. Each address has its own range of ports.
-  crowd_sockets(std::size_t lanes, in_addr source, bool has_tls, crowd_listener& listener);
+  crowd_sockets(std::size_t lanes, bool has_tls, crowd_listener& listener);
   ~crowd_sockets();
   crowd_sockets(const crowd_sockets&) = delete;
   crowd_sockets& operator=(const crowd_sockets&) = delete;
@@ -37,7 +36,7 @@ public:
   bool is_open(lane_number i) const { return lanes_[i].fd >= 0; }
 
   /// Throws std::system_error if this process has no descriptor or port left.
-  void open(lane_number i, const sockaddr_in& to);
+  void open(lane_number i, in_addr source, const sockaddr_in& to);
   void close(lane_number i);
   /// A failure is reported by a later `serve`.
   void send(lane_number i, std::string request, bool is_stream);
@@ -65,7 +64,6 @@ private:
   void lose(lane_number i);
 
   std::vector<lane> lanes_;
-  in_addr source_;
   bool has_tls_;
   crowd_listener& listener_;
   int epoll_;

@@ -1,5 +1,6 @@
 #include "sluice-bench/scenarios/onsale_crowd.hpp"
 
+#include "base/core/hash/hash.hpp"
 #include "sluice-bench/load/crowd_sockets.hpp"
 
 #include <algorithm>
@@ -61,6 +62,7 @@ struct person {
   std::uint64_t leaves_at = 0; // once so many seats are sold; 0: stays
   std::uint64_t position = 0;
   std::uint64_t version = 0; // of `position`
+  nanoseconds may_wait{};    // before a broken stream is replaced; `mayWaitMs` of the pages
   time_point arrived;
   time_point step_began;
   time_point attempt_began;
@@ -78,8 +80,8 @@ class crowd final : crowd_listener {
 public:
   crowd(const crowd_plan& plan, const ledger& book, std::size_t client)
       : plan_{plan}, book_{book}, run_{book.run()}, own_{book.clients[client]},
-        next_node_{client}, dice_{static_cast<std::uint32_t>(client + 1)}, people_{populate(client)},
-        sockets_{2 * people_.size(), {htonl(static_cast<std::uint32_t>(0x7F00'0101 + client))}, plan.has_tls, *this} {
+        dice_{static_cast<std::uint32_t>(client + 1)}, people_{populate(client)}, sockets_{2 * people_.size(),
+                                                                                           plan.has_tls, *this} {
     for (const auto& p : people_)
       due_.push_back(p.arrived);
   }
@@ -93,10 +95,11 @@ public:
   }
 
 private:
-  /// Wakes a few of the people who are due, those who have waited longest first. True: nobody else is due.
+  /// Wakes a few of the people who are due: buyers first, since their retries are timed, then those who have waited
+  /// longest. True: nobody else is due.
   bool wake_some() {
     auto now = clock::now();
-    if (woken_ == overdue_.size() && now - scanned_at_ >= 10ms)
+    if (now - scanned_at_ >= (woken_ == overdue_.size() ? 10ms : 200ms))
       scan(now);
     for (auto until = std::min(woken_ + 32, overdue_.size()); woken_ < until; ++woken_) {
       auto who = overdue_[woken_];
@@ -115,7 +118,9 @@ private:
     for (std::size_t who = 0; who < due_.size(); ++who)
       if (due_[who] <= now)
         overdue_.push_back(who);
-    std::sort(overdue_.begin(), overdue_.end(), [this](auto a, auto b) { return due_[a] < due_[b]; });
+    auto others =
+        std::partition(overdue_.begin(), overdue_.end(), [this](auto who) { return people_[who].is_admitted; });
+    std::sort(others, overdue_.end(), [this](auto a, auto b) { return due_[a] < due_[b]; });
   }
 
   std::vector<person> populate(std::size_t client) {
@@ -152,13 +157,13 @@ private:
 
   // ---- connections ----
 
-  /// Like a load balancer, takes the running nodes in turn.
+  /// Each person has an address, by whose hash a load balancer chooses among the running nodes.
   void open(person& p) {
     auto& node = p.nodes[p.call_lane % 2];
-    do
-      node = next_node_++ % plan_.nodes.size();
-    while (run_.is_killed[node]);
-    sockets_.open(p.call_lane, plan_.nodes[node]);
+    auto hash = mix(p.number + 1);
+    while (run_.is_killed[node = hash % plan_.nodes.size()])
+      hash = mix(hash);
+    sockets_.open(p.call_lane, {htonl(static_cast<std::uint32_t>(0x7F01'0000 + p.number))}, plan_.nodes[node]);
     count(p, p.call_lane, true);
   }
 
@@ -477,6 +482,7 @@ private:
            is_update || version >= p.version);
     if (auto since = run_.outdated_at(p.version); is_update && since != 0 && position != p.position)
       time(p.position <= front_size ? measure::front_update : measure::back_update, nanoseconds{now - since});
+    p.may_wait = std::chrono::milliseconds{position > front_size ? number_field(json, "pollAfterMs").value_or(0) : 0};
     p.position = position;
     p.version = version;
     told.waiting_at = std::max(told.waiting_at, version);
@@ -536,14 +542,13 @@ private:
       note(p.is_following ? measure::stream : measure::plan_stream, what, !is_killed);
     if (p.is_admitted)
       return close_stream(p);
-    follow_again(p, 500ms + scaled(3s, chance()));
+    follow_again(p, 500ms + scaled(std::max<nanoseconds>(3s, p.may_wait), chance()));
   }
 
   const crowd_plan& plan_;
   const ledger& book_;
   progress& run_;
   client_record& own_;
-  std::size_t next_node_;
   std::mt19937 dice_;
   std::vector<person> people_;
   std::vector<time_point> due_;                                          // by person; apart, so that a scan is cheap

@@ -15,11 +15,14 @@ std::string event_stream_head(std::string_view fields, std::string_view) {
   head += "\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\nX-Accel-Buffering: no\r\nConnection: "
           "close\r\n";
   head += fields;
-  head += "\r\n";
-  // Vary the reconnect delay, so that the clients of a stopped node return over 4 s instead of all at once.
-  std::uint16_t jitter = 0;
+  return head + "\r\n";
+}
+
+/// Each client gets another delay, so that those of a stopped node do not return all at once.
+std::string retry_field(std::chrono::milliseconds spread) {
+  std::uint32_t jitter = 0;
   crypto::fill_random(&jitter, sizeof(jitter));
-  return head + "retry: " + std::to_string(1'000 + jitter % 4'000) + "\n\n";
+  return "retry: " + std::to_string(1'000 + jitter % spread.count()) + "\n\n";
 }
 
 std::string server_sent_event(std::string_view event, std::string_view id, std::string_view json, bool) {
@@ -68,9 +71,17 @@ std::string close_for_retry() {
 
 } // namespace
 
-const push_framing push_framing::server_sent{event_stream_head, server_sent_event,
+const push_framing push_framing::server_sent{event_stream_head,
+                                             server_sent_event,
+                                             retry_field,
                                              [] { return std::string{": still here\n\n"}; },
-                                             [] { return std::string{": reconnect\n\n"}; }, false};
-const push_framing push_framing::web_socket{web_socket_head, web_socket_event, ping, close_for_retry, true};
+                                             [] { return std::string{": reconnect\n\n"}; },
+                                             false};
+const push_framing push_framing::web_socket{web_socket_head,
+                                            web_socket_event,
+                                            [](std::chrono::milliseconds) { return std::string{}; },
+                                            ping,
+                                            close_for_retry,
+                                            true};
 
 } // namespace sluice::http

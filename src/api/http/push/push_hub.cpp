@@ -51,9 +51,15 @@ void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_fl
       context_, routes, rpc::requester::limits{shared_.limits.in_flight_max, shared_.limits.answer_timeout}, in_flight);
 }
 
-void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
+void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight,
+                     std::function<bool(bool)> is_cpu_short) {
   connect(routes, in_flight);
-  ticker_.emplace(context_, tick_every, [this] { return tick(); });
+  ticker_.emplace(context_, tick_every, [this, is_cpu_short = std::move(is_cpu_short)] {
+    // The kernel lets a thread that often sleeps run at once, so its own time does not show that others wait.
+    if (is_cpu_short(streams_.size() > queue_front))
+      pace_.add_busy(tick_every);
+    return tick();
+  });
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "push");
     tick();
@@ -209,7 +215,7 @@ void push_hub::look_at(std::size_t from) {
     auto& s = *streams_[i].stream;
     if (s.over() || s.is_busy(now, shared_.limits.write_timeout))
       continue; // a slow client must first read what was sent
-    if (s.end_if_stale())
+    if (s.end_if_stale(now))
       continue;
     s.look(now);
     s.keep_alive(now);

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::chrono::seconds silence_max{15}; // then a keep-alive comment is sent
 constexpr std::chrono::seconds ping_after{10};  // the pages' watchdog (src/api/web/connection/follower.js) relies on it
+constexpr milliseconds spread_step{4'000};      // also the shortest time over which clients reconnect
 constexpr std::size_t behind_max = std::size_t{64} * 1024; // bytes kept for a slow client
 
 /// The reservation waits for the payment provider.
@@ -35,10 +36,16 @@ const position_pace& push_stream::pace() const {
   return hub_.pace_;
 }
 
+net::edge& push_stream::edge() {
+  return hub_.shared_;
+}
+
 void push_stream::begin(std::string_view fields, std::string_view accept) {
   framing_ = accept.empty() ? &push_framing::server_sent : &push_framing::web_socket;
   spoken_ = steady_now();
-  write(framing_->head(fields, accept));
+  next_ = framing_->head(fields, accept);
+  spread_reconnect({});
+  flush();
   if (!over_)
     watch();
 }
@@ -56,12 +63,23 @@ void push_stream::keep_alive(std::chrono::steady_clock::time_point now) {
   write(sends_pings ? framing_->event("ping", {}, "{}", false) : framing_->still_here());
 }
 
-bool push_stream::end_if_stale() {
-  if (!event_ || !event_->is_stale())
+bool push_stream::end_if_stale(steady_time now) {
+  if (!event_ || !event_->is_stale()) {
+    stale_since_.reset();
     return false;
-  last_ = true;
-  write(framing_->reconnect());
+  }
+  stale_since_ = stale_since_.value_or(now);
+  if (now - *stale_since_ >= patience()) {
+    last_ = true;
+    write(framing_->reconnect());
+  }
   return true;
+}
+
+void push_stream::spread_reconnect(milliseconds spread) {
+  spread = std::max(spread - spread % spread_step, spread_step);
+  if (std::exchange(spread_, spread) != spread)
+    next_ += framing_->retry_within(spread);
 }
 
 void push_stream::send(std::string_view event, std::string_view id, std::string_view json, bool last) {
@@ -171,7 +189,7 @@ void push_stream::close() {
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
 ticket_stream::ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event}, who_{c->who} {}
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer} {}
 
 void ticket_stream::look(std::chrono::steady_clock::time_point now) {
   who_.ticket = event_->current(who_.ticket);
@@ -213,6 +231,13 @@ void ticket_stream::look(std::chrono::steady_clock::time_point now) {
                    });
 }
 
+/// A node that is only short of CPU time has news again soon. If it ended all streams at once, their handshakes would
+/// starve it further.
+milliseconds ticket_stream::patience() const {
+  return is_at_back_ ? position_pace::interval_max * static_cast<int>(mix(who_.ticket.value) % 256) / 256
+                     : milliseconds{};
+}
+
 steady_time ticket_stream::rests_until(steady_time now) const {
   if (!is_at_back_)
     return now;
@@ -240,6 +265,7 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   json.reserve(320);
   views::write_ticket(json, v, {});
   auto id = std::to_string(v.version);
+  spread_reconnect(milliseconds{is_at_back_ ? views::poll_after_ms(v) : 0});
   if (v.text != text_) {
     text_ = v.text;
     std::string notice;
@@ -252,6 +278,7 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   switch (v.state) {
   case domain::ticket_state::admitted:
   case domain::ticket_state::active:
+    edge().prefer(peer_, now); // the claim needs a connection of its own
     return news ? send("admitted", id, json) : flush();
   case domain::ticket_state::waiting:
     return send("position", id, json);

@@ -8,6 +8,7 @@
 #include "platform/views/json/views.hpp"
 
 #include <map>
+#include <optional>
 
 namespace sluice::http {
 
@@ -42,11 +43,18 @@ public:
   bool sends_pings = false; // keeps alive with `ping` events, since scripts see neither comments nor control frames
 
   void keep_alive(std::chrono::steady_clock::time_point now);
-  /// Ends the stream if its event is stale on this node, so that the client reconnects to another one. True: it did.
-  bool end_if_stale();
+  /// Ends the stream once its event has been stale on this node for `patience`, so that the client reconnects to another
+  /// node. True: it is stale, and the stream has nothing to send.
+  bool end_if_stale(steady_time now);
   void close();
 
 protected:
+  /// How long the stream stays open without news.
+  virtual milliseconds patience() const { return {}; }
+
+  /// Tells the client, with the next event, to take up to about this long before it reconnects.
+  void spread_reconnect(milliseconds spread);
+
   /// Sends one event; closes the stream after it if it is the `last`.
   void send(std::string_view event, std::string_view id, std::string_view json, bool last = false);
   /// Sends an event together with the next one, or at `flush`: one packet instead of two.
@@ -70,6 +78,7 @@ protected:
   rpc::requester& partitions();
   steady_time steady_now() const;
   const position_pace& pace() const;
+  net::edge& edge();
 
 private:
   void write(std::string bytes);
@@ -85,6 +94,8 @@ private:
   std::string next_; // events that wait for a pending write, or for the next; bounded
   std::chrono::steady_clock::time_point spoken_{};
   std::chrono::steady_clock::time_point taken_{}; // when the client last accepted data
+  std::optional<steady_time> stale_since_;
+  milliseconds spread_{}; // as the client was told
   bool writing_ = false;
   bool last_ = false;
   bool over_ = false;
@@ -134,6 +145,7 @@ private:
     return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby};
   }
 
+  milliseconds patience() const override;
   /// When this view is due, if the client has another.
   std::chrono::steady_clock::time_point due_at(const views::ticket_view& v) const;
   void say(const views::ticket_view& v, std::chrono::steady_clock::time_point now);
@@ -141,6 +153,7 @@ private:
   void tell_booking(const domain::reservation_reply& r);
 
   auth::claims who_;
+  net::client_address peer_;
   std::string known_;
   std::string text_;
   domain::ticket_state state_{};

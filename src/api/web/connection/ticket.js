@@ -1,5 +1,6 @@
 // A queue entry as a subject to follow.
 
+const queueFront = 1_000; // as `queue_front` of the node
 const estimateFreshFor = 20_000; // an ETag does not cover the wait
 
 /**
@@ -22,10 +23,19 @@ export function ticketSubject(url, token, get, { onTicket, onNotice }) {
   /** @type {string | null} */
   let etag = null; // of the last answer; the follower asks without a wait before its first long poll
   let unchangedFor = 0; // the long polls since that answer
+  let mayWaitMs = 0;
+
+  /** @param {any} ticket */
+  function show(ticket) {
+    mayWaitMs = ticket.state === 'WAITING' && ticket.position > queueFront ? Math.min(ticket.pollAfterMs ?? 0, 25_000) : 0;
+    onTicket(ticket);
+  }
+
   return {
     stream: `${url}/stream?token=${encodeURIComponent(token)}`,
     events: ['position', 'admitted', 'expired', 'notice'],
     pollEvery: 250,
+    mayWaitMs: () => mayWaitMs,
     staysAwake: true,
     ask({ waitMs, ...how }) {
       const waits = waitMs > 0 && unchangedFor < estimateFreshFor;
@@ -36,8 +46,8 @@ export function ticketSubject(url, token, get, { onTicket, onNotice }) {
       if (answer.status !== 200) return;
       etag = answer.etag;
       unchangedFor = 0;
-      onTicket(answer.body);
+      show(answer.body);
     },
-    onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : onTicket(data)),
+    onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : show(data)),
   };
 }
