@@ -280,7 +280,7 @@ private:
     bool campaign_asked = false; // by the leader: a transfer
     std::set<node_id> votes;
     std::set<node_id> refusals;     // in this campaign
-    node_id dead_leader;            // by a hint, since a leader was heard last
+    node_id dead_leader;            // by the last hint; it matters while there are `quick_retries`
     unsigned quick_retries = 0;     // of campaigns; left until a leader is heard
     bool stands_in_the_way = false; // of a candidate with a shorter log, since a leader was heard last
     std::optional<snapshot_ref> fetching;

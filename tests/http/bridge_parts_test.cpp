@@ -125,7 +125,10 @@ TEST_CASE("long polls: a delayed action runs once, when it is due", "[http][wait
   http::long_polls polls{context};
   constexpr steady_time start{};
   int runs = 0;
+  int wakes = 0;
+  polls.on_work([&] { ++wakes; });
   polls.at(start + 100ms, [&] { ++runs; });
+  CHECK(wakes == 1);
   polls.tick(start + 99ms);
   CHECK(runs == 0);
   polls.tick(start + 100ms);

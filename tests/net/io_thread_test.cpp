@@ -1,11 +1,10 @@
 #include "base/net/io_thread.hpp"
-#include "support/temp_folder.hpp"
+#include "support/self_signed_tls.hpp"
 
 #include <boost/asio/post.hpp>
 #include <catch2/catch.hpp>
 
 #include <algorithm>
-#include <cstdlib>
 #include <functional>
 #include <future>
 #include <vector>
@@ -42,15 +41,10 @@ TEST_CASE("io_thread: a backlog of connections is accepted in few turns of a bus
 }
 
 TEST_CASE("io_thread: a starved node begins 100 handshakes a second, and those of preferred clients first", "[net]") {
-  sluice::test::temp_folder folder;
-  auto pem = (folder.path() / "both.pem").string();
-  auto command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout " + pem +
-                 " -out " + pem + " 2>/dev/null";
-  REQUIRE(std::system(command.c_str()) == 0); // NOLINT(cert-env33-c,concurrency-mt-unsafe)
   edge shared;
   shared.limits.connections_max = 1'000;
   shared.limits.header_timeout = std::chrono::minutes{1};
-  shared.tls = std::make_shared<edge_tls>(pem, pem);
+  shared.tls = sluice::test::self_signed_tls();
   shared.is_starved = true;
   shared.prefer(client_address::from("127.0.0.2").value(), std::chrono::steady_clock::now());
   io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
@@ -94,7 +88,10 @@ TEST_CASE("io_thread: ticks end while the handler has no work, and begin again w
 
     response refuse(sluice::errc, const request&) override { return {}; }
 
-    void handle(request&, exchange to) override { open = std::move(to); }
+    void handle(request&, exchange to) override {
+      open = std::move(to);
+      has_request.set_value();
+    }
 
     void tick(std::chrono::steady_clock::time_point) override {
       ++ticks;
@@ -105,6 +102,7 @@ TEST_CASE("io_thread: ticks end while the handler has no work, and begin again w
     bool is_busy() const override { return work > 0; }
 
     exchange open;
+    std::promise<void> has_request;
     int work = 0;
     std::atomic<int> ticks{0};
   } handler;
@@ -121,11 +119,10 @@ TEST_CASE("io_thread: ticks end while the handler has no work, and begin again w
   asio::ip::tcp::socket client{client_context};
   client.connect(server.endpoint());
   client.send(asio::buffer(std::string_view{"GET / HTTP/1.1\r\nHost: a\r\n\r\n"}));
-  while (handler.ticks == 1)
-    std::this_thread::yield();
   std::this_thread::sleep_for(std::chrono::milliseconds{200});
-  CHECK(handler.ticks == 2);
+  CHECK(handler.ticks == 1);
 
+  handler.has_request.get_future().wait();
   asio::post(server.context(), [&] {
     handler.work = 3;
     server.start_ticks();

@@ -25,7 +25,7 @@ async function live(seed, code) {
     await world.pass(random() * 15_000);
     world.fault = pick('refused', 'black hole', 'black hole', 'not ready', pick(...foreignAnswers), pick(...foreignAnswers));
     if (world.fault === 'black hole' || random() < 0.3) world.silenceAll();
-    else world.breakAll();
+    else world.breakAll(random() < 0.3);
     page ||= openPage(tab, code);
     const lasts = pick(0, 3_000, 25_000, 100_000) * (0.8 + random());
     const part = random();
@@ -82,13 +82,14 @@ test('after a node fails, people near the front return at once, and the others o
   }
   assert.ok((await delays(1_000)).at(-1) <= 3_600);
   const back = await delays(1_001);
-  assert.ok(back[10] < 10_000 && back[30] > 10_000);
+  assert.ok(back[10] < 8_000 && back[30] > 8_000);
 });
 
 const plantedBugs = {
   'no watchdog': ['follower.js', 'platform.after(silenceMax, () => lose(0))', '() => {}'],
   'no deadline for the first event': ['follower.js', 'platform.after(firstEventWithin, () => lose(0))', '() => {}'],
   'a long poll without a timeout': ['follower.js', '{ timeout: silenceMax }', '{ timeout: 1e9 }'],
+  'a reconnect that waits too long': ['follower.js', 'reconnectWithinMax = 16_000', 'reconnectWithinMax = 25_000'],
   'a loss is not shown': ['follower.js', 'onSlow: () => setConnected(false)', 'onSlow() {}'],
   'no second request beside one on a dead connection': ['request.js', 'if (mayHedge && ', 'if (false && '],
   "a stranger's error is final": ['request.js', 'if (!isOwn) throw new Problem(0,', 'if (!isOwn) throw new Problem(status,'],

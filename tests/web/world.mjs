@@ -101,7 +101,8 @@ export class World {
     this.deadConnections = Math.floor(this.random() * (7 - Math.min(this.connections.size, 6)));
   }
 
-  breakAll() {
+  breakAll(leavesDeadConnections = false) {
+    if (leavesDeadConnections) this.deadConnections = 5;
     for (const connection of [...this.connections]) if (!connection.isSilent) connection.breakOff();
   }
 

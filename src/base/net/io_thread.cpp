@@ -78,6 +78,7 @@ void io_thread::start(const std::string& name) {
     tick_.start();
     auto work = asio::make_work_guard(context_);
     context_.run();
+    preferred_handshakes_.clear();
     handshakes_.clear();
     connections_.clear();
   }};
@@ -163,8 +164,15 @@ void io_thread::add_connection(tcp_socket socket) {
   bool counted = shared_.counts(client);
   // Streams left `connections`, but each one uses a file descriptor, too.
   bool is_at_limit = shared_.figures.connections + shared_.figures.streams >= shared_.limits.connections_max;
+  bool is_preferred = shared_.tls && shared_.preferred.has(client, now_);
   if (is_at_limit)
     shared_.figures.limit_reached.note(now_);
+  if (is_at_limit && is_preferred && !handshakes_.empty() && !handshakes_.back()->spare) { // it takes that one's place
+    ++shared_.figures.connections_refused;
+    handshakes_.back()->close();
+    handshakes_.pop_back();
+    is_at_limit = false;
+  }
   bool is_full =
       is_at_limit || (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_allowed()));
   if (is_full && shared_.figures.spare >= spare_max) {
@@ -178,30 +186,36 @@ void io_thread::add_connection(tcp_socket socket) {
     c->place = connections_.size();
     connections_.push_back(c);
     sweep_.start();
-    if (!shared_.tls || is_full || shared_.preferred.has(client, now_))
+    if (!shared_.tls)
       return c->start();
-    handshakes_.push_back(std::move(c));
+    (is_preferred ? preferred_handshakes_ : handshakes_).push_back(std::move(c));
     if (!is_starting_handshakes_)
       start_next_handshake();
   }
 }
 
+std::shared_ptr<connection> io_thread::take_handshake() {
+  for (auto* queue : {&preferred_handshakes_, &handshakes_})
+    while (!queue->empty()) {
+      auto c = std::move(queue->front());
+      queue->pop_front();
+      if (!c->is_idle()) // closed
+        continue;
+      if (!has_waited_in_vain(c->socket(), shared_.limits.header_timeout))
+        return c;
+      // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
+      ++shared_.figures.connections_refused;
+      c->close();
+    }
+  return nullptr;
+}
+
 void io_thread::start_next_handshake() {
-  for (; !handshakes_.empty(); handshakes_.pop_front()) {
-    auto& c = *handshakes_.front();
-    if (!c.is_idle()) // closed
-      continue;
-    if (!has_waited_in_vain(c.socket(), shared_.limits.header_timeout))
-      break;
-    // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
-    ++shared_.figures.connections_refused;
-    c.close();
-  }
-  is_starting_handshakes_ = !handshakes_.empty();
-  if (!is_starting_handshakes_)
+  auto c = take_handshake();
+  is_starting_handshakes_ = c != nullptr;
+  if (!c)
     return;
-  handshakes_.front()->start();
-  handshakes_.pop_front();
+  c->start();
   if (!shared_.is_starved)
     return asio::post(context_, [this] { start_next_handshake(); });
   handshake_pause_.expires_after(starved_handshake_every);
@@ -224,7 +238,6 @@ void io_thread::turn_away(tcp_socket socket) {
 
 void io_thread::handle(request& r, exchange reply) {
   now_ = std::chrono::steady_clock::now();
-  tick_.start();
   handler_->handle(r, std::move(reply));
 }
 

@@ -31,7 +31,7 @@ public:
   virtual body_terms terms_for(const request& r) = 0;
   virtual void handle(request& r, exchange reply) = 0;
   virtual response refuse(errc why, const request& r) = 0;
-  /// Called every 20 ms while the handler is busy, from a request or from `io_thread::start_ticks` on.
+  /// Called every 20 ms while the handler is busy, from the start and again from `io_thread::start_ticks` on.
   virtual void tick(std::chrono::steady_clock::time_point now) = 0;
 
   virtual bool is_busy() const { return true; }
@@ -154,7 +154,9 @@ private:
   void accept();
   void on_accept(const boost::system::error_code& ec, tcp_socket socket);
   void add_connection(tcp_socket socket);
-  /// Starts one of `handshakes_` in each turn of the event loop, or in a starved node far fewer.
+  /// Null: none waits whose client is still there.
+  std::shared_ptr<connection> take_handshake();
+  /// Starts one handshake in each turn of the event loop, or in a starved node far fewer.
   void start_next_handshake();
   void turn_away(tcp_socket socket);
   bool tick();
@@ -170,7 +172,9 @@ private:
   asio::steady_timer handshake_pause_;
   request_handler* handler_ = nullptr;
   std::vector<std::shared_ptr<connection>> connections_;
-  std::deque<std::shared_ptr<connection>> handshakes_; // of `connections_`: not started yet
+  // Of `connections_`, those whose TLS handshake has not begun.
+  std::deque<std::shared_ptr<connection>> preferred_handshakes_;
+  std::deque<std::shared_ptr<connection>> handshakes_;
   bool is_starting_handshakes_ = false;
   std::chrono::steady_clock::time_point now_;
   bool stopping_ = false;

@@ -37,7 +37,7 @@ bool machine_load::is_high_while(bool matters) {
   }
   auto all_before = std::exchange(all_ticks_, all);
   auto idle_before = std::exchange(idle_ticks_, idle);
-  return all_before == 0 || 4 * (idle - idle_before) < all - all_before;
+  return all != 0 && (all_before == 0 || 4 * (idle - idle_before) < all - all_before);
 }
 
 } // namespace sluice::node

@@ -13,7 +13,7 @@ std::chrono::microseconds cpu_used();
 class machine_load {
 public:
   /// Whether `matters`, and the machine was idle for under a quarter of the time since the last call. It is watched only while
-  /// that matters, so at first `matters` alone decides.
+  /// that matters, so at first `matters` alone decides. False if /proc/stat is hidden.
   bool is_high_while(bool matters);
 
 private:

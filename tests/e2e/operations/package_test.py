@@ -171,6 +171,9 @@ class Contents(PackageCase):
         print(f"exposure {level[1]}", end=" ", flush=True)
         self.assertLessEqual(float(level[1]), EXPOSURE_MAX, done.stdout)
 
+    def test_the_unit_lets_the_node_see_the_load_of_the_machine(self):
+        self.assertNotRegex((self.root / UNIT).read_text(), r"(?m)^ProcSubset=pid")
+
     def test_the_unit_is_sound(self):
         if programs_missing("systemd-analyze"):
             self.skipTest("systemd-analyze is not here (package systemd)")

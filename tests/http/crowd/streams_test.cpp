@@ -1,7 +1,9 @@
 // What streams and polls do for a crowd: shared encodings, the pace of positions, and the limits.
+#include "api/http/bridge_services.hpp"
 #include "api/http/push/position_pace.hpp"
 #include "base/net/limits.hpp"
 #include "node/monitoring/burst_cache.hpp"
+#include "support/self_signed_tls.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
@@ -156,7 +158,7 @@ TEST_CASE("queue stream: those far from their turn leave a node last, and return
   auto back = open(http::queue_front + 60);
   CHECK(longest_retry(front) <= 5s);
   auto longest = longest_retry(back);
-  CHECK((longest > 10s && longest <= 25s));
+  CHECK((longest > 10s && longest <= 17s));
 
   const auto& open_streams = node.services().shared.figures.streams;
   node.cut_off(true);
@@ -175,6 +177,36 @@ TEST_CASE("queue stream: those far from their turn leave a node last, and return
     node.pass(http::position_pace::interval_max);
     CHECK(open_streams.load() == 0);
   }
+}
+
+TEST_CASE("handshakes: an address is preferred from its turn on, and not while it waits", "[http][stream]") {
+  test_node node;
+  node.put_event("show", R"("maxActiveUsers":1)");
+  customer inside{node, "show", "inside"};
+  customer ann{node, "show", "ann"};
+  inside.enter();
+  auto& edge = node.services().shared;
+  edge.tls = self_signed_tls();
+  auto is_preferred = [&] {
+    return edge.preferred.has(net::client_address::from("127.0.0.1").value(), node.services().clock.steady());
+  };
+  ann.join();
+  node.pass(1s);
+  auto stream = node.begin("GET", ann.base + "/queue/stream", {}, ann.token);
+  node.pass(1s);
+  REQUIRE_FALSE(is_preferred());
+
+  SECTION("when a stream reports the turn") {
+    node.post(inside.base + "/queue/complete", "{}", inside.token);
+    node.pass(2s);
+  }
+  SECTION("when a buyer holds seats") {
+    inside.hold({"A-1-1"});
+  }
+  SECTION("when an operator asks") {
+    node.admin("GET", "/events/show");
+  }
+  CHECK(is_preferred());
 }
 
 TEST_CASE("position pace: the thread settles at a third of its time, and recovers", "[http][stream]") {

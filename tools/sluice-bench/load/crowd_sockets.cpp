@@ -58,7 +58,7 @@ void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
   from.sin_addr = source;
   if (bind(l.fd, reinterpret_cast<const sockaddr*>(&from), sizeof from) != 0 ||
       (connect(l.fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0 && errno == EADDRNOTAVAIL))
-    throw std::system_error{errno, std::generic_category(), "no source port is free; use more --clients"};
+    throw std::system_error{errno, std::generic_category(), "cannot connect from a loopback address"};
   if (has_tls_)
     l.tls = start_tls(l.fd);
   epoll_event wanted{};

@@ -535,14 +535,16 @@ private:
         note(p.step, "idle connection closed", false);
         return attempt(p);
       }
-      note(p.step, what, !is_killed);
+      // A node drops a handshake that has waited for so long. The page of someone who is reconnecting just tries again.
+      bool is_shed = plan_.has_tls && p.stream_lost != never && clock::now() - p.attempt_began >= 5s;
+      note(p.step, is_shed ? "handshake dropped" : what, !is_killed && !is_shed);
       return retry(p);
     }
     if (p.step != measure::leave) // leaving ends the stream
       note(p.is_following ? measure::stream : measure::plan_stream, what, !is_killed);
     if (p.is_admitted)
       return close_stream(p);
-    follow_again(p, 500ms + scaled(std::max<nanoseconds>(3s, p.may_wait), chance()));
+    follow_again(p, 500ms + scaled(std::clamp<nanoseconds>(p.may_wait, 3s, 16s), chance()));
   }
 
   const crowd_plan& plan_;

@@ -16,8 +16,6 @@
 
 #include <algorithm>
 
-#include <boost/asio/steady_timer.hpp>
-
 namespace sluice::http::routes {
 
 namespace {
@@ -138,12 +136,10 @@ void answer_once_replaced(bridge& b, const call_ptr& c, const std::string& user,
     const auto* now = std::get_if<domain::reservation_reply>(&reply);
     answer_once_replaced(b, c, user, now != nullptr ? *now : booked, now != nullptr ? tries - 1 : 0);
   };
-  auto timer = std::make_shared<asio::steady_timer>(b.context(), pause);
-  timer->async_wait([&b, timer, session = entity_ref::of_session(c->event->number(), user), id = booked.reservation,
-                     on_reply](const boost::system::error_code& why) {
-    if (!why)
-      b.partitions().ask(session, domain::ask_reservation{id}, on_reply);
-  });
+  b.polls().at(b.clock().steady() + pause,
+               [&b, session = entity_ref::of_session(c->event->number(), user), id = booked.reservation, on_reply] {
+                 b.partitions().ask(session, domain::ask_reservation{id}, on_reply);
+               });
 }
 
 /// `old`: the preview of the return that the booking causes, if it replaces another. One `expect` covers both.

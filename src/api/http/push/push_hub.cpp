@@ -215,11 +215,11 @@ void push_hub::look_at(std::size_t from) {
     auto& s = *streams_[i].stream;
     if (s.over() || s.is_busy(now, shared_.limits.write_timeout))
       continue; // a slow client must first read what was sent
-    if (s.end_if_stale(now))
-      continue;
-    s.look(now);
+    if (!s.end_if_stale(now)) {
+      s.look(now);
+      streams_[i].rests_until = s.rests_until(now);
+    }
     s.keep_alive(now);
-    streams_[i].rests_until = s.rests_until(now);
   }
   pace_.add_busy(clock_.steady() - now);
   looking_ = to < streams_.size();

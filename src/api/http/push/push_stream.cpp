@@ -77,7 +77,7 @@ bool push_stream::end_if_stale(steady_time now) {
 }
 
 void push_stream::spread_reconnect(milliseconds spread) {
-  spread = std::max(spread - spread % spread_step, spread_step);
+  spread = std::clamp(spread - spread % spread_step, spread_step, 4 * spread_step); // the most, as in the pages
   if (std::exchange(spread_, spread) != spread)
     next_ += framing_->retry_within(spread);
 }

@@ -11,6 +11,7 @@ import { backoff, Problem } from './request.js';
 const firstEventWithin = 5_000; // every stream begins with the present state; some proxies pass only its headers
 const silenceMax = 13_000; // a node pings after 10 s. One of version 0.2 does not: asking again covers that, too
 const reconnectWithin = 3_000;
+const reconnectWithinMax = 16_000; // for a subject that may wait; see README.md
 const pollWait = 10_000;
 const pollFor = 60_000; // then a stream is tried again
 const restFor = 4_000;
@@ -23,7 +24,7 @@ const restFor = 4_000;
  * @property {(how: import('./request.js').Options & {waitMs: number}) => Promise<T>} ask reads the state once, with these options
  *   and no side effect. With `waitMs`, the node may hold the answer until the state changes
  * @property {number} pollEvery the least time between polls
- * @property {() => number} [mayWaitMs] how long the page can do without news at present, up to 25 s
+ * @property {() => number} [mayWaitMs] how long the page can do without news at present
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -143,7 +144,7 @@ export function follow(platform, subject) {
 
     // A node's streams break at once, so their clients return over some seconds, the urgent ones first. A reload breaks the
     // stream, too, and the page that goes must not ask again.
-    const spread = () => Math.max(reconnectWithin, subject.mayWaitMs?.() ?? 0);
+    const spread = () => Math.min(Math.max(reconnectWithin, subject.mayWaitMs?.() ?? 0), reconnectWithinMax);
     const onError = () => lose(500 + (isFirst ? 0 : platform.random() * spread()));
     const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true`;
     const close = platform.openStream(url, [...subject.events, 'ping'], hear, onError);

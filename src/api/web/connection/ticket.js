@@ -27,7 +27,7 @@ export function ticketSubject(url, token, get, { onTicket, onNotice }) {
 
   /** @param {any} ticket */
   function show(ticket) {
-    mayWaitMs = ticket.state === 'WAITING' && ticket.position > queueFront ? Math.min(ticket.pollAfterMs ?? 0, 25_000) : 0;
+    mayWaitMs = ticket.state === 'WAITING' && ticket.position > queueFront ? (ticket.pollAfterMs ?? 0) : 0;
     onTicket(ticket);
   }
 
