@@ -118,3 +118,11 @@ compile_failed() {
   grep -E 'FAILED|error' -A 5 "$1/build.log" | head -n 80 >&2 || true
   die "the build failed; its whole output is in $1/build.log"
 }
+
+# build FOLDER [TARGET...]
+build() {
+  local folder=$1 from=$SECONDS
+  step "Building in $folder/"
+  (compile "$@") || compile_failed "$folder"
+  say "built in $((SECONDS - from)) s"
+}

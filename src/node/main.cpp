@@ -20,6 +20,10 @@
 
 #include <unistd.h>
 
+#ifdef SLUICE_WRITES_PROFILE
+extern "C" void __gcov_dump();
+#endif
+
 namespace {
 
 bool is_stop_signal(int received) {
@@ -127,5 +131,8 @@ int main(int argc, char** argv) {
     _exit(0);
   }}.detach();
   node->stop();
+#ifdef SLUICE_WRITES_PROFILE
+  __gcov_dump(); // `_exit` does not
+#endif
   _exit(0);
 }

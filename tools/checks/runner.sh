@@ -6,14 +6,6 @@ slots=${SLUICE_TEST_SLOTS:-$((4 * $(nproc)))}
 output=$PWD/build/test-output
 ctest_options=() # the user's
 
-# build FOLDER [TARGET...]
-build() {
-  local folder=$1 from=$SECONDS
-  step "Building in $folder/"
-  (compile "$@") || compile_failed "$folder"
-  say "built in $((SECONDS - from)) s"
-}
-
 # tests_of FOLDER: adds the selected tests of a configured build, and builds what they need.
 tests_of() {
   local targets

@@ -4,6 +4,7 @@ option(SLUICE_PURE_ONLY "Build only the modules without I/O (core, domain, codec
 option(SLUICE_UNITY "Compile a module's files in a few translation units, which is several times faster than one by one" ON)
 set(SLUICE_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")
 set(SLUICE_SANITIZE_EXCEPT "" CACHE STRING "Checks of those sanitizers to leave out, e.g. null,vptr")
+set(SLUICE_PROFILE "" CACHE STRING "Profile-guided optimisation with g++: generate or use. tools/package does both")
 option(SLUICE_PLANTED_BUGS "Compile in the faults that prove the simulators' checkers (never for a node that sells)" OFF)
 
 if(NOT CMAKE_BUILD_TYPE)

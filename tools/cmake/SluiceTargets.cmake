@@ -7,6 +7,15 @@ set(SLUICE_OPTIMISE_test -O0 -U_FORTIFY_SOURCE)
 if(CMAKE_BUILD_TYPE STREQUAL "Debug")
   set(SLUICE_OPTIMISE_background "")
 endif()
+if(SLUICE_PROFILE STREQUAL "generate")
+  set(SLUICE_OPTIMISE_hot -fprofile-generate)
+  add_link_options(-fprofile-generate)
+elseif(SLUICE_PROFILE STREQUAL "use")
+  # Threads race on the counters, and code that the training did not reach must stay fast. Warnings depend on the profile.
+  set(SLUICE_OPTIMISE_hot -fprofile-use -fprofile-correction -fprofile-partial-training -w)
+elseif(SLUICE_PROFILE)
+  message(FATAL_ERROR "SLUICE_PROFILE is generate or use, not ${SLUICE_PROFILE}")
+endif()
 
 set(SLUICE_HEADERS_std <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <map>
     <memory> <mutex> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <utility> <variant> <vector>)

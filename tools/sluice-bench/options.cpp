@@ -13,6 +13,7 @@ void add_run_options(CLI::App& app, options& o) {
       ->allow_extra_args(false);
   app.add_option("--folder", o.folder, "where temporary folders are made: a disk whose syncs are to be measured");
   app.add_flag("--keep-folder", o.keep_folder, "leave the temporary folder behind");
+  app.add_flag("--stop-cleanly", o.stops_cleanly, "end nodes with SIGTERM, so that they can write a profile");
   app.add_option("--json", o.json_file, "write all figures to this file as JSON; - for standard output");
 }
 

@@ -25,6 +25,7 @@ struct options {
   std::vector<std::string> node_words; // further ones for its command line
   std::filesystem::path folder;        // for temporary folders; empty: the system's
   bool keep_folder = false;
+  bool stops_cleanly = false;
 
   // the load
   std::uint32_t connections = 256;
