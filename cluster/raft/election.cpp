@@ -216,7 +216,6 @@ void core::impl::become_leader() {
     append({as_leader_.term_start, term_, entry_kind::members, nullptr, std::make_shared<const membership>(members())});
   else
     append({as_leader_.term_start, term_, entry_kind::noop, nullptr, nullptr});
-  as_leader_.replicated_at = now_;
   as_leader_.heartbeat_at = next_beat();
 }
 

@@ -307,8 +307,6 @@ private:
     std::deque<sent_round> rounds; // those heartbeats began within the last election timeout
     log_index term_start = 0;      // our no-op
     host_time heartbeat_at{};
-    log_index last_at_beat = 0; // the log's last index at the last heartbeat
-    host_time replicated_at{};  // the last heartbeat that found something to replicate
     std::uint64_t last_load_id = 0;
     std::optional<membership> target;
     bool members_due = false; // something a membership change may wait for has happened

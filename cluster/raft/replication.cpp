@@ -2,7 +2,6 @@
 #include "cluster/raft/impl.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace sluice::raft {
 
@@ -174,11 +173,8 @@ void core::impl::send_empty(progress& p) {
 }
 
 /// On a grid of the host's clock, the same for all cores of a process: what their leaders send leaves in one envelope.
-/// After a second with nothing to replicate, every other beat is left out, as long as three still fit into a timeout.
 host_time core::impl::next_beat() const {
-  bool is_idle = now_ - as_leader_.replicated_at >= std::chrono::seconds{1} && 6 * heartbeat_every_ <= timeout_min_;
-  auto every = heartbeat_every_ * (is_idle ? 2 : 1);
-  return host_time{(now_.time_since_epoch() / every + 1) * every};
+  return host_time{(now_.time_since_epoch() / heartbeat_every_ + 1) * heartbeat_every_};
 }
 
 /// Sent at a fixed pace, whatever else goes out: its answer does not wait for the follower's disk, and as it names the
@@ -186,10 +182,6 @@ host_time core::impl::next_beat() const {
 void core::impl::heartbeat() {
   if (role_ != role::leader)
     return;
-  auto lacks_entries = [this](const progress& p) { return p.match < log_.last_index(); };
-  if (std::exchange(as_leader_.last_at_beat, log_.last_index()) != log_.last_index() || as_leader_.target ||
-      std::any_of(as_leader_.peers.begin(), as_leader_.peers.end(), lacks_entries))
-    as_leader_.replicated_at = now_;
   as_leader_.heartbeat_at = next_beat();
   as_leader_.members_due = true;
   begin_round();

@@ -180,25 +180,6 @@ TEST_CASE("raft rule 5: a candidate that may still win waits for its votes", "[c
   CHECK(r.status().role == role::pre_candidate);
 }
 
-TEST_CASE("raft rule 5: a leader with nothing to replicate sends half as many heartbeats", "[cluster][raft]") {
-  auto r = leader_of_three();
-  auto beats_in = [&](std::chrono::milliseconds time, log_index match) {
-    std::size_t beats = 0;
-    for (auto until = r.now + time; r.now < until;) {
-      beats += sent_to<append_request>(r.wait(10ms), 2).size();
-      for (std::uint32_t follower : {2, 3})
-        r.hear(follower, ack(r.status().term, match, match));
-    }
-    return beats;
-  };
-  beats_in(2s, r.status().last_index);
-  CHECK(beats_in(1s, r.status().last_index) == 10);
-  r.propose_text("x");
-  r.sync();
-  beats_in(100ms, r.status().last_index);
-  CHECK(beats_in(500ms, r.status().last_index) == 10);
-}
-
 TEST_CASE("raft rule 5: a leader nobody answers steps down within an election timeout", "[cluster][raft]") {
   auto r = leader_of_three();
   auto term = r.status().term;

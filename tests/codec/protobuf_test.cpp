@@ -73,8 +73,10 @@ TEST_CASE("codec: every record has a message, and agrees with libprotobuf in bot
           "sluice::partition::fault_of_entry",
           "sluice::partition::feed_record_view",
           "sluice::partition::feed_record_view::item",
+          "sluice::partition::forwarded_commands",
           "sluice::partition::note_record",
           "sluice::partition::origin_record",
+          "sluice::partition::peer_item",
           // Their fields are part of other records' lists, and are compared there.
           "sluice::domain::payment",
           "sluice::domain::raffle_state",
