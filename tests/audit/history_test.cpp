@@ -1,5 +1,6 @@
 // What a node keeps of sales that are over, on a real store: the shelf, archives, and facts that expire.
 #include "base/storage/rocks_store.hpp"
+#include "cluster/partition/entry.hpp"
 #include "formats/codec/fact.hpp"
 #include "platform/feed/expiry.hpp"
 #include "platform/feed/page.hpp"
@@ -180,6 +181,20 @@ TEST_CASE_METHOD(disk, "history: a log that a fetched checkpoint is about to rep
   CHECK(copied_to({1, 0}) == 1);
   CHECK(copied_to({2, 7}) == 1);
   CHECK(copied_to({2, 0}) == 2);
+}
+
+TEST_CASE_METHOD(disk, "history: it ends before a suspension that was over by the next pass", "[node]") {
+  auto decision = std::make_shared<const std::string>(partition::encode_decision({{3, entity_ref::of_event({1})}}));
+  storage::log_batch log;
+  log.partition = {1};
+  log.append = {{1, 1, 0, nullptr}, {2, 1, 0, nullptr}, {3, 1, 0, nullptr}, {4, 1, 1, decision}, {5, 1, 0, nullptr}};
+  store.write({log});
+  history::recorder recorder{store, store, [](event_number) { return partition_id{1}; }};
+  const history::recorder::wish wish{partition_id{1}, milliseconds{1'000}};
+  recorder.pass({{event_number{1}, wish}, {event_number{2}, wish}}, {{partition_id{1}, {5, 0}}}, {});
+  CHECK(recorder.stretches().at({1}).back().last == 2);
+  CHECK(recorder.stretches().at({1}).back().has_ended);
+  CHECK(recorder.stretches().at({2}).back().last == 5);
 }
 
 TEST_CASE_METHOD(disk, "history: a moment is found on either side of a jump of the clock", "[node]") {

@@ -73,10 +73,19 @@ std::vector<partition::proposal> commands_for(stretch& s, const partition::log_e
   return own;
 }
 
+/// A suspension may begin and end between two passes. The event did not execute the entries since its fault.
+void end_before_suspension(stretch& s, const partition::log_entry& entry) {
+  for (const auto& fault : entry.suspends)
+    if (fault.unit.event == s.event && fault.index > s.first) {
+      s.last = std::min(s.last, fault.index - 1);
+      s.has_ended = true;
+    }
+}
+
 void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& stored, storage::shelf::items& out) {
-  bool has_commands =
-      stored.kind == static_cast<std::uint8_t>(raft::entry_kind::commands) && !partition::is_decision(*stored.payload);
-  auto entry = (has_commands ? partition::decode_entry(stored.payload) : std::nullopt).value_or(partition::log_entry{});
+  bool has_payload = stored.kind == static_cast<std::uint8_t>(raft::entry_kind::commands);
+  bool has_commands = has_payload && !partition::is_decision(*stored.payload);
+  auto entry = (has_payload ? partition::decode_entry(stored.payload) : std::nullopt).value_or(partition::log_entry{});
   std::set<event_number> addressed;
   bool is_for_all = false;
   for (const auto& c : entry.commands) {
@@ -84,6 +93,7 @@ void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& sto
     is_for_all = is_for_all || c.note || c.is_step;
   }
   for (auto* s : to) {
+    end_before_suspension(*s, entry);
     if (s->has_ended)
       continue;
     s->last = stored.index;

@@ -21,7 +21,8 @@ replay::replay(const storage::shelf& shelf, stretch of, wall_time until, const o
     : shelf_{shelf}, of_{std::move(of)} {
   shelf_.scan(of_.entries(), {}, [&](std::string_view version, std::string_view bytes) {
     auto entry = partition::decode_entry(std::string{bytes}).value();
-    return entry.now.wall <= until && execute(storage::read_be<log_index>(version), std::move(entry), told);
+    auto index = storage::read_be<log_index>(version);
+    return index <= of_.last + of_.index_shift && entry.now.wall <= until && execute(index, std::move(entry), told);
   });
 }
 
