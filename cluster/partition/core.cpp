@@ -9,13 +9,6 @@
 
 namespace sluice::partition {
 
-std::set<event_number> status::suspended_events() const {
-  std::set<event_number> events;
-  for (const auto& fault : suspensions)
-    events.insert(fault.unit.event);
-  return events;
-}
-
 core::core(config settings)
     : config_{std::move(settings)}, raft_{config_.consensus}, state_{config_.partition, config_.assigned},
       entities_{config_.entities}, checkpoints_{config_, state_, entities_}, leader_{config_, state_},

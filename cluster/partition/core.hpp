@@ -55,8 +55,6 @@ struct status {
   event_number last_event;             // the highest event number executed here, removed events included
   std::optional<fault_report> stalled; // before this faulty entry
   std::vector<entry_fault> suspensions;
-
-  std::set<event_number> suspended_events() const;
 };
 
 /// Owned by one partition actor, hence unsynchronised. Deterministic: equal inputs give equal outputs. `handle` accepts

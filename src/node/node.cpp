@@ -4,7 +4,6 @@
 #include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "node/config/config.hpp"
-#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/monitoring/idle_monitor.hpp"
 #include "node/monitoring/log_level_service.hpp"
@@ -104,8 +103,7 @@ struct node::components {
                                       &metrics}};
   indexing::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   indexing::follower indexes{{folder.store(), folder.store(), [this] { replicas.log().drain_feed(); },
-                              [this] { return applied_indexes(); },
-                              [cpu = cpu_shortage{}]() mutable { return cpu.measure(); }}};
+                              [this] { return applied_indexes(); }, [this] { return resources.usage().is_cpu_short; }}};
   analytics::analytics_service timelines{
       {models, pools, calls, event_feeds, indexes,
        [this](const std::string& account) { return peers.payments_away_since(account).has_value(); }}};
@@ -130,7 +128,7 @@ struct node::components {
                                      [this] { server.abuse().book.forget_users(); }}};
 
   staleness_monitor news{
-      {who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs, server.edge().is_starved}};
+      {who.partitions, peers.desk(), replicas.statuses(), models.news(), jobs, server.edge().is_cut_off}};
   idle_monitor idle{models, jobs, pools};
   resource_monitor resources{{settings, server.edge(), peers, replicas, jobs, pools, metrics}};
   alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, pools, metrics,

@@ -205,6 +205,11 @@ TEST_CASE("follower: it defers while the CPU is short, until a reader needs it",
   join("b");
   await_whole_turn();
   CHECK(users() == "ab");
+
+  // The deferral has ended, so a reader no longer does the work. The record is not applied yet, so no pass does it either.
+  feed.append({{{1}, domain::user_joined{{1}, "c"}}});
+  REQUIRE(indexes.catch_up_if_deferred(partition));
+  CHECK(users() == "ab");
 }
 
 } // namespace follower_test

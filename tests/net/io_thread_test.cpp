@@ -44,8 +44,10 @@ TEST_CASE("io_thread: a starved node begins 100 handshakes a second, and those o
   edge shared;
   shared.limits.connections_max = 1'000;
   shared.limits.header_timeout = std::chrono::minutes{1};
-  shared.tls = sluice::test::self_signed_tls();
-  shared.is_starved = true;
+  shared.use_tls(sluice::test::self_signed_tls());
+  shared.is_cut_off = true;
+  REQUIRE_FALSE(shared.is_starved());
+  shared.is_machine_busy = true;
   shared.prefer(client_address::from("127.0.0.2").value(), std::chrono::steady_clock::now());
   io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
 

@@ -1,12 +1,13 @@
 // What a node notices of its disk, its processor time and its certificates.
 #include "node/monitoring/certificate_watch.hpp"
 #include "node/monitoring/cpu_share.hpp"
+#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/disk_pressure.hpp"
+#include "support/self_signed_tls.hpp"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
 
-#include <cstdlib>
 #include <fstream>
 
 namespace watching_test {
@@ -39,6 +40,21 @@ TEST_CASE("node: the load is that of this process, over the last minute", "[node
   CHECK(share.percent(at + 300s, 30s, 2) == 0);
 }
 
+TEST_CASE("node: CPU time is short on a busy machine, for a process that uses it", "[node]") {
+  const cpu_sample before{{}, 1s, 1'000, 5'000};
+  auto after_a_second = [&](std::chrono::milliseconds used, std::uint64_t idle_ticks) {
+    return cpu_shortage_between(before, {before.at + 1s, before.used + used, before.idle_ticks + idle_ticks, 5'200});
+  };
+  CHECK_FALSE(after_a_second(900ms, 50).is_machine_busy);
+  CHECK_FALSE(after_a_second(900ms, 50).affects_process);
+  CHECK(after_a_second(300ms, 49).is_machine_busy);
+  CHECK_FALSE(after_a_second(300ms, 49).affects_process);
+  CHECK(after_a_second(400ms, 49).affects_process);
+  CHECK_FALSE(cpu_shortage_between({}, before).is_machine_busy); // the first sample
+  CHECK_FALSE(cpu_shortage_between(before, {}).is_machine_busy); // /proc/stat is hidden
+  CHECK(sample_cpu().all_ticks > 0);
+}
+
 namespace {
 
 /// A certificate, its key and a CA bundle, with a `reload` that counts its calls and returns `error`.
@@ -50,10 +66,7 @@ struct watched_files {
   }
 
   static void append_certificate(const std::string& file, const std::string& name, int days) {
-    auto command =
-        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null -subj /CN=" + name +
-        " -days " + std::to_string(days) + " 2>/dev/null >>" + file;
-    REQUIRE(std::system(command.c_str()) == 0); // NOLINT(cert-env33-c,concurrency-mt-unsafe)
+    test::append_self_signed(file, "/dev/null", name, days);
   }
 
   void start(bool may_be_public_bundle = false) {

@@ -91,6 +91,11 @@ void bridge::handle(net::request& r, net::exchange reply) {
   run(c, found);
 }
 
+std::string bridge::admit(const call& c, const auth::claims& who) {
+  prefer_client(c);
+  return auth_.tokens().sign(who);
+}
+
 void bridge::run(const call_ptr& c, const route& r) {
   actors::request_scope scope{std::span<const std::string>{&c->request_id, c->is_logged ? 1U : 0U}};
   if (r.needs.event && !find_event(c))

@@ -55,8 +55,8 @@ public:
 
   const clock_source& clock() const { return services_.clock; }
 
-  /// For buyers and operators: their new connections do not wait behind those of the queue.
-  void prefer_client(const call& c) { services_.shared.prefer(c.req.peer, c.began); }
+  /// Returns the admission token with these claims, and prefers the client's connections from now on.
+  std::string admit(const call& c, const auth::claims& who);
 
   const net::server_limits& limits() const { return services_.shared.limits; }
 
@@ -112,6 +112,9 @@ public:
   std::string fields_for_origin(const call_ptr& c) const;
 
 private:
+  /// For buyers and operators: their new connections do not wait behind those of the queue.
+  void prefer_client(const call& c) { services_.shared.prefer(c.req.peer, c.began); }
+
   /// Checks the route's preconditions and calls its handler.
   void run(const call_ptr& c, const route& r);
   void run_handler(const call_ptr& c, const route& r);

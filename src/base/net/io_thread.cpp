@@ -3,7 +3,6 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
-#include <netinet/tcp.h>
 #include <pthread.h>
 #include <sys/socket.h>
 
@@ -15,35 +14,10 @@ using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT
 
 constexpr std::chrono::milliseconds tick_every{20};
 constexpr std::chrono::milliseconds sweep_every{500};
-constexpr std::chrono::milliseconds starved_handshake_every{10};
 constexpr std::uint64_t spare_max = 64;   // descriptors are kept free for them
 constexpr unsigned accepts_per_turn = 16; // of the event loop; as much work as one TLS handshake
 
-/// The client of a connection that has not been read yet has closed it, or has waited so long that it soon will.
-bool has_waited_in_vain(tcp_socket& socket, std::chrono::milliseconds patience) {
-  tcp_info info{};
-  socklen_t size = sizeof info;
-  return getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) == 0 &&
-         (info.tcpi_state != TCP_ESTABLISHED || std::chrono::milliseconds{info.tcpi_last_data_recv} > patience);
-}
-
 } // namespace
-
-bool address_counts::enter(const std::string& address, std::size_t most) {
-  std::lock_guard lock{lock_};
-  auto& count = counts_[address];
-  if (count >= most)
-    return false;
-  ++count;
-  return true;
-}
-
-void address_counts::leave(const std::string& address) {
-  std::lock_guard lock{lock_};
-  auto known = counts_.find(address);
-  if (known != counts_.end() && --known->second == 0)
-    counts_.erase(known);
-}
 
 void require_free(const asio::ip::tcp::endpoint& at) {
   asio::io_context context;
@@ -55,7 +29,7 @@ void require_free(const asio::ip::tcp::endpoint& at) {
 io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
     : shared_{shared}, acceptor_{context_}, tick_{context_, tick_every, [this] { return tick(); }},
       sweep_{context_, sweep_every, [this] { return sweep(); }}, accept_pause_{context_},
-      handshake_pause_{context_}, now_{std::chrono::steady_clock::now()} {
+      handshakes_{context_, shared}, now_{std::chrono::steady_clock::now()} {
   acceptor_.open(at.protocol());
   acceptor_.set_option(asio::socket_base::reuse_address{true});
   acceptor_.set_option(reuse_port{true});
@@ -78,7 +52,6 @@ void io_thread::start(const std::string& name) {
     tick_.start();
     auto work = asio::make_work_guard(context_);
     context_.run();
-    preferred_handshakes_.clear();
     handshakes_.clear();
     connections_.clear();
   }};
@@ -164,15 +137,11 @@ void io_thread::add_connection(tcp_socket socket) {
   bool counted = shared_.counts(client);
   // Streams left `connections`, but each one uses a file descriptor, too.
   bool is_at_limit = shared_.figures.connections + shared_.figures.streams >= shared_.limits.connections_max;
-  bool is_preferred = shared_.tls && shared_.preferred.has(client, now_);
+  bool is_preferred = shared_.prefers(client, now_);
   if (is_at_limit)
     shared_.figures.limit_reached.note(now_);
-  if (is_at_limit && is_preferred && !handshakes_.empty() && !handshakes_.back()->spare) { // it takes that one's place
-    ++shared_.figures.connections_refused;
-    handshakes_.back()->close();
-    handshakes_.pop_back();
+  if (is_at_limit && is_preferred && handshakes_.evict_newest())
     is_at_limit = false;
-  }
   bool is_full =
       is_at_limit || (counted && !shared_.addresses.enter(address, shared_.limits.connections_per_address_allowed()));
   if (is_full && shared_.figures.spare >= spare_max) {
@@ -188,38 +157,8 @@ void io_thread::add_connection(tcp_socket socket) {
     sweep_.start();
     if (!shared_.tls)
       return c->start();
-    (is_preferred ? preferred_handshakes_ : handshakes_).push_back(std::move(c));
-    if (!is_starting_handshakes_)
-      start_next_handshake();
+    handshakes_.add(std::move(c), is_preferred);
   }
-}
-
-std::shared_ptr<connection> io_thread::take_handshake() {
-  for (auto* queue : {&preferred_handshakes_, &handshakes_})
-    while (!queue->empty()) {
-      auto c = std::move(queue->front());
-      queue->pop_front();
-      if (!c->is_idle()) // closed
-        continue;
-      if (!has_waited_in_vain(c->socket(), shared_.limits.header_timeout))
-        return c;
-      // An overloaded node would otherwise spend all its time on handshakes for clients that have given up.
-      ++shared_.figures.connections_refused;
-      c->close();
-    }
-  return nullptr;
-}
-
-void io_thread::start_next_handshake() {
-  auto c = take_handshake();
-  is_starting_handshakes_ = c != nullptr;
-  if (!c)
-    return;
-  c->start();
-  if (!shared_.is_starved)
-    return asio::post(context_, [this] { start_next_handshake(); });
-  handshake_pause_.expires_after(starved_handshake_every);
-  handshake_pause_.async_wait([this](const boost::system::error_code&) { start_next_handshake(); });
 }
 
 void io_thread::turn_away(tcp_socket socket) {

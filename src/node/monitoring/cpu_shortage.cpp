@@ -3,41 +3,29 @@
 #include <ctime>
 #include <fstream>
 #include <string>
-#include <utility>
 
 namespace sluice::node {
 
-std::chrono::microseconds cpu_used() {
+cpu_sample sample_cpu() {
   timespec used{};
   clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
-  return std::chrono::seconds{used.tv_sec} + std::chrono::microseconds{used.tv_nsec / 1'000};
-}
-
-bool cpu_shortage::measure() {
-  auto used = cpu_used();
-  auto now = std::chrono::steady_clock::now();
-  return machine_.is_high_while(3 * (used - std::exchange(used_, used)) > now - std::exchange(at_, now));
-}
-
-bool machine_load::is_high_while(bool matters) {
-  if (!matters) {
-    all_ticks_ = 0;
-    return false;
-  }
-
+  cpu_sample sample{std::chrono::steady_clock::now(),
+                    std::chrono::seconds{used.tv_sec} + std::chrono::microseconds{used.tv_nsec / 1'000}};
   std::ifstream stat{"/proc/stat"};
   std::string name;
   stat >> name;
-  std::uint64_t all = 0;
-  std::uint64_t idle = 0;
   // user, nice, system, idle, iowait, irq, softirq, steal
   for (std::uint64_t column = 0, ticks = 0; column < 8 && stat >> ticks; ++column) {
-    all += ticks;
-    idle += column == 3 || column == 4 ? ticks : 0;
+    sample.all_ticks += ticks;
+    sample.idle_ticks += column == 3 || column == 4 ? ticks : 0;
   }
-  auto all_before = std::exchange(all_ticks_, all);
-  auto idle_before = std::exchange(idle_ticks_, idle);
-  return all != 0 && (all_before == 0 || 4 * (idle - idle_before) < all - all_before);
+  return sample;
+}
+
+cpu_shortage cpu_shortage_between(const cpu_sample& before, const cpu_sample& after) {
+  bool is_busy = before.all_ticks != 0 && after.all_ticks > before.all_ticks &&
+                 4 * (after.idle_ticks - before.idle_ticks) < after.all_ticks - before.all_ticks;
+  return {is_busy, is_busy && 3 * (after.used - before.used) > after.at - before.at};
 }
 
 } // namespace sluice::node

@@ -6,31 +6,20 @@
 
 namespace sluice::node {
 
-/// The CPU time of this process so far.
-std::chrono::microseconds cpu_used();
-
-/// Not thread-safe.
-class machine_load {
-public:
-  /// Whether `matters`, and the machine was idle for under a quarter of the time since the last call. It is watched only while
-  /// that matters, so at first `matters` alone decides. False if /proc/stat is hidden.
-  bool is_high_while(bool matters);
-
-private:
-  std::uint64_t idle_ticks_ = 0; // of all cores
-  std::uint64_t all_ticks_ = 0;  // 0: not watched
+struct cpu_sample {
+  std::chrono::steady_clock::time_point at;
+  std::chrono::microseconds used{}; // by this process so far
+  std::uint64_t idle_ticks = 0;     // of all cores
+  std::uint64_t all_ticks = 0;      // 0 if /proc/stat is hidden
 };
 
-/// Not thread-safe.
-class cpu_shortage {
-public:
-  /// Since the last call, the process used over a third of a core, and the machine's load was high.
-  bool measure();
+cpu_sample sample_cpu();
 
-private:
-  std::chrono::steady_clock::time_point at_{};
-  std::chrono::microseconds used_{};
-  machine_load machine_;
+struct cpu_shortage {
+  bool is_machine_busy = false; // it was idle for under a quarter of the time
+  bool affects_process = false; // and this process used over a third of a core
 };
+
+cpu_shortage cpu_shortage_between(const cpu_sample& before, const cpu_sample& after);
 
 } // namespace sluice::node

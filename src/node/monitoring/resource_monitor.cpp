@@ -4,7 +4,6 @@
 #include "base/logging/logging.hpp"
 #include "base/net/ca_bundle.hpp"
 #include "base/net/health_call.hpp"
-#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/memory_pressure.hpp"
 
 #include <algorithm>
@@ -42,7 +41,7 @@ resource_monitor::resource_monitor(const parts& p) : parts_{p} {
   // The first status goes to other nodes before the jobs run.
   usage_.memory = memory_in_use();
   measure_disk();
-  p.jobs.every(milliseconds{250}, "processor and memory", [this](auto now) { measure_process(now); });
+  p.jobs.every(milliseconds{250}, "processor and memory", [this](auto) { measure_process(); });
   p.jobs.every(
       milliseconds{500}, "disk", [this](auto) { measure_disk(); }, &files_);
   p.jobs.every(
@@ -83,15 +82,19 @@ resource_usage resource_monitor::usage() const {
   return usage_;
 }
 
-void resource_monitor::measure_process(cpu_share::moment now) {
+void resource_monitor::measure_process() {
   static const auto cores = std::thread::hardware_concurrency();
   auto limit_mib = parts_.settings.memory_limit_mib;
   auto used = memory_in_use();
   auto pressure = memory_pressure_of(used, limit_mib * 1024 * 1024, parts_.edge.crowded);
-  auto load = cpu_.percent(now, cpu_used(), cores);
+  auto cpu = sample_cpu();
+  auto shortage = cpu_shortage_between(std::exchange(last_cpu_, cpu), cpu);
+  auto load = cpu_.percent(cpu.at, cpu.used, cores);
+  parts_.edge.is_machine_busy = shortage.is_machine_busy;
   {
     std::lock_guard lock{lock_};
     usage_.load_percent = load;
+    usage_.is_cpu_short = shortage.affects_process;
     usage_.memory = used;
     usage_.is_memory_full = pressure.crowded;
   }

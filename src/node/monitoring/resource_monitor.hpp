@@ -4,10 +4,11 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/node_pools.hpp"
 #include "base/core/metrics.hpp"
-#include "base/net/io_thread.hpp"
+#include "base/net/edge.hpp"
 #include "node/config/config.hpp"
 #include "node/monitoring/certificate_watch.hpp"
 #include "node/monitoring/cpu_share.hpp"
+#include "node/monitoring/cpu_shortage.hpp"
 #include "node/monitoring/disk_pressure.hpp"
 #include "node/replicas/replica_host.hpp"
 #include "services/control/cluster.hpp"
@@ -21,14 +22,15 @@ namespace sluice::node {
 
 struct resource_usage {
   unsigned load_percent = 0;
-  std::uint64_t memory = 0; // resident, in bytes
+  bool is_cpu_short = false; // this process is busy on a busy machine
+  std::uint64_t memory = 0;  // resident, in bytes
   bool is_memory_full = false;
   disk_room disk;
   disk_pressure disk_state;
   bool is_shop_healthy = true; // see --sale-health
 };
 
-/// Sets the flags in net::edge that make the bridges reject joins. Thread-safe.
+/// Sets the flags in net::edge that make the bridges reject joins or yield CPU time. Thread-safe.
 class resource_monitor {
 public:
   struct parts {
@@ -55,13 +57,14 @@ public:
   std::vector<diagnosis::certificate_observation> certificates() const { return certificates_.observe(); }
 
 private:
-  void measure_process(cpu_share::moment now);
+  void measure_process();
   void measure_disk();
   void add_shop_probe();
   void write_metrics(metrics::scrape& out) const;
 
   parts parts_;
-  cpu_share cpu_; // used by `measure_process` only
+  cpu_share cpu_;       // used by `measure_process` only
+  cpu_sample last_cpu_; // likewise
   certificate_watch certificates_;
   mutable std::mutex lock_;
   resource_usage usage_;

@@ -34,7 +34,7 @@ void staleness_monitor::step(time_point now) {
     std::lock_guard lock{lock_};
     is_led_elsewhere_ = std::move(is_led);
   }
-  parts_.is_starved = load_.is_high_while(!cut_off().empty());
+  parts_.is_cut_off = !cut_off().empty();
 }
 
 std::vector<std::uint32_t> staleness_monitor::cut_off() const {

@@ -4,7 +4,6 @@
 #include "actors/job_scheduler.hpp"
 #include "actors/partition_status_table.hpp"
 #include "actors/peer_desk.hpp"
-#include "node/monitoring/cpu_shortage.hpp"
 #include "platform/views/leader_liveness.hpp"
 
 #include <atomic>
@@ -22,7 +21,7 @@ public:
     const actors::partition_status_table& statuses;
     views::leader_liveness& news;
     actors::job_scheduler& jobs;
-    std::atomic<bool>& is_starved; // set while the node is cut off on a machine that is short of CPU time
+    std::atomic<bool>& is_cut_off; // set while `cut_off` is not empty
   };
 
   explicit staleness_monitor(const parts& p);
@@ -38,7 +37,6 @@ private:
 
   parts parts_;
   std::optional<time_point> stepped_;
-  machine_load load_;
   mutable std::mutex lock_;
   std::vector<bool> is_led_elsewhere_; // by partition; guarded by `lock_`
 };

@@ -3,7 +3,6 @@
 #include "actors/cluster_router.hpp"
 #include "base/logging/logging.hpp"
 #include "base/net/descriptor_limit.hpp"
-#include "node/monitoring/cpu_shortage.hpp"
 #include "node/services/payment_service.hpp"
 #include "services/control/folder_lock.hpp"
 
@@ -42,7 +41,7 @@ http_server::http_server(const config& settings, metrics::registry& metrics) : s
   auto at = link::endpoint_from(settings.listen);
   if (!settings.tls_certificate.empty()) {
     try {
-      edge_.tls = std::make_shared<net::edge_tls>(settings.tls_certificate, settings.tls_key);
+      edge_.use_tls(std::make_shared<net::edge_tls>(settings.tls_certificate, settings.tls_key));
     } catch (const std::runtime_error& e) {
       throw control::start_failure{e.what()};
     }
@@ -103,8 +102,7 @@ void http_server::attach(actors::router& routes, views::read_models& models, htt
 }
 
 void http_server::start(actors::router& routes) {
-  pushes_->start(routes, services_->in_flight,
-                 [load = machine_load{}](bool matters) mutable { return load.is_high_while(matters); });
+  pushes_->start(routes, services_->in_flight);
   for (std::size_t i = 0; i < threads_.size(); ++i)
     threads_[i]->start("http-" + std::to_string(i));
 }

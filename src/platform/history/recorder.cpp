@@ -73,13 +73,20 @@ std::vector<partition::proposal> commands_for(stretch& s, const partition::log_e
   return own;
 }
 
-/// A suspension may begin and end between two passes. The event did not execute the entries since its fault.
-void end_before_suspension(stretch& s, const partition::log_entry& entry) {
-  for (const auto& fault : entry.suspends)
+/// The event did not execute the entries since its fault. A replica reports a suspension before it has applied the logged
+/// decision, and only the log has one that began and ended between two passes. Returns whether one applies.
+bool end_before_suspension(stretch& s, const std::vector<partition::entry_fault>& faults) {
+  bool applies = false;
+  for (const auto& fault : faults)
     if (fault.unit.event == s.event && fault.index > s.first) {
       s.last = std::min(s.last, fault.index - 1);
-      s.has_ended = true;
+      s.has_ended = applies = true;
     }
+  return applies;
+}
+
+bool is_suspended(const recorder::replica& r, event_number event) {
+  return std::ranges::any_of(r.suspensions, [&](const auto& fault) { return fault.unit.event == event; });
 }
 
 void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& stored, storage::shelf::items& out) {
@@ -93,7 +100,7 @@ void add_entry(const std::vector<stretch*>& to, const storage::stored_entry& sto
     is_for_all = is_for_all || c.note || c.is_step;
   }
   for (auto* s : to) {
-    end_before_suspension(*s, entry);
+    end_before_suspension(*s, entry.suspends);
     if (s->has_ended)
       continue;
     s->last = stored.index;
@@ -133,15 +140,14 @@ recorder::recorder(storage::log_store& store, storage::shelf& shelf, std::functi
 
 std::set<partition_id> recorder::pass(const std::map<event_number, wish>& wishes,
                                       const std::map<partition_id, replica>& replicas, wall_time now) {
-  for (const auto& [partition, r] : replicas)
-    for (auto event : r.suspended)
-      if (auto known = stretches_.find(event);
-          known != stretches_.end() && !std::exchange(known->second.back().has_ended, true))
-        shelf_.put({{known->second.back().key(), wire::write(known->second.back())}});
+  for (auto& [event, all] : stretches_)
+    if (auto& s = all.back(); !s.has_ended && replicas.contains(s.partition) &&
+                              end_before_suspension(s, replicas.at(s.partition).suspensions))
+      shelf_.put({{s.key(), wire::write(s)}});
   copy_logs(wishes, replicas);
   std::map<partition_id, std::map<event_number, milliseconds>> due;
   for (const auto& [event, w] : wishes)
-    if (replicas.contains(w.partition) && !replicas.at(w.partition).suspended.contains(event) &&
+    if (replicas.contains(w.partition) && !is_suspended(replicas.at(w.partition), event) &&
         needs_stretch(event, w, now))
       due[w.partition][event] = w.kept;
   std::set<partition_id> too_old;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/storage/log_store.hpp"
+#include "cluster/partition/entry_fault.hpp"
 #include "platform/history/stretch.hpp"
 
 #include <deque>
@@ -19,8 +20,8 @@ public:
 
   struct replica {
     log_index applied = 0;
-    std::uint64_t checkpoint = 0;          // in force; 0: none
-    std::set<event_number> suspended = {}; // the log has commands for them that were not executed
+    std::uint64_t checkpoint = 0; // in force; 0: none
+    std::vector<partition::entry_fault> suspensions = {};
   };
 
   /// `assigned` returns the partition a group was assigned to at the founding.

@@ -20,9 +20,11 @@ const stretch* stretch_for(const std::deque<stretch>& all, wall_time at) {
 replay::replay(const storage::shelf& shelf, stretch of, wall_time until, const on_fact& told)
     : shelf_{shelf}, of_{std::move(of)} {
   shelf_.scan(of_.entries(), {}, [&](std::string_view version, std::string_view bytes) {
-    auto entry = partition::decode_entry(std::string{bytes}).value();
     auto index = storage::read_be<log_index>(version);
-    return index <= of_.last + of_.index_shift && entry.now.wall <= until && execute(index, std::move(entry), told);
+    if (index > of_.last + of_.index_shift)
+      return false;
+    auto entry = partition::decode_entry(std::string{bytes}).value();
+    return entry.now.wall <= until && execute(index, std::move(entry), told);
   });
 }
 

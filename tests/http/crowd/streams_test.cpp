@@ -186,9 +186,9 @@ TEST_CASE("handshakes: an address is preferred from its turn on, and not while i
   customer ann{node, "show", "ann"};
   inside.enter();
   auto& edge = node.services().shared;
-  edge.tls = self_signed_tls();
+  edge.use_tls(self_signed_tls());
   auto is_preferred = [&] {
-    return edge.preferred.has(net::client_address::from("127.0.0.1").value(), node.services().clock.steady());
+    return edge.prefers(net::client_address::from("127.0.0.1").value(), node.services().clock.steady());
   };
   ann.join();
   node.pass(1s);

@@ -36,7 +36,7 @@ void historian::record(sim_node& node) {
   std::map<partition_id, sluice::history::recorder::replica> replicas;
   for (const auto& [partition, r] : node.replicas())
     if (auto status = r->core().status(); status.applied > 0 && !run_.untrue.contains({node.id(), partition}))
-      replicas[partition] = {status.applied, status.checkpoint, status.suspended_events()};
+      replicas[partition] = {status.applied, status.checkpoint, status.suspensions};
   auto& shelf = shelves_[node.id()];
   if (run_.dice.permille(50))
     shelf.lose_last(run_.dice.below(6));

@@ -161,8 +161,7 @@ void answer_claimed(bridge& b, const call_ptr& c, const join_outcome& o, const d
   views::write_ticket(r.body, o.told, o.token, o.receipt);
   r.body.back() = ','; // reopens the object
   json::json_writer w{r.body};
-  b.prefer_client(*c);
-  w.field("admissionToken", b.auth().tokens().sign(b.auth().admission_claims(*c, visit)));
+  w.field("admissionToken", b.admit(*c, b.auth().admission_claims(*c, visit)));
   write_intent_outcome(w, *c->plan, held);
   w.end_object();
   if (o.waited)

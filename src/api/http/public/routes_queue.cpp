@@ -74,8 +74,7 @@ void answer_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit
   auto who = b.auth().admission_claims(*c, visit);
   net::response r;
   json::json_writer w{r.body};
-  b.prefer_client(*c);
-  w.begin_object().field("admissionToken", b.auth().tokens().sign(who)).field("state", "ACTIVE");
+  w.begin_object().field("admissionToken", b.admit(*c, who)).field("state", "ACTIVE");
   w.field("ticketNumber", visit.ticket.value).field("expiresAt", json::to_text(who.expires));
   write_intent_outcome(w, *c->plan, held);
   w.field("version", version).end_object();

@@ -51,12 +51,11 @@ void push_hub::connect(actors::router& routes, std::atomic<std::uint64_t>& in_fl
       context_, routes, rpc::requester::limits{shared_.limits.in_flight_max, shared_.limits.answer_timeout}, in_flight);
 }
 
-void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight,
-                     std::function<bool(bool)> is_cpu_short) {
+void push_hub::start(actors::router& routes, std::atomic<std::uint64_t>& in_flight) {
   connect(routes, in_flight);
-  ticker_.emplace(context_, tick_every, [this, is_cpu_short = std::move(is_cpu_short)] {
+  ticker_.emplace(context_, tick_every, [this] {
     // The kernel lets a thread that often sleeps run at once, so its own time does not show that others wait.
-    if (is_cpu_short(streams_.size() > queue_front))
+    if (shared_.is_machine_busy && streams_.size() > queue_front)
       pace_.add_busy(tick_every);
     return tick();
   });

@@ -7,7 +7,6 @@
 #include "base/net/ticker.hpp"
 
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <atomic>
 #include <cstdint>
@@ -33,9 +32,8 @@ public:
   push_hub(net::edge& shared, views::read_models& models, const clock_source& clock = machine_clock());
   ~push_hub() override;
 
-  /// Starts the thread. To be called before the first request. `is_cpu_short` is asked on every tick, with whether the answer
-  /// matters.
-  void start(actors::router& routes, std::atomic<std::uint64_t>& in_flight, std::function<bool(bool)> is_cpu_short);
+  /// Starts the thread. To be called before the first request.
+  void start(actors::router& routes, std::atomic<std::uint64_t>& in_flight);
   void stop();
 
   // For a host that runs the hub on its own thread, in place of `start`: it calls `connect` once, then runs `context`

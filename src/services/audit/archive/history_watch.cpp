@@ -59,7 +59,7 @@ void history_watch::record() {
   std::map<partition_id, history::recorder::replica> replicas;
   for (std::uint32_t p = 0; p < statuses.size(); ++p)
     if (statuses[p].applied > 0 && !statuses[p].halted)
-      replicas[{p}] = {statuses[p].applied, statuses[p].checkpoint, statuses[p].suspended_events()};
+      replicas[{p}] = {statuses[p].applied, statuses[p].checkpoint, statuses[p].suspensions};
   for (auto partition : recorder_.pass(wishes, replicas, wall_now()))
     if (const auto& s = statuses[partition.value]; !s.checkpointing && s.moving_slots == 0)
       if (auto replica = parts_.routes->local().handle_of(partition))
