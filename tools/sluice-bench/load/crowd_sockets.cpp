@@ -33,9 +33,9 @@ std::string_view event_line(std::string_view event, std::string_view prefix) {
 } // namespace
 
 crowd_sockets::crowd_sockets(std::size_t lanes, bool has_tls, crowd_listener& listener)
-    : lanes_(lanes), has_tls_{has_tls}, listener_{listener}, epoll_{epoll_create1(EPOLL_CLOEXEC)},
-      scratch_(std::size_t{256} * 1024) {
-  if (epoll_ < 0)
+    : lanes_(lanes), has_priority_(lanes), has_tls_{has_tls}, listener_{listener}, epoll_{epoll_create1(EPOLL_CLOEXEC)},
+      priority_epoll_{epoll_create1(EPOLL_CLOEXEC)}, scratch_(std::size_t{256} * 1024) {
+  if (epoll_ < 0 || priority_epoll_ < 0)
     throw std::system_error{errno, std::generic_category(), "epoll_create1"};
 }
 
@@ -43,6 +43,7 @@ crowd_sockets::~crowd_sockets() {
   for (lane_number i = 0; i < lanes_.size(); ++i)
     close(i);
   ::close(epoll_);
+  ::close(priority_epoll_);
 }
 
 void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
@@ -61,10 +62,21 @@ void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
     throw std::system_error{errno, std::generic_category(), "cannot connect from a loopback address"};
   if (has_tls_)
     l.tls = start_tls(l.fd);
+  watch(i);
+}
+
+void crowd_sockets::prioritise(lane_number i) {
+  has_priority_[i] = true;
+  if (is_open(i) && epoll_ctl(epoll_, EPOLL_CTL_DEL, lanes_[i].fd, nullptr) == 0)
+    watch(i);
+}
+
+void crowd_sockets::watch(lane_number i) {
+  const auto& l = lanes_[i];
   epoll_event wanted{};
   wanted.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET;
   wanted.data.u64 = std::uint64_t{l.generation} << 32 | i;
-  if (epoll_ctl(epoll_, EPOLL_CTL_ADD, l.fd, &wanted) != 0)
+  if (epoll_ctl(has_priority_[i] ? priority_epoll_ : epoll_, EPOLL_CTL_ADD, l.fd, &wanted) != 0)
     throw std::system_error{errno, std::generic_category(), "epoll_ctl"};
 }
 
@@ -109,8 +121,12 @@ long crowd_sockets::read(lane& l) {
 }
 
 bool crowd_sockets::serve() {
-  std::array<epoll_event, 512> ready; // filled by the call
-  auto count = epoll_wait(epoll_, ready.data(), static_cast<int>(ready.size()), 0);
+  return serve_some(priority_epoll_) && serve_some(epoll_);
+}
+
+bool crowd_sockets::serve_some(int epoll) {
+  std::array<epoll_event, 64> ready; // filled by the call
+  auto count = epoll_wait(epoll, ready.data(), static_cast<int>(ready.size()), 0);
   for (int n = 0; n < count; ++n) {
     const auto& event = ready[static_cast<std::size_t>(n)];
     auto i = static_cast<lane_number>(event.data.u64);

@@ -40,6 +40,8 @@ public:
   void close(lane_number i);
   /// A failure is reported by a later `serve`.
   void send(lane_number i, std::string request, bool is_stream);
+  /// From now on, the lane's connections are served before the others, behind which they could wait for seconds.
+  void prioritise(lane_number i);
   /// Handles what has arrived, without waiting. False: there may be more.
   bool serve();
 
@@ -55,6 +57,9 @@ private:
     std::string in;  // the beginning of a response or an event
   };
 
+  void watch(lane_number i);
+  /// False: there may be more.
+  bool serve_some(int epoll);
   static void flush(lane& l);
   /// The number of bytes read into `scratch_`; 0: none at present; negative: the connection has ended.
   long read(lane& l);
@@ -64,9 +69,11 @@ private:
   void lose(lane_number i);
 
   std::vector<lane> lanes_;
+  std::vector<bool> has_priority_; // by lane
   bool has_tls_;
   crowd_listener& listener_;
   int epoll_;
+  int priority_epoll_;
   std::vector<char> scratch_;
 };
 

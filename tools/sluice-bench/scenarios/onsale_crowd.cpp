@@ -466,6 +466,8 @@ private:
       told.admitted_at = version;
       run_.note_admission(version, now);
       p.is_admitted = true;
+      sockets_.prioritise(p.call_lane);
+      sockets_.prioritise(p.stream_lane());
       settle(p);
       go(p, p.has_bundle ? measure::claim : measure::bundle);
       return false;
