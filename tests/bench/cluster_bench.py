@@ -99,11 +99,16 @@ class Bench:
         self.joins_while(lambda: self.wipe(wiped), rounds, "while a copy is made on the same cores")
         wiped.kill()
         *ours, its = sorted(os.sched_getaffinity(0))
-        for process in (self.provider.process, *(n.process for n in self.cluster.live())):
-            subprocess.run(["taskset", "-acp", ",".join(map(str, ours)), str(process.pid)], stdout=subprocess.DEVNULL, check=True)
-        os.sched_setaffinity(0, ours)
+        self.use_cores(ours)
         wiped.prefix = ["taskset", "-c", str(its)]  # as it would have on a machine of its own
         self.joins_while(lambda: self.wipe(wiped), rounds, "while a copy is made on a core of its own")
+        wiped.prefix = []
+        self.use_cores([*ours, its])
+
+    def use_cores(self, cores):
+        for process in (self.provider.process, *(n.process for n in self.cluster.live())):
+            subprocess.run(["taskset", "-acp", ",".join(map(str, cores)), str(process.pid)], stdout=subprocess.DEVNULL, check=True)
+        os.sched_setaffinity(0, cores)
 
     def joins_while(self, act, rounds, what):
         """One after the other; each round counts from the join before it to the one behind it."""
@@ -230,12 +235,12 @@ def main():
     try:
         if options.frozen:
             bench.frozen(options.frozen, options.rate)
-        if options.replica:
-            bench.replica(options.waiting, options.rounds)
         if options.move:
             bench.move(options.waiting)
         if options.restart:
             bench.restart(options.waiting, options.reservations)
+        if options.replica:  # after the moves, since it makes leaders change
+            bench.replica(options.waiting, options.rounds)
         if options.refill:
             bench.refill(options.refill)
     finally:
