@@ -46,8 +46,11 @@ namespace sluice::node {
 struct node::components {
   explicit components(config given) : settings{std::move(given)} {}
 
-  /// The shared queues outlive the components that their tasks use, and `stop` is not called if `start` fails.
-  ~components() { pools.stop_shared_queues(); }
+  /// These queues outlive the components that their tasks use, and `stop` is not called if `start` fails.
+  ~components() {
+    indexes.stop();
+    pools.stop_shared_queues();
+  }
 
   void start();
   void stop();

@@ -197,6 +197,20 @@ TEST_CASE_METHOD(disk, "history: it ends before a suspension that was over by th
   CHECK(recorder.stretches().at({2}).back().last == 5);
 }
 
+TEST_CASE_METHOD(disk, "history: it ends at a suspension whose decision is not applied yet", "[node]") {
+  storage::log_batch log;
+  log.partition = {1};
+  log.append = {{1, 1, 0, nullptr}, {2, 1, 0, nullptr}, {3, 1, 0, nullptr}};
+  store.write({log});
+  history::recorder recorder{store, store, [](event_number) { return partition_id{1}; }};
+  const history::recorder::wish wish{partition_id{1}, milliseconds{1'000}};
+  recorder.pass({{event_number{1}, wish}}, {{partition_id{1}, {2, 0}}}, {});
+  recorder.pass({{event_number{1}, wish}}, {{partition_id{1}, {3, 0, {{3, entity_ref::of_event({1})}}}}}, {});
+  REQUIRE(recorder.stretches().at({1}).size() == 1);
+  CHECK(recorder.stretches().at({1}).back().last == 2);
+  CHECK(recorder.stretches().at({1}).back().has_ended);
+}
+
 TEST_CASE_METHOD(disk, "history: a moment is found on either side of a jump of the clock", "[node]") {
   std::int64_t wrong = GENERATE(5, 900'000);
   std::vector<std::int64_t> times{100, 200, wrong, wrong, wrong, 300, 400};

@@ -26,12 +26,12 @@ KILLS = 5
 
 
 class SlowRelays(Relays):
-    """Delivers each chunk `delay` seconds after it was sent, and counts the bytes that each node sends."""
+    """Delivers each chunk `delay` seconds after it was sent, and counts the bytes."""
 
     def __init__(self, size):
         super().__init__(size)
         self.delay = 0
-        self.sent = collections.Counter()
+        self.sent = collections.Counter()  # by direction, so that threads do not lose each other's counts
 
     def copy(self, one, two, way):
         two.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -80,9 +80,6 @@ class Bench:
         for program in (*self.cluster.nodes, self.provider):
             program.end()
         self.relays.close()
-
-    def terms(self):
-        return sum(partition["term"] for partition in self.cluster.describe()["partitions"])
 
     def lead_all(self, node):
         for partition in self.cluster.describe()["partitions"]:

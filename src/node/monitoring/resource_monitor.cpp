@@ -41,7 +41,8 @@ resource_monitor::resource_monitor(const parts& p) : parts_{p} {
   // The first status goes to other nodes before the jobs run.
   usage_.memory = memory_in_use();
   measure_disk();
-  p.jobs.every(milliseconds{250}, "processor and memory", [this](auto) { measure_process(); });
+  p.jobs.every(milliseconds{250}, "memory", [this](auto) { measure_memory(); });
+  p.jobs.every(milliseconds{500}, "processor", [this](auto) { measure_cpu(); });
   p.jobs.every(
       milliseconds{500}, "disk", [this](auto) { measure_disk(); }, &files_);
   p.jobs.every(
@@ -82,19 +83,22 @@ resource_usage resource_monitor::usage() const {
   return usage_;
 }
 
-void resource_monitor::measure_process() {
+void resource_monitor::measure_cpu() {
   static const auto cores = std::thread::hardware_concurrency();
+  auto cpu = sample_cpu();
+  auto shortage = cpu_shortage_between(std::exchange(last_cpu_, cpu), cpu);
+  parts_.edge.is_machine_busy = shortage.is_machine_busy;
+  std::lock_guard lock{lock_};
+  usage_.load_percent = cpu_.percent(cpu.at, cpu.used, cores);
+  usage_.is_cpu_short = shortage.affects_process;
+}
+
+void resource_monitor::measure_memory() {
   auto limit_mib = parts_.settings.memory_limit_mib;
   auto used = memory_in_use();
   auto pressure = memory_pressure_of(used, limit_mib * 1024 * 1024, parts_.edge.crowded);
-  auto cpu = sample_cpu();
-  auto shortage = cpu_shortage_between(std::exchange(last_cpu_, cpu), cpu);
-  auto load = cpu_.percent(cpu.at, cpu.used, cores);
-  parts_.edge.is_machine_busy = shortage.is_machine_busy;
   {
     std::lock_guard lock{lock_};
-    usage_.load_percent = load;
-    usage_.is_cpu_short = shortage.affects_process;
     usage_.memory = used;
     usage_.is_memory_full = pressure.crowded;
   }

@@ -57,13 +57,14 @@ public:
   std::vector<diagnosis::certificate_observation> certificates() const { return certificates_.observe(); }
 
 private:
-  void measure_process();
+  void measure_cpu();
+  void measure_memory();
   void measure_disk();
   void add_shop_probe();
   void write_metrics(metrics::scrape& out) const;
 
   parts parts_;
-  cpu_share cpu_;       // used by `measure_process` only
+  cpu_share cpu_;       // used by `measure_cpu` only
   cpu_sample last_cpu_; // likewise
   certificate_watch certificates_;
   mutable std::mutex lock_;

@@ -22,7 +22,7 @@ public:
     std::function<void()> drain = [] {};
     /// The last applied entry of each partition. A partition is read only when this changes.
     std::function<std::vector<log_index>()> applied = {};
-    /// Whether the sale has needed nearly all CPU time since the last call. Called before each pass.
+    /// Whether the sale needs nearly all CPU time at present. Called before each pass.
     std::function<bool()> is_cpu_short = [] { return false; };
   };
 
