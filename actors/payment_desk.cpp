@@ -168,8 +168,7 @@ void on_answer(self_pointer self, std::uint64_t id, const domain::provider_answe
   }
   c.calling = false;
   auto next = c.course.on(now_of(self), answer);
-  bool is_settled = next.what == domain::charge_move::kind::settle && next.outcome != domain::charge_outcome::unknown;
-  if (c.left && !is_settled)
+  if (c.left && !c.course.is_conclusive(next))
     return forget(self, id);
   go_on(self, id, std::move(next));
 }

@@ -1,5 +1,7 @@
 #include "actors/settlement.hpp"
 
+#include "formats/codec/message.hpp"
+
 #include <utility>
 #include <vector>
 
@@ -8,6 +10,13 @@ namespace sluice::actors {
 namespace {
 
 constexpr std::chrono::milliseconds retry_after{50};
+
+/// A repeated proposal may reach another leader than the first.
+partition::proposal repeated(partition::proposal p) {
+  auto outcome = std::get<domain::charge_settled>(codec::decode<domain::session_message>(p.body).value());
+  p.body = codec::encode(domain::for_later_leader(std::move(outcome)));
+  return p;
+}
 
 } // namespace
 
@@ -40,7 +49,7 @@ void settlement::tick() {
       auto to = routes_.partition_of(p.what.to.event);
       std::pair way{to, routes_.route_version(to)};
       if (std::exchange(p.way, way) != way)
-        again.emplace_back(to, p.what);
+        again.emplace_back(to, repeated(p.what));
     }
   }
   for (auto& [to, p] : again)
@@ -55,7 +64,7 @@ void settlement::take(std::vector<partition::answer_out> answers, std::vector<pa
     auto known = under_way_.find(router::number_of(r.to));
     if (known == under_way_.end() || !desk_)
       continue;
-    auto again = std::make_shared<const partition::proposal>(std::move(known->second.what));
+    auto again = std::make_shared<const partition::proposal>(repeated(std::move(known->second.what)));
     under_way_.erase(known);
     caf::delayed_anon_send(desk_, retry_after, settle_again{std::move(again)});
   }

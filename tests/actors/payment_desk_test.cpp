@@ -184,6 +184,7 @@ TEST_CASE("payment_desk: tries are bounded, then the outcome is reported as unkn
 // nothing to void.
 TEST_CASE("payment_desk: what another node goes on with is not tried again", "[actors]") {
   desk d;
+  d.details.emplace();
   d.start(charge_step::authorise);
   SECTION("what the provider still says is told") {
     d.leave();
@@ -196,6 +197,13 @@ TEST_CASE("payment_desk: what another node goes on with is not tried again", "[a
     d.answer(0, {});
     d.pass(60s);
     CHECK(d.provider.calls.size() == 1);
+    CHECK(d.settled.empty());
+  }
+  SECTION("nor that it refused the key, since the next leader's call may get through") {
+    provider_answer refusal{401, {}, {}, {}};
+    refusal.fault = domain::call_fault::key_refused;
+    d.leave();
+    d.answer(0, refusal);
     CHECK(d.settled.empty());
   }
   SECTION("between two tries") {

@@ -93,6 +93,12 @@ bool supersedes(charge_step next, charge_step running) {
   return next == charge_step::cancel || running == charge_step::check;
 }
 
+charge_settled for_later_leader(charge_settled outcome) {
+  if (outcome.step == charge_step::authorise && !outcome.payment && did_nothing(outcome.fault))
+    outcome.outcome = charge_outcome::unknown;
+  return outcome;
+}
+
 charge_course::charge_course(const charge_patience& patience, charge what, bool again)
     : patience_{patience}, charge_{std::move(what)}, details_{charge_.details.value_or(charge_details{})},
       acting_{charge_.step}, may_have_acted_{again || charge_.attempt > 1}, amount_{charge_.amount} {
@@ -164,6 +170,10 @@ provider_request charge_course::look_request(const charge_move& next) const {
 charge_settled charge_course::settled(const charge_move& last) const {
   return {charge_.reservation, charge_.step, charge_.attempt, last.outcome,
           last.reason,         last.payment, last.report,     last.fault};
+}
+
+bool charge_course::is_conclusive(const charge_move& next) const {
+  return next.what == charge_move::kind::settle && for_later_leader(settled(next)).outcome != charge_outcome::unknown;
 }
 
 // ---- answers --------------------------------------------------------------------------------------------------------

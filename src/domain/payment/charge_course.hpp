@@ -76,6 +76,10 @@ std::optional<charge_outcome> judge(charge_step step, payment_state found);
 /// Whether a charge that is under way stops retrying when `next` is queued for the same reservation.
 bool supersedes(charge_step next, charge_step running);
 
+/// The outcome to report if it may reach a later leader. That one sends the authorisation again, so a rejected call no longer
+/// proves that the provider has nothing.
+charge_settled for_later_leader(charge_settled outcome);
+
 struct charge_patience {
   milliseconds authorise{90'000}; // for the answer to an authorisation: banks think for a minute
   milliseconds act{30'000};       // to any other step
@@ -127,6 +131,8 @@ public:
   provider_request look_request(const charge_move& next) const;
   /// The command that tells the session of a `settle` move.
   charge_settled settled(const charge_move& last) const;
+  /// Whether the move settles the step, whatever a later leader has done meanwhile.
+  bool is_conclusive(const charge_move& next) const;
 
   /// How long the charge has waited for the account's call budget. That time says nothing about the provider's speed.
   milliseconds queued() const { return queued_; }

@@ -23,6 +23,13 @@ void bridge::request(const entity_ref& to, std::shared_ptr<const test::any_messa
   begin(to, std::move(m), is_query, std::move(done), false);
 }
 
+void bridge::request_once(const entity_ref& to, std::shared_ptr<const test::any_message> m,
+                          std::function<void(const node_answer&)> done) {
+  auto number = next_;
+  request(to, std::move(m), false, std::move(done));
+  pending_.at(number).is_once = true;
+}
+
 void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
                    std::function<void(const node_answer&)> done, bool in_burst) {
   auto number = next_++;
@@ -95,6 +102,11 @@ node_id bridge::choose(const pending& p) {
 
 void bridge::send(std::uint64_t number) {
   auto& p = pending_.at(number);
+  if (p.is_once) {
+    p.until = 0;
+    gave_up(pending_.find(number));
+    return;
+  }
   p.partition = partition_of(p.to.event);
   p.sent_to = choose(p);
   if (p.tries++ > 0)

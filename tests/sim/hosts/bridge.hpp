@@ -35,6 +35,10 @@ public:
   void request(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
                std::function<void(const node_answer&)> done);
 
+  /// A command that fails with `timed_out` where `request` would send it again.
+  void request_once(const entity_ref& to, std::shared_ptr<const test::any_message> m,
+                    std::function<void(const node_answer&)> done);
+
   /// Commands that belong together, sent together and again together. `done` hears of each.
   void request_all(const entity_ref& to, const std::vector<std::shared_ptr<const test::any_message>>& all,
                    const burst_handler& done);
@@ -65,6 +69,7 @@ private:
     std::uint32_t tries = 0;
     micros until = 0;
     bool in_burst = false; // sent again with the others
+    bool is_once = false;
   };
 
   struct lead {

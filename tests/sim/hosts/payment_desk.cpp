@@ -125,8 +125,7 @@ void payment_desk::on_answer(const reservation_id& id, const provider_answer& a)
   auto& j = lines_.at(id).front();
   j.calling = false;
   auto next = j.course.on(milliseconds{run_.time.now() / ms}, a);
-  bool is_settled = next.what == domain::charge_move::kind::settle && next.outcome != domain::charge_outcome::unknown;
-  if (j.left && !is_settled)
+  if (j.left && !j.course.is_conclusive(next))
     return this->next(id);
   go_on(id, std::move(next));
 }

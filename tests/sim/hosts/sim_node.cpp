@@ -368,13 +368,19 @@ void sim_node::settle(const entity_ref& session, const domain::charge_settled& o
   auto m = std::make_shared<const test::any_message>(outcome);
   if (run_.telling())
     run_.say("node " + std::to_string(id_.value) + " desk: " + words_for(*m));
-  bridge_->request(session, m, false, [this, session, outcome](const node_answer& a) {
+  auto later = domain::for_later_leader(outcome);
+  auto repeat = [this, session, later](const node_answer& a) {
     if (!a.reply && a.why != errc::event_unknown)
-      clock_.after(50 * ms, [this, session, outcome] { settle(session, outcome); });
-  });
+      clock_.after(50 * ms, [this, session, later] { settle(session, later); });
+  };
+  if (later.outcome == outcome.outcome)
+    bridge_->request(session, m, false, repeat);
+  else
+    bridge_->request_once(session, m, repeat);
   if (run_.strikes(fault::repeated_outcome, run_.settings.outcome_repeated))
-    clock_.after(run_.dice.between(0, 5 * second),
-                 [this, session, m] { bridge_->request(session, m, false, [](const node_answer&) {}); });
+    clock_.after(run_.dice.between(0, 5 * second), [this, session, later] {
+      bridge_->request(session, std::make_shared<const test::any_message>(later), false, [](const node_answer&) {});
+    });
 }
 
 // ---- to and from other nodes -------------------------------------------------------------------------------------------
