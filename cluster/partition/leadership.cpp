@@ -26,7 +26,7 @@ wall_time wall_after(wall_time logged, const reading& now, std::uint32_t level) 
 
 void leadership::begin(const reading& now) {
   leads_ = true;
-  since_ = now.host;
+  since_ = proposed_at_ = now.host;
   // Only the wall clock shows how long there was no leader, and it may be wrong. So log time never goes back, and
   // advances by `cold_start_max` at most.
   auto outage = std::clamp<milliseconds>(now.wall - state_.last.wall, milliseconds{0}, config_.cold_start_max);
@@ -97,6 +97,15 @@ void leadership::watch_wall_clock(const reading& now) {
     propose_step({});
 }
 
+std::optional<host_time> leadership::time_entry_due() const {
+  constexpr milliseconds interval_max = std::chrono::minutes{1};
+  auto deadline = state_.deadlines.next();
+  if (!deadline || !waiting_.empty() || state_.last.level < time_entry_level)
+    return std::nullopt;
+  auto tenth = (*deadline - log_time_at(proposed_at_)) / 10;
+  return proposed_at_ + std::max(std::min(tenth, interval_max), config_.cold_start_max);
+}
+
 // ---- proposals -------------------------------------------------------------------------------------------------------
 
 void leadership::line_up(proposal p) {
@@ -139,6 +148,8 @@ void leadership::line_up_pulses(const reading& now) {
   watch_wall_clock(now);
   if (look_at_ <= now.host)
     look_at_schedules(now.host, pulses);
+  if (auto due = time_entry_due(); due && *due <= now.host && pulses.empty())
+    propose_step({});
   if (pulses.empty())
     return; // inserting an empty range into a deque moves elements onto themselves, which empties them
   auto behind = std::find_if(waiting_.begin(), waiting_.end(), [this](const proposal& p) { return !is_pulse(p); });
@@ -200,6 +211,7 @@ std::vector<proposal> leadership::next_batch() {
 
 void leadership::proposed(host_time now, log_index index, std::size_t commands) {
   proposed_ = index;
+  proposed_at_ = now;
   pace_.proposed(now, index, commands);
   linger_.note_entry(now);
 }
@@ -233,6 +245,8 @@ std::optional<host_time> leadership::next_due(host_time now) const {
     next = next ? std::min(*next, look_at_) : look_at_;
   if (needs_watch_)
     next = next ? std::min(*next, watch_at_) : watch_at_;
+  if (auto due = time_entry_due())
+    next = next ? std::min(*next, *due) : due;
   auto from = std::max(propose_from_, pace_.next().value_or(propose_from_));
   from = std::max(from, lingers_until().value_or(from));
   if (!waiting_.empty() && from > now)

@@ -14,6 +14,9 @@
 
 namespace sluice::partition {
 
+/// The feature level from which a leader without commands logs the time.
+constexpr std::uint32_t time_entry_level = 6;
+
 /// Owned by one partition core.
 class leadership {
 public:
@@ -86,6 +89,8 @@ public:
 
 private:
   std::optional<host_time> lingers_until() const;
+  /// When to propose an empty entry, since the next leader continues from the last entry's time.
+  std::optional<host_time> time_entry_due() const;
   bool is_pulse(const proposal& p) const;
   bool is_exclusive(const proposal& p) const;
   /// Notices that the wall clock was set, or that the log is far ahead of it.
@@ -104,6 +109,7 @@ private:
   pace pace_;
   linger linger_;
   log_index proposed_ = 0; // index of this leader's latest proposal; 0: none
+  host_time proposed_at_{};
   log_index committed_to_ = 0;
   host_time propose_from_{};        // no proposals before, since consensus refused one
   std::deque<entity_ref> unlooked_; // events whose schedule may be due earlier than their deadline says

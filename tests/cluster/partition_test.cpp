@@ -382,6 +382,22 @@ TEST_CASE("partition: deadlines fire in log time", "[cluster][partition]") {
   CHECK(r.get<hold_reply>(session_of("alice"), hold_of(1, 3, {1})).parts.size() == 1);
 }
 
+TEST_CASE("partition: a restart does not take the quiet time before it for an outage", "[cluster][partition]") {
+  replica r;
+  r.level = GENERATE(time_entry_level - 1, time_entry_level);
+  open_house(r, {"alice"});
+  r.get<hold_reply>(session_of("alice"), hold_of(1, 1, {1}));
+  auto before = r.core().applied();
+  r.pass(50s);
+  CHECK(r.core().applied() - before <= 11); // one in 5 s
+  auto found = r.stored();
+  found.later = 50s;
+  replica later{{}, found};
+  later.pass(16s);
+  auto second = later.run(session_of("alice"), hold_of(1, 2, {1}));
+  CHECK(std::holds_alternative<hold_reply>(second) == (r.level == time_entry_level));
+}
+
 TEST_CASE("partition: the core asks to be called when something is due, though nothing else happens",
           "[cluster][partition]") {
   config settings;
