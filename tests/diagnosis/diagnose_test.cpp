@@ -184,6 +184,8 @@ TEST_CASE("findings: refused connections name the limit to raise", "[diagnosis]"
   CHECK_THAT(only_finding(o).fix, Contains("--max-connections"));
   o.node.connections = {.limit = 256, .is_limit_configured = true, .lacked_descriptors = true};
   CHECK_THAT(only_finding(o).fix, Contains("LimitNOFILE"));
+  o.node.connections = {.limit = 256, .dropped_handshakes = true};
+  CHECK(only_finding(o).code == "HANDSHAKES_DROPPED");
 }
 
 TEST_CASE("findings: a rolled-back node and a rejected peer", "[diagnosis]") {

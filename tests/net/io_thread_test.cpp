@@ -72,6 +72,25 @@ TEST_CASE("io_thread: a starved node begins 100 handshakes a second, and those o
   CHECK(shared.figures.connections_refused == 0);
 }
 
+TEST_CASE("io_thread: a client that waited in vain for its handshake is noted, a health check is not", "[net]") {
+  bool has_waited = GENERATE(true, false);
+  edge shared;
+  shared.limits.connections_max = 10;
+  shared.limits.header_timeout = std::chrono::milliseconds{has_waited ? 50 : 600'000};
+  shared.use_tls(sluice::test::self_signed_tls());
+  io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
+  asio::io_context client_context;
+  asio::ip::tcp::socket client{client_context};
+  client.connect(server.endpoint());
+  if (!has_waited)
+    client.shutdown(asio::socket_base::shutdown_send);
+  std::this_thread::sleep_for(std::chrono::milliseconds{100});
+  server.start("test");
+  client.wait(asio::socket_base::wait_read);
+  CHECK(shared.figures.connections_refused == 1);
+  CHECK(shared.figures.handshake_dropped.is_after({}) == has_waited);
+}
+
 TEST_CASE("preferred addresses: an address counts for a while, and no other does", "[net]") {
   preferred_addresses preferred;
   const std::chrono::steady_clock::time_point now{std::chrono::hours{1}};

@@ -42,6 +42,7 @@ struct edge_figures {
   std::array<std::atomic<std::uint64_t>, 6> answers{};        // by first digit of the status
   last_occurrence limit_reached;                              // a connection arrived at `connections_max`
   last_occurrence out_of_descriptors;                         // accepting one failed for lack of a file descriptor
+  last_occurrence handshake_dropped;                          // a client waited in vain for its TLS handshake
 };
 
 /// Counts the connections of each client address. Thread-safe.

@@ -13,12 +13,18 @@ namespace {
 
 constexpr std::chrono::milliseconds starved_handshake_every{10};
 
-/// The client of a connection that has not been read yet has closed it, or has waited so long that it soon will.
-bool has_waited_in_vain(tcp_socket& socket, std::chrono::milliseconds patience) {
+/// What the kernel knows of a connection that has not been read yet.
+struct waiting_client {
+  bool has_left = false;
+  std::chrono::milliseconds waited{};
+};
+
+waiting_client client_of(tcp_socket& socket) {
   tcp_info info{};
   socklen_t size = sizeof info;
-  return getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) == 0 &&
-         (info.tcpi_state != TCP_ESTABLISHED || std::chrono::milliseconds{info.tcpi_last_data_recv} > patience);
+  if (getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) != 0)
+    return {};
+  return {info.tcpi_state != TCP_ESTABLISHED, std::chrono::milliseconds{info.tcpi_last_data_recv}};
 }
 
 } // namespace
@@ -49,8 +55,11 @@ std::shared_ptr<connection> handshake_queue::take() {
       queue->pop_front();
       if (!c->is_idle()) // closed
         continue;
-      if (!has_waited_in_vain(c->socket(), shared_.limits.header_timeout))
+      auto client = client_of(c->socket());
+      if (!client.has_left && client.waited <= shared_.limits.header_timeout)
         return c;
+      if (client.waited > shared_.limits.header_timeout / 5) // a TCP health check leaves at once
+        shared_.figures.handshake_dropped.note(std::chrono::steady_clock::now());
       refuse(*c); // an overloaded node would otherwise spend all its time on clients that have given up
     }
   return nullptr;

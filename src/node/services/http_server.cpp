@@ -83,7 +83,8 @@ diagnosis::connection_observation http_server::observe_connections() const {
   return {.limit = edge_.limits.connections_max,
           .is_limit_configured = settings_.limits.connections_max != 0,
           .reached_limit = edge_.figures.limit_reached.is_after(since),
-          .lacked_descriptors = edge_.figures.out_of_descriptors.is_after(since)};
+          .lacked_descriptors = edge_.figures.out_of_descriptors.is_after(since),
+          .dropped_handshakes = edge_.figures.handshake_dropped.is_after(since)};
 }
 
 void http_server::attach(actors::router& routes, views::read_models& models, http::node_services services) {

@@ -123,6 +123,9 @@ void check_connections(const connection_observation& c, findings& out) {
   if (c.reached_limit && c.is_limit_configured)
     add(out, code::connection_limit_reached, "this node refused clients at " + limit,
         "raise --max-connections and restart the node, or add a bridge");
+  if (c.dropped_handshakes)
+    add(out, code::handshakes_dropped, "this node dropped clients that had waited too long for their TLS handshake",
+        "if this lasts, add a bridge, give the node more cores, or terminate TLS in a proxy");
 }
 
 void check_backups(const backup_observation& b, findings& out) {

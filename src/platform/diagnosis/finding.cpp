@@ -42,6 +42,7 @@ constexpr std::array code_table{
     entry(code::certificate_not_loaded, "CERTIFICATE_NOT_LOADED", severity::warning, scope::node, 5),
     entry(code::descriptor_limit_reached, "DESCRIPTOR_LIMIT_REACHED", severity::critical, scope::node),
     entry(code::connection_limit_reached, "CONNECTION_LIMIT_REACHED", severity::critical, scope::node),
+    entry(code::handshakes_dropped, "HANDSHAKES_DROPPED", severity::warning, scope::node),
     entry(code::node_unreachable, "NODE_UNREACHABLE", severity::warning, scope::cluster),
     // The nodes notice a start or a crash at different times.
     entry(code::link_broken, "LINK_BROKEN", severity::warning, scope::cluster, 5),

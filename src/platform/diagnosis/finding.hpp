@@ -48,6 +48,7 @@ enum class code : std::uint8_t {
   certificate_not_loaded,
   descriptor_limit_reached,
   connection_limit_reached,
+  handshakes_dropped,
   node_unreachable,
   link_broken,
   disk_low,

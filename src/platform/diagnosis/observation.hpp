@@ -54,6 +54,7 @@ struct connection_observation {
   bool is_limit_configured = false; // otherwise it follows from the limit on file descriptors
   bool reached_limit = false;       // recently
   bool lacked_descriptors = false;  // recently, when accepting a connection
+  bool dropped_handshakes = false;  // recently, because their clients had waited too long
 };
 
 struct backup_observation {

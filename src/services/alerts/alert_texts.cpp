@@ -79,6 +79,9 @@ constexpr std::array alert_texts{
     alert_text{"CONNECTION_LIMIT_REACHED",
                {"A node has reached its connection limit", "노드가 연결 수 제한에 도달했습니다"},
                {"Raise the limit, or add a bridge.", "제한을 늘리거나 브리지를 추가하세요."}},
+    alert_text{"HANDSHAKES_DROPPED",
+               {"A node cannot keep up with new TLS connections", "노드가 새 TLS 연결을 제때 처리하지 못합니다"},
+               {"If this lasts, add a bridge.", "이 상태가 계속되면 브리지를 추가하세요."}},
     alert_text{
         "NODE_UNREACHABLE",
         {"A node is missing", "노드가 응답하지 않습니다"},

@@ -81,7 +81,7 @@ void http_client::fail(const http_request& request, const net::http_response& re
   case net::http_error::unreachable:
     throw failure{exit_code::unreachable,
                   "cannot reach a node at " + node + ": " + cause +
-                      "; start sluiced there, or give another address with --url or SLUICE_URL"};
+                      "; start sluiced there unless it is running, or give another address with --url or SLUICE_URL"};
   case net::http_error::bad_ca_file:
     throw failure{exit_code::usage,
                   "cannot read certificates from " +
@@ -91,8 +91,8 @@ void http_client::fail(const http_request& request, const net::http_response& re
                   "cannot trust the certificate of " + node + " for the name " + server_name() + ": " + cause +
                       " (give its authority with --ca, or the name it was issued for with --server-name)"};
   case net::http_error::not_tls:
-    throw failure{exit_code::unreachable,
-                  node + " does not speak TLS (" + cause + "); if the node has no certificate, use http://"};
+    throw failure{exit_code::unreachable, node + " does not speak TLS, or is overloaded (" + cause +
+                                              "); if the node has no certificate, use http://"};
   case net::http_error::not_http:
     throw failure{exit_code::unreachable,
                   node + " does not speak HTTP (" + cause + "); check --url: a node with a certificate needs https://"};
