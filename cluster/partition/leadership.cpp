@@ -103,7 +103,10 @@ std::optional<host_time> leadership::time_entry_due() const {
   if (!deadline || !waiting_.empty() || state_.last.level < time_entry_level)
     return std::nullopt;
   auto tenth = (*deadline - log_time_at(proposed_at_)) / 10;
-  return proposed_at_ + std::max(std::min(tenth, interval_max), config_.cold_start_max);
+  if (tenth < interval_max)
+    return proposed_at_ + std::max(tenth, config_.cold_start_max);
+  // On the minute, so that continuous backup uploads one file for all partitions.
+  return proposed_at_ + interval_max - (proposed_at_.time_since_epoch() + wall_offset_) % interval_max;
 }
 
 // ---- proposals -------------------------------------------------------------------------------------------------------

@@ -398,6 +398,22 @@ TEST_CASE("partition: a restart does not take the quiet time before it for an ou
   CHECK(std::holds_alternative<hold_reply>(second) == (r.level == time_entry_level));
 }
 
+TEST_CASE("partition: while its deadlines are far, a quiet leader logs the time on the minute",
+          "[cluster][partition]") {
+  replica r;
+  r.level = time_entry_level;
+  r.pass(17s); // after a full minute of the fixture's clock
+  auto definition = two_blocks();
+  definition.sale_closes_at = wall_time{1'800'000'000s + 1h};
+  r.get<event_reply>(the_event, define_event{definition, 42, "test"});
+  r.pass(5s);
+  auto before = r.core().applied();
+  r.pass(36s);
+  CHECK(r.core().applied() == before);
+  r.pass(3s);
+  CHECK(r.core().applied() == before + 1);
+}
+
 TEST_CASE("partition: the core asks to be called when something is due, though nothing else happens",
           "[cluster][partition]") {
   config settings;

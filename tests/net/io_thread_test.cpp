@@ -76,13 +76,15 @@ TEST_CASE("io_thread: a client that waited in vain for its handshake is noted, a
   bool has_waited = GENERATE(true, false);
   edge shared;
   shared.limits.connections_max = 10;
-  shared.limits.header_timeout = std::chrono::milliseconds{has_waited ? 50 : 600'000};
+  shared.limits.header_timeout = std::chrono::milliseconds{50};
   shared.use_tls(sluice::test::self_signed_tls());
   io_thread server{shared, {asio::ip::address_v4::loopback(), 0}};
   asio::io_context client_context;
   asio::ip::tcp::socket client{client_context};
   client.connect(server.endpoint());
-  if (!has_waited)
+  if (has_waited)
+    client.send(asio::buffer(std::string_view{"\x16\x03\x01"}));
+  else
     client.shutdown(asio::socket_base::shutdown_send);
   std::this_thread::sleep_for(std::chrono::milliseconds{100});
   server.start("test");

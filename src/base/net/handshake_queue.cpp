@@ -49,20 +49,27 @@ void handshake_queue::clear() {
 }
 
 std::shared_ptr<connection> handshake_queue::take() {
+  // An overloaded node would otherwise spend all its time on clients that have given up.
   for (auto* queue : {&preferred_, &others_})
-    while (!queue->empty()) {
-      auto c = std::move(queue->front());
-      queue->pop_front();
-      if (!c->is_idle()) // closed
+    for (; !queue->empty(); queue->pop_front()) {
+      auto& c = *queue->front();
+      if (!c.is_idle()) // closed
         continue;
-      auto client = client_of(c->socket());
+      auto client = client_of(c.socket());
       if (!client.has_left && client.waited <= shared_.limits.header_timeout)
-        return c;
-      if (client.waited > shared_.limits.header_timeout / 5) // a TCP health check leaves at once
+        break;
+      // A TCP health check sends nothing, and a client that changed its mind leaves early.
+      boost::system::error_code ignored;
+      if (client.waited > shared_.limits.header_timeout / 5 && c.socket().available(ignored) > 0)
         shared_.figures.handshake_dropped.note(std::chrono::steady_clock::now());
-      refuse(*c); // an overloaded node would otherwise spend all its time on clients that have given up
+      refuse(c);
     }
-  return nullptr;
+  auto& queue = preferred_.empty() ? others_ : preferred_;
+  if (queue.empty())
+    return nullptr;
+  auto c = std::move(queue.front());
+  queue.pop_front();
+  return c;
 }
 
 void handshake_queue::start_next() {
