@@ -517,6 +517,14 @@ TEST_CASE("charge_course: a whole refund is not sent again when an earlier refun
   }
 }
 
+TEST_CASE("charge_course: a partial refund that failed is not retried as a whole one", "[domain][charge]") {
+  journey j{refund_of(3'000, false, payment_method::card)};
+  CHECK(j.gets(captured_with(0)).request().is_partial);
+  CHECK(j.gets(fault_is(call_fault::stored_error)).asks());
+  CHECK(j.gets(captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}})).outcome() == charge_outcome::unknown);
+  CHECK(j.settled().fault == call_fault::stored_error);
+}
+
 TEST_CASE("charge_course: a refund listed from the dashboard is not taken for a whole refund", "[domain][charge]") {
   auto rest = refund_of(3'000, true, payment_method::card);
   rest.details->refunded_before = 2'000;
