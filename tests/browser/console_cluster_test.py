@@ -74,10 +74,10 @@ class OnThreeNodes(ConsoleTest, ClusterCase):
         third.kill()
         self.browser.wait_text("화면이 최신 상태가 아닙니다", "#stale")
         third.start(wait=False)
-        reason = wait_for(lambda: getattr(third.not_ready(), "json", {}).get("reasons"), 60, "the node answers")[0]
+        wait_for(lambda: getattr(third.not_ready(), "json", {}).get("reasons"), 60, "the node answers")
         self.open_signed_out("/cluster")
         self.browser.wait_text("This node is not ready")
-        self.browser.wait_text(reason[:20])
+        self.browser.wait_text("no leader for any partition")
         self.look("sign-in-not-ready")
         first.start(wait=False)
         second.start()
