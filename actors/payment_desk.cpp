@@ -125,10 +125,7 @@ void settle(self_pointer self, std::uint64_t id, const domain::charge_move& last
   ++(last.outcome == domain::charge_outcome::done      ? state.figures->done
      : last.outcome == domain::charge_outcome::refused ? state.figures->refused
                                                        : state.figures->unknown);
-  partition::proposal p;
-  p.to = c.session;
-  p.body = codec::encode(c.course.settled(last));
-  state.settle(std::move(p));
+  state.report(c.partition, c.session, c.course.settled(last));
   forget(self, id);
 }
 
@@ -175,12 +172,11 @@ void on_answer(self_pointer self, std::uint64_t id, const domain::provider_answe
 
 } // namespace
 
-payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port* provider,
-                                               std::function<void(partition::proposal)> settle_with,
+payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port* provider, report_outcome report,
                                                desk_settings settings, desk_figures* figures) {
   stop_on_exceptions(*self);
   self->state.provider = provider;
-  self->state.settle = std::move(settle_with);
+  self->state.report = std::move(report);
   self->state.settings = settings;
   self->state.figures = figures;
   return {
@@ -206,7 +202,6 @@ payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port*
           call(self, m.charge);
       },
       [self](const time_to_look& m) { look(self, m); },
-      [self](const settle_again& m) { self->state.settle(*m.body); },
       [self](const stop_desk&) { self->quit(); },
   };
 }

@@ -67,17 +67,11 @@ struct time_to_look {
   std::uint32_t call = 0; // as charge_under_way::calls; dropped if another call was made since
 };
 
-/// From settlement: propose an outcome again that a partition refused.
-struct settle_again {
-  std::shared_ptr<const partition::proposal> body;
-};
-
 struct stop_desk {};
 
 using payment_desk_actor =
     caf::typed_actor<caf::reacts_to<start_charges>, caf::reacts_to<leave_charges>, caf::reacts_to<provider_said>,
-                     caf::reacts_to<time_to_call>, caf::reacts_to<time_to_look>, caf::reacts_to<settle_again>,
-                     caf::reacts_to<stop_desk>>;
+                     caf::reacts_to<time_to_call>, caf::reacts_to<time_to_look>, caf::reacts_to<stop_desk>>;
 
 /// One step of a reservation's payment. Steps of the same reservation run one after the other, in the order they came.
 struct charge_under_way {
@@ -91,10 +85,13 @@ struct charge_under_way {
   bool left = false; // not to be retried; the provider's answer is still reported if it decides the step
 };
 
+/// Called from the desk's actor, with the partition that started the charge.
+using report_outcome = std::function<void(partition_id, const entity_ref& session, const domain::charge_settled&)>;
+
 struct payment_desk_state {
   static inline const char* name = "payment_desk";
   provider_port* provider = nullptr;
-  std::function<void(partition::proposal)> settle;
+  report_outcome report;
   desk_settings settings;
   desk_figures* figures = nullptr;
   std::uint64_t next = 1;
@@ -104,10 +101,9 @@ struct payment_desk_state {
   std::deque<charge_under_way> waiting; // beyond under_way_max
 };
 
-/// `settle` proposes an outcome to the session's partition. Called from the desk's actor.
 payment_desk_actor::behavior_type payment_desk(payment_desk_actor::stateful_pointer<payment_desk_state> self,
-                                               provider_port* provider, std::function<void(partition::proposal)> settle,
-                                               desk_settings settings, desk_figures* figures);
+                                               provider_port* provider, report_outcome report, desk_settings settings,
+                                               desk_figures* figures);
 
 } // namespace sluice::actors
 
@@ -116,5 +112,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::leave_charges)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::provider_said)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::time_to_call)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::time_to_look)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::settle_again)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(sluice::actors::stop_desk)

@@ -3,46 +3,55 @@
 #pragma once
 
 #include "actors/messages.hpp"
-#include "actors/payment_desk.hpp"
 #include "actors/router.hpp"
+#include "domain/messages.hpp"
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <mutex>
+#include <optional>
+#include <utility>
+#include <vector>
 
 namespace sluice::actors {
 
 /// Thread-safe.
 class settlement final : public answer_port {
 public:
-  explicit settlement(router& routes) : routes_{routes}, port_{routes.add_port(*this)} {}
+  /// `local` reaches only this node's replicas, and shares its ports with `routes`.
+  settlement(router& routes, router& local) : routes_{routes}, local_{local}, port_{routes.add_port(*this)} {}
 
-  /// `desk` retries refused proposals after a moment. Call before any charge, and with null before the desk stops.
-  void attach(payment_desk_actor desk);
+  /// Proposes the outcome to the local replica that started the charge. A retry may reach a later leader, and so says
+  /// only what `domain::for_later_leader` leaves of it.
+  void report(partition_id started_by, const entity_ref& session, const domain::charge_settled& outcome);
 
-  void propose(partition::proposal p);
+  /// The local replica has stopped leading, and answers nothing that it has not committed. The route may have changed
+  /// before it took the proposal.
+  void leave(partition_id partition);
 
-  /// Proposes again what may have been lost, see router::route_version. Call it several times a second.
+  /// Proposes again what was refused or may have been lost, see router::route_version. Call it several times a second.
   void tick();
 
   void take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) override;
 
 private:
-  router& routes_;
-  std::uint8_t port_;
-  std::mutex lock_;
-  payment_desk_actor desk_;
-  std::uint64_t next_ = 1;
+  using route = std::pair<partition_id, std::uint64_t>; // with its `route_version`
 
-  struct proposed {
-    partition::proposal what;
-    std::pair<partition_id, std::uint64_t> way; // partition it was sent to, and `route_version` it at that time
+  struct unanswered {
+    entity_ref session;
+    domain::charge_settled outcome;
+    std::optional<route> sent_by; // empty: to be sent again
   };
 
-  void send(partition_id to, partition::proposal p);
+  std::vector<partition::proposal> proposal_of(std::uint64_t number, const entity_ref& session,
+                                               const domain::charge_settled& outcome) const;
 
-  std::map<std::uint64_t, proposed> under_way_;
+  router& routes_;
+  router& local_;
+  std::uint8_t port_;
+  std::mutex lock_; // not held while proposing: a refusal may call `take` at once
+  std::uint64_t next_ = 1;
+  std::map<std::uint64_t, unanswered> unanswered_;
 };
 
 } // namespace sluice::actors

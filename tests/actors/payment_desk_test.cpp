@@ -47,9 +47,7 @@ public:
     system_ = std::make_unique<caf::actor_system>(config_);
     self_ = system_->spawn(
         actors::payment_desk, &provider,
-        [this](partition::proposal p) {
-          settled.push_back(std::get<domain::charge_settled>(*codec::decode<domain::session_message>(p.body)));
-        },
+        [this](partition_id, const entity_ref&, const domain::charge_settled& outcome) { settled.push_back(outcome); },
         settings_, &figures);
   }
 

@@ -47,7 +47,9 @@ private:
 
 } // namespace
 
-TEST_CASE("settlement: a new leader is told of a decline, but cannot rely on a refused key", "[actors]") {
+TEST_CASE("settlement: only the leader that made the call may rely on a refused key", "[actors]") {
+  enum class cause : std::uint8_t { new_route, refusal, step_down };
+  auto retried_after = GENERATE(cause::new_route, cause::refusal, cause::step_down);
   domain::charge_settled refusal;
   refusal.step = domain::charge_step::authorise;
   refusal.outcome = charge_outcome::refused;
@@ -60,15 +62,28 @@ TEST_CASE("settlement: a new leader is told of a decline, but cannot rely on a r
     repeated = charge_outcome::unknown;
   }
   silent_router routes;
-  actors::settlement settlement{routes};
-  partition::proposal p;
-  p.to = entity_ref::of_session({1}, "alice");
-  p.body = codec::encode(refusal);
-  settlement.propose(p);
+  silent_router local;
+  actors::settlement settlement{routes, local};
+  settlement.report({0}, entity_ref::of_session({1}, "alice"), refusal);
   settlement.tick();
+  CHECK(local.outcomes == std::vector{charge_outcome::refused});
+  CHECK(routes.outcomes.empty());
+
+  auto origin = routes.origin_of(0, 1);
+  if (retried_after == cause::new_route)
+    ++routes.version;
+  else if (retried_after == cause::refusal)
+    settlement.take({}, {{origin, errc::not_leader}});
+  else
+    settlement.leave({0});
+  settlement.tick();
+  settlement.tick();
+  CHECK(routes.outcomes == std::vector{repeated});
+
+  settlement.take({{origin, 1, {}}}, {});
   ++routes.version;
   settlement.tick();
-  CHECK(routes.outcomes == std::vector{charge_outcome::refused, repeated});
+  CHECK(routes.outcomes.size() + local.outcomes.size() == 2);
 }
 
 } // namespace settlement_test

@@ -1,6 +1,7 @@
 #include "node/services/payment_service.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace sluice::node {
 
@@ -31,11 +32,10 @@ actors::card_keeper::ask_node card_calls(rpc::rpc_channel& calls) {
 
 payment_service::payment_service(const parts& p)
     : gateway_{gateway_parts(p)}, monitor_{{p.settings, gateway_, p.models, p.decisions, p.jobs, p.pools, p.metrics}},
-      front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
-  desk_ = p.system.spawn(
-      actors::payment_desk, &cards_, [this](partition::proposal outcome) { settlement_.propose(std::move(outcome)); },
-      actors::desk_settings{}, &figures_);
-  settlement_.attach(desk_);
+      front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes,
+                                                                                                   p.routes.local()} {
+  actors::report_outcome report = std::bind_front(&actors::settlement::report, &settlement_);
+  desk_ = p.system.spawn(actors::payment_desk, &cards_, std::move(report), actors::desk_settings{}, &figures_);
   p.calls.answer_with<rpc::calls::charge_kept>([this](const rpc::calls::charge_kept& q, const auto& done) {
     cards_.answer(q.body, [done](std::string outcome) { done(rpc::calls::document_or_error(std::move(outcome))); });
   });
@@ -49,7 +49,6 @@ payment_service::payment_service(const parts& p)
 void payment_service::stop() {
   monitor_.stop();
   gateway_.stop();
-  settlement_.attach({});
   caf::anon_send(desk_, actors::stop_desk{});
 }
 
@@ -60,6 +59,7 @@ void payment_service::start(partition_id partition, std::vector<partition::effec
 
 void payment_service::leave(partition_id partition) {
   leave(partition, {});
+  settlement_.leave(partition);
 }
 
 void payment_service::leave(partition_id partition, const std::vector<event_number>& groups) {

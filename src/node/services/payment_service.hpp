@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/card_keeper.hpp"
+#include "actors/cluster_router.hpp"
 #include "actors/job_scheduler.hpp"
 #include "actors/node_pools.hpp"
 #include "actors/payment_desk.hpp"
@@ -30,7 +31,7 @@ public:
     std::size_t client_connections_max; // the limit for the provider's connections is derived from it
     caf::actor_system& system;
     const views::read_models& models;
-    actors::router& routes;
+    actors::cluster_router& routes;
     rpc::rpc_channel& calls;
     actors::job_scheduler& jobs;
     actors::node_pools& pools;

@@ -20,18 +20,16 @@ void bridge::request(const entity_ref& to, std::shared_ptr<const test::any_messa
   if (run_.telling())
     run_.say("node " + std::to_string(node_.id().value) + " request " + std::to_string(next_) + " to " + to_string(to) +
              ": " + words_for(*m));
-  begin(to, std::move(m), is_query, std::move(done), false);
+  begin(to, std::move(m), is_query, std::move(done), retry::alone);
 }
 
-void bridge::request_once(const entity_ref& to, std::shared_ptr<const test::any_message> m,
-                          std::function<void(const node_answer&)> done) {
-  auto number = next_;
-  request(to, std::move(m), false, std::move(done));
-  pending_.at(number).is_once = true;
+void bridge::request_locally(const entity_ref& to, std::shared_ptr<const test::any_message> m,
+                             std::function<void(const node_answer&)> done) {
+  begin(to, std::move(m), false, std::move(done), retry::never);
 }
 
 void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-                   std::function<void(const node_answer&)> done, bool in_burst) {
+                   std::function<void(const node_answer&)> done, retry retries) {
   auto number = next_++;
   auto partition = partition_of(to.event);
   node_.all_checkers().asked_of({node_.id(), node_.incarnation(), number}, partition, to, m, is_query);
@@ -44,8 +42,8 @@ void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message
                                    std::move(done),
                                    {},
                                    0,
-                                   run_.time.now() + gives_up_after,
-                                   in_burst});
+                                   retries == retry::never ? 0 : run_.time.now() + gives_up_after,
+                                   retries});
   send(number);
 }
 
@@ -67,7 +65,7 @@ void bridge::request_all(const entity_ref& to, const std::vector<std::shared_ptr
   auto first = next_;
   for (const auto& m : all)
     begin(
-        to, m, false, [m, done](const node_answer& a) { done(*m, a); }, true);
+        to, m, false, [m, done](const node_answer& a) { done(*m, a); }, retry::with_burst);
   if (run_.telling())
     run_.say("node " + std::to_string(node_.id().value) + " requests " + std::to_string(first) + " to " +
              std::to_string(next_ - 1) + " to " + to_string(to));
@@ -92,6 +90,8 @@ void bridge::burst_again(std::uint64_t first, std::uint64_t end) {
 }
 
 node_id bridge::choose(const pending& p) {
+  if (p.retries == retry::never)
+    return node_.id();
   if (auto known = leader_of(p.partition))
     return known;
   auto all = node_.home().candidates(p.partition);
@@ -102,11 +102,6 @@ node_id bridge::choose(const pending& p) {
 
 void bridge::send(std::uint64_t number) {
   auto& p = pending_.at(number);
-  if (p.is_once) {
-    p.until = 0;
-    gave_up(pending_.find(number));
-    return;
-  }
   p.partition = partition_of(p.to.event);
   p.sent_to = choose(p);
   if (p.tries++ > 0)
@@ -126,7 +121,7 @@ void bridge::send(std::uint64_t number) {
     command.body = p.body;
     waiting.commands.push_back(std::move(command));
   }
-  if (run_.settings.nodes > 1 && !p.in_burst)
+  if (run_.settings.nodes > 1 && p.retries != retry::with_burst)
     again(number, run_.settings.bridge_patience);
 }
 
@@ -150,7 +145,7 @@ void bridge::flush(node_id to, partition_id partition) {
 /// Unless it was sent another time, or answered, until then.
 void bridge::again(std::uint64_t number, micros wait) {
   auto& p = pending_.at(number);
-  if (p.in_burst)
+  if (p.retries == retry::with_burst)
     return;
   node_.clock().after(wait, [this, number, tries = p.tries] {
     auto found = pending_.find(number);

@@ -35,9 +35,9 @@ public:
   void request(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
                std::function<void(const node_answer&)> done);
 
-  /// A command that fails with `timed_out` where `request` would send it again.
-  void request_once(const entity_ref& to, std::shared_ptr<const test::any_message> m,
-                    std::function<void(const node_answer&)> done);
+  /// A command for this node's own replica. It fails at the first refusal or timeout.
+  void request_locally(const entity_ref& to, std::shared_ptr<const test::any_message> m,
+                       std::function<void(const node_answer&)> done);
 
   /// Commands that belong together, sent together and again together. `done` hears of each.
   void request_all(const entity_ref& to, const std::vector<std::shared_ptr<const test::any_message>>& all,
@@ -58,6 +58,8 @@ public:
   node_id leader_of(partition_id partition) const;
 
 private:
+  enum class retry : std::uint8_t { alone, with_burst, never };
+
   struct pending {
     entity_ref to;
     partition_id partition;
@@ -68,8 +70,7 @@ private:
     node_id sent_to;
     std::uint32_t tries = 0;
     micros until = 0;
-    bool in_burst = false; // sent again with the others
-    bool is_once = false;
+    retry retries = retry::alone;
   };
 
   struct lead {
@@ -84,7 +85,7 @@ private:
   };
 
   void begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-             std::function<void(const node_answer&)> done, bool in_burst);
+             std::function<void(const node_answer&)> done, retry retries);
   /// Its time is over: whoever asked was told.
   bool gave_up(std::map<std::uint64_t, pending>::iterator late);
   void send(std::uint64_t number);

@@ -376,7 +376,7 @@ void sim_node::settle(const entity_ref& session, const domain::charge_settled& o
   if (later.outcome == outcome.outcome)
     bridge_->request(session, m, false, repeat);
   else
-    bridge_->request_once(session, m, repeat);
+    bridge_->request_locally(session, m, repeat);
   if (run_.strikes(fault::repeated_outcome, run_.settings.outcome_repeated))
     clock_.after(run_.dice.between(0, 5 * second), [this, session, later] {
       bridge_->request(session, std::make_shared<const test::any_message>(later), false, [](const node_answer&) {});
