@@ -242,18 +242,19 @@ std::optional<host_time> leadership::next_due(host_time now) const {
   if (!leads_)
     return std::nullopt;
   std::optional<host_time> next;
+  auto consider = [&next](host_time due) { next = std::min(next.value_or(due), due); };
   if (auto deadline = state_.deadlines.next())
-    next = host_time_of(*deadline);
+    consider(host_time_of(*deadline));
   if (!unlooked_.empty())
-    next = next ? std::min(*next, look_at_) : look_at_;
+    consider(look_at_);
   if (needs_watch_)
-    next = next ? std::min(*next, watch_at_) : watch_at_;
+    consider(watch_at_);
   if (auto due = time_entry_due())
-    next = next ? std::min(*next, *due) : due;
+    consider(*due);
   auto from = std::max(propose_from_, pace_.next().value_or(propose_from_));
   from = std::max(from, lingers_until().value_or(from));
   if (!waiting_.empty() && from > now)
-    next = next ? std::min(*next, from) : from;
+    consider(from);
   return next;
 }
 
