@@ -240,9 +240,9 @@ bool peer_desk::dispatch(node_id from, std::uint64_t incarnation, proto::PeerIte
   case kind::kAnswers:
     return routes_.take(item.answers());
   case kind::kPublished: {
-    auto p = codec::decode_publication(item.published().publication());
+    auto p = publications_.decode(item.published().publication(), clock::now());
     if (p)
-      how_.models->take({item.published().partition()}, {{item.published().index(), box(std::move(*p))}});
+      how_.models->take({item.published().partition()}, {{item.published().index(), *p}});
     return p.has_value();
   }
   case kind::kLeading:
@@ -401,6 +401,7 @@ void peer_desk::ask(node_id to, const std::string& what, const std::string& argu
 void peer_desk::tick() {
   if (transfer_)
     transfer_->tick();
+  publications_.expire(clock::now());
   std::vector<asked> late;
   {
     std::lock_guard lock{lock_};

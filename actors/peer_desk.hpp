@@ -4,6 +4,7 @@
 #include "actors/cluster_router.hpp"
 #include "actors/messages.hpp"
 #include "actors/node_pools.hpp"
+#include "actors/publication_decoder.hpp"
 #include "actors/snapshot_transfer.hpp"
 #include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
@@ -128,6 +129,7 @@ private:
   hooks how_;
   link::links* links_ = nullptr;
   std::unique_ptr<snapshot_transfer> transfer_;
+  publication_decoder publications_;
   task_queue reader_{pools_.reads};
   task_queue slot_reader_{pools_.transfers};
 

@@ -77,6 +77,20 @@ TEST_CASE("read models: an event that lacks a part of a block") {
   }
 }
 
+TEST_CASE("read models: a repeated plan is not indexed again") {
+  views::event_view event{{1}};
+  event.set_plan(hall_of(1));
+  event.apply(7, domain::board_update{});
+  event.apply(7, first_seats(2));
+  auto first = event.plan();
+  REQUIRE(first);
+  event.set_plan(hall_of(1));
+  CHECK(event.plan() == first);
+  event.end();
+  event.set_plan(hall_of(1));
+  CHECK(event.plan());
+}
+
 TEST_CASE("read models: an event exists from its definition to its removal, whatever this node has of it") {
   views::read_models models;
   auto publish = [&](domain::publication p) { models.take({}, {{7, actors::box(std::move(p))}}); };

@@ -37,6 +37,11 @@ void plan_cache::set(std::shared_ptr<const plan_view> plan) {
   packed_.reset();
 }
 
+std::shared_ptr<const plan_view> plan_cache::decoded() const {
+  std::lock_guard lock{lock_};
+  return in_use_.lock();
+}
+
 std::shared_ptr<const plan_view> plan_cache::summary() const {
   std::lock_guard lock{lock_};
   return packed_ ? packed_->summary : kept_;

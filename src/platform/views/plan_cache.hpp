@@ -23,6 +23,9 @@ public:
   /// The same without keeping it.
   std::shared_ptr<const plan_view> borrow() { return load(false); }
 
+  /// The plan if it is decoded at present, or else null.
+  std::shared_ptr<const plan_view> decoded() const;
+
   /// The plan or its summary, without decoding anything.
   std::shared_ptr<const plan_view> summary() const;
 

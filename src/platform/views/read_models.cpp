@@ -114,6 +114,9 @@ void event_view::show_if_loaded() {
 }
 
 void event_view::set_plan(std::shared_ptr<const domain::placed_event> placed) {
+  // Every new leader and reopened connection repeats the plan. Keep its indexes, and the responses cached for it.
+  if (auto known = plan_.decoded(); known && (&known->placed() == placed.get() || known->placed() == *placed))
+    return;
   auto made = std::make_shared<const plan_view>(std::move(placed));
   auto outline = sale_outline::of(made->definition());
   {
