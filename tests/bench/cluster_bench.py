@@ -23,11 +23,6 @@ def say(text):
     print(text, flush=True)
 
 
-def resident_mib(node):
-    pages = int(pathlib.Path(f"/proc/{node.process.pid}/statm").read_text().split()[1])
-    return pages * 4096 / 2**20
-
-
 def disk_mib(node):
     return sum(f.stat().st_size for f in node.data.rglob("*") if f.is_file()) / 2**20
 
@@ -60,13 +55,13 @@ class Bench:
         others = [n for n in self.cluster.nodes if n is not frozen]
         load = self.load("join", "--rate", rate, "-s", seconds + 4, "--warm-up", 0, "-c", 32, node=others[0].number, wait=False)
         time.sleep(2)
-        before = [resident_mib(n) for n in others]
+        before = [n.resident_kib() / 1024 for n in others]
         if frozen:
             frozen.pause()
         most = before
         until = time.monotonic() + seconds
         while time.monotonic() < until:
-            most = [max(m, resident_mib(n)) for m, n in zip(most, others)]
+            most = [max(m, n.resident_kib() / 1024) for m, n in zip(most, others)]
             time.sleep(0.5)
         told, complaint = load.communicate()
         assert load.returncode == 0, told[-500:] + complaint
@@ -156,9 +151,8 @@ class Bench:
             prober.start()
             time.sleep(2)
             began = time.monotonic()
-            done = self.cluster[2].ctl("cluster", "move", "show", str(self.cluster.homes["show"]), "--wait", "300")
+            self.cluster[2].move("show", self.cluster.homes["show"])
             took = time.monotonic() - began
-            assert done.returncode == 0, done.stderr
             time.sleep(2)
             stop.set()
             prober.join()

@@ -1,5 +1,5 @@
 """Measures the CPU time that the gate needs to relay large bodies, relative to nginx as a proxy with its default buffers, in
-the same run. Use an optimised build:
+the same run, and its memory for an idle connection. Use an optimised build:
 
     tests/e2e/run gate_bench [--megabytes 30] [--rounds 10]
 """
@@ -76,6 +76,16 @@ def measure(proxy, tls, kind, pieces):
     return cpu_seconds(proxy) - before
 
 
+def idle_kib(gate, tls):
+    """For each connection that has made one request."""
+    clients = [gate.client() for _ in range(2000)]
+    before = gate.resident_kib()
+    for client in clients:
+        client.tls = tls
+        assert client.get("/download/0").status == 200
+    return (gate.resident_kib() - before) / len(clients)
+
+
 def compare(folder, site, certificate, options):
     tls = certificate and ssl.create_default_context(cafile=f"{certificate}.crt")
     tls_options = ("--tls-cert", f"{certificate}.crt", "--tls-key", f"{certificate}.key") if certificate else ()
@@ -87,6 +97,7 @@ def compare(folder, site, certificate, options):
     try:
         gate.start()
         nginx.start()
+        print(f"{'HTTPS' if tls else 'HTTP':5} idle      gate {idle_kib(gate, tls):7.1f} KiB a connection", flush=True)
         for kind in ("download", "chunked", "upload"):
             rounds = [[measure(proxy, tls, kind, options.megabytes * 10) for proxy in (gate, nginx)] for _ in range(options.rounds)]
             ours, theirs = (1000 * sum(times) / options.rounds for times in zip(*rounds))

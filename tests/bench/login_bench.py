@@ -64,6 +64,9 @@ def main():
         try:
             provider.start()
             measure(node.start(preexec_fn=lambda: os.sched_setaffinity(0, cores[:len(cores) // 2] or cores)), crowd, options)
+        except Exception:
+            print(node.log_text()[-2000:])
+            raise
         finally:
             crowd.kill()
             node.end()

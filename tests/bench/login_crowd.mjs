@@ -11,6 +11,7 @@ const [port, providerPort] = process.argv.slice(2).map(Number);
 const issuer = `http://127.0.0.1:${providerPort}`;
 const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const encoded = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
+const OPEN_MAX = 128; // people at a time: with more, a slow machine's provider would time out
 const agent = new Agent({ keepAlive: true, maxSockets: 256 });
 
 function idToken(code) {
@@ -67,8 +68,12 @@ for await (const line of createInterface({ input: process.stdin })) {
   const began = performance.now();
   const visits = [];
   let next = 0;
-  if (what === 'book') await Promise.all(Array.from({ length: 128 }, async () => { while (next < people) await book(`u${next++}`); }));
-  for (; next < people; await sleep(10)) while (next < Math.min(people, ((performance.now() - began) * perSecond) / 1000)) visits.push(visit(`u${next++}`));
+  let finished = 0;
+  if (what === 'book') await Promise.all(Array.from({ length: OPEN_MAX }, async () => { while (next < people) await book(`u${next++}`); }));
+  for (; next < people; await sleep(10)) {
+    const due = Math.min(people, ((performance.now() - began) * perSecond) / 1000, finished + OPEN_MAX);
+    while (next < due) visits.push(visit(`u${next++}`).finally(() => finished++));
+  }
   const ms = (await Promise.all(visits)).sort((a, b) => a - b);
   console.log(JSON.stringify({ seconds: (performance.now() - began) / 1000, medianMs: ms[ms.length >> 1], p99Ms: ms[Math.floor(ms.length * 0.99)] }));
 }

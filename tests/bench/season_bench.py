@@ -37,17 +37,12 @@ def book(node, number, seat):
     return took
 
 
-def resident_kib(node):
-    status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text()
-    return int(status.partition("VmRSS:")[2].split()[0])
-
-
 def measure(when, node, empty, options):
     time.sleep(options.settle)
     before = node.cpu_seconds(), empty.cpu_seconds()
     time.sleep(options.watch)
     cpu, cpu_empty = ((n.cpu_seconds() - spent) * 100 / options.watch for n, spent in zip((node, empty), before))
-    memory, memory_empty = resident_kib(node), resident_kib(empty)
+    memory, memory_empty = node.resident_kib(), empty.resident_kib()
     print(f"{when}: {memory / 1024:.0f} MiB ({memory_empty / 1024:.0f} empty), {(memory - memory_empty) / options.events:.0f} KiB an event; "
           f"{cpu:.1f} % of a core ({cpu_empty:.1f} empty)", flush=True)
 
@@ -58,7 +53,7 @@ def run(node, empty, options):
         book(node, number, 1)
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         list(pool.map(set_up, range(options.events)))
-    print(f"{options.events} events of {options.seats} seats, set up with {node.cpu_seconds():.0f} s of CPU: {resident_kib(node) / 1024:.0f} MiB", flush=True)
+    print(f"{options.events} events of {options.seats} seats, set up with {node.cpu_seconds():.0f} s of CPU: {node.resident_kib() / 1024:.0f} MiB", flush=True)
     measure("idle", node, empty, options)
     for path in SIZES:
         print(f"{path}: {len(node.client(node.key).get(path).body) / 1000:.0f} kB")
@@ -68,7 +63,7 @@ def run(node, empty, options):
     node.stop()
     began = time.monotonic()
     node.start()
-    print(f"ready {time.monotonic() - began:.1f} s after a restart, with {node.cpu_seconds():.1f} s of CPU: {resident_kib(node) / 1024:.0f} MiB", flush=True)
+    print(f"ready {time.monotonic() - began:.1f} s after a restart, with {node.cpu_seconds():.1f} s of CPU: {node.resident_kib() / 1024:.0f} MiB", flush=True)
     measure("idle after the restart", node, empty, options)
     book(node, options.events - 1, 4)
     assert node.verify(f"show-{options.events - 1}")["ok"]

@@ -136,6 +136,9 @@ class Program:
     def cpu_seconds(self):
         return sum(map(int, pathlib.Path(f"/proc/{self.process.pid}/stat").read_text().split()[13:15])) / os.sysconf("SC_CLK_TCK")
 
+    def resident_kib(self):
+        return int(pathlib.Path(f"/proc/{self.process.pid}/status").read_text().partition("VmRSS:")[2].split()[0])
+
     def log_text(self):
         return self.log.read_text(errors="replace") if self.log.exists() else ""
 
