@@ -41,9 +41,12 @@ void settlement::take(std::vector<partition::answer_out> answers, std::vector<pa
   std::lock_guard lock{lock_};
   for (const auto& a : answers)
     unanswered_.erase(router::number_of(a.to));
-  for (const auto& r : refusals)
-    if (auto known = unanswered_.find(router::number_of(r.to)); known != unanswered_.end())
+  for (const auto& r : refusals) {
+    if (r.why == errc::event_unknown) // deleted
+      unanswered_.erase(router::number_of(r.to));
+    else if (auto known = unanswered_.find(router::number_of(r.to)); known != unanswered_.end())
       known->second.sent_by.reset();
+  }
 }
 
 std::vector<partition::proposal> settlement::proposal_of(std::uint64_t number, const entity_ref& session,

@@ -86,4 +86,17 @@ TEST_CASE("settlement: only the leader that made the call may rely on a refused 
   CHECK(routes.outcomes.size() + local.outcomes.size() == 2);
 }
 
+TEST_CASE("settlement: an outcome for a deleted event is dropped", "[actors]") {
+  silent_router routes;
+  actors::settlement settlement{routes, routes};
+  domain::charge_settled outcome;
+  outcome.step = domain::charge_step::capture;
+  outcome.outcome = charge_outcome::done;
+  settlement.report({0}, entity_ref::of_session({1}, "alice"), outcome);
+  settlement.take({}, {{routes.origin_of(0, 1), errc::event_unknown}});
+  ++routes.version;
+  settlement.tick();
+  CHECK(routes.outcomes.size() == 1);
+}
+
 } // namespace settlement_test

@@ -49,6 +49,7 @@ payment_service::payment_service(const parts& p)
 void payment_service::stop() {
   monitor_.stop();
   gateway_.stop();
+  settlement_.tick(); // the jobs stopped before leadership moved
   caf::anon_send(desk_, actors::stop_desk{});
 }
 
