@@ -1,6 +1,7 @@
 #include "cluster/raft/core.hpp"
 
 #include "base/core/hash/hash.hpp"
+#include "base/core/time/earliest.hpp"
 #include "cluster/raft/impl.hpp"
 #include "cluster/raft/validate.hpp"
 
@@ -368,20 +369,19 @@ void core::impl::run_timers() {
 
 void core::impl::arm_timer() {
   std::optional<host_time> next;
-  auto sooner = [&next](host_time t) { next = next ? std::min(*next, t) : t; };
   if (role_ == role::leader) {
     if (!as_leader_.peers.empty())
-      sooner(as_leader_.heartbeat_at);
+      keep_earliest(next, as_leader_.heartbeat_at);
   } else {
     if (leader_ || may_campaign())
-      sooner(as_follower_.election_at);
+      keep_earliest(next, as_follower_.election_at);
     if (role_ != role::follower)
-      sooner(as_follower_.ask_again_at);
+      keep_earliest(next, as_follower_.ask_again_at);
     if (!reads_.asked.empty())
-      sooner(reads_.asked.begin()->second.until);
+      keep_earliest(next, reads_.asked.begin()->second.until);
   }
   if (!as_follower_.installing && log_.applied_index() < std::min(commit_, writes_.durable_index()))
-    sooner(now_); // more to hand out than one call may
+    keep_earliest(next, now_); // more to hand out than one call may
   if (!next)
     return;
   // A deadline that moved away is armed again when the old one rings: most of them move with every message.

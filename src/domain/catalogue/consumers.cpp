@@ -2,6 +2,7 @@
 
 #include "base/core/overloaded.hpp"
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
@@ -227,7 +228,7 @@ std::optional<log_time> consumers::next_deadline(const entry_time&) const {
   std::optional<log_time> next;
   for (const auto& [name, c] : state_.all)
     for (const auto& [id, member] : c.members)
-      next = std::min(next.value_or(log_time::max()), member.lease_ends);
+      keep_earliest(next, member.lease_ends);
   return next;
 }
 

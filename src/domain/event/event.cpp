@@ -2,6 +2,7 @@
 
 #include "base/core/overloaded.hpp"
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -108,8 +109,7 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
        {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
         waitlists_.next_deadline(now.log, sale.phase), waitlists_.next_share_end(now), announcement_.next_deadline(),
         messages_.next_deadline(), schedule_.next_deadline(definition(), now)})
-    if (due)
-      next = next ? std::min(*next, *due) : due;
+    keep_earliest(next, due);
   return next;
 }
 

@@ -3,6 +3,7 @@
 #include "base/core/assert.hpp"
 #include "base/core/hash/sha256.hpp"
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -408,24 +409,23 @@ bool waiting_room::is_full() const {
 
 std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass) const {
   std::optional<log_time> next;
-  auto consider = [&](log_time at) { next = next ? std::min(*next, at) : at; };
   if (!deadlines_.empty() && !count_.suspended.visits)
-    consider(deadlines_.begin()->first);
+    keep_earliest(next, deadlines_.begin()->first);
   if (!count_.suspended.waiting) {
     if (auto away = absent_.next_lapse())
-      consider(away_deadline(away->first));
+      keep_earliest(next, away_deadline(away->first));
     if (!absent_.back().empty())
-      consider(waiting_deadline(*absent_.back().begin()));
+      keep_earliest(next, waiting_deadline(*absent_.back().begin()));
     if (auto first = lanes_.oldest())
-      consider(waiting_deadline(*first));
+      keep_earliest(next, waiting_deadline(*first));
     if (auto first = first_present())
-      consider(waiting_deadline(*first));
+      keep_earliest(next, waiting_deadline(*first));
   }
   auto passes = next_in_line();
   if (may_pass && passes && (active() < cap() || is_free_for_all())) {
     // One pulse a batch, however fast the credit trickles in.
     auto spaced = last_batch_ ? *last_batch_ + milliseconds{settings_.batch_ms} : now;
-    consider(std::max({is_free_for_all() ? now : flow_.next(now), spaced, ripe(*passes)}));
+    keep_earliest(next, std::max({is_free_for_all() ? now : flow_.next(now), spaced, ripe(*passes)}));
   }
   return next;
 }

@@ -1,6 +1,7 @@
 #include "domain/schedule/sale_schedule.hpp"
 
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/rules/rule_check.hpp"
 
@@ -58,10 +59,8 @@ std::optional<log_time> sale_schedule::next_deadline(const event_definition& d, 
     return now.log;
   std::optional<log_time> next;
   auto consider = [&](const std::optional<wall_time>& at) {
-    if (!at || *at <= now.wall)
-      return;
-    auto due = now.log + std::max(*at - now.wall, milliseconds{1});
-    next = next ? std::min(*next, due) : due;
+    if (at && *at > now.wall)
+      keep_earliest(next, now.log + std::max(*at - now.wall, milliseconds{1}));
   };
   if (!state_.opened_by_hand) {
     consider(phase->queue_opens_at());
