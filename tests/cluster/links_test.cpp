@@ -1,6 +1,7 @@
 // Lines between nodes over real sockets: who is let in, what arrives, what happens when the other end is gone or slow.
 #include "cluster/link/links.hpp"
 
+#include "base/logging/logging.hpp"
 #include "sluice/peer.pb.h"
 #include "support/temp_folder.hpp"
 
@@ -33,6 +34,8 @@ std::string item(const std::string& text) {
 class end_point final : public listener {
 public:
   end_point(std::uint32_t number, settings s = {}) : number_{number} {
+    // Creates the logger before any thread does, as a node has: ThreadSanitizer cannot see how spdlog synchronises that.
+    logging::debug("test.end_point number={}", number);
     s.listen = "127.0.0.1:0";
     lines.emplace(s, *this);
     set_self("the-cluster", 1);
