@@ -17,10 +17,6 @@ def cpu_seconds(pid):
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def resident_mib(pid):
-    return int(pathlib.Path(f"/proc/{pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") >> 20
-
-
 def book(node, numbers):
     client = node.client(node.key)
     for n in numbers:
@@ -40,12 +36,12 @@ def main():
             pid = node.process.pid
             for n, (name, report) in enumerate((("first report, which builds the archive", "sales"), ("sales", "sales"), ("attendees", "attendees"))):
                 file = pathlib.Path(folder) / f"{n}.csv"
-                began, cpu, memory = time.monotonic(), cpu_seconds(pid), resident_mib(pid)
+                began, cpu, memory = time.monotonic(), cpu_seconds(pid), node.resident_kib()
                 done = node.ctl("report", report, "large", "-o", file)
                 assert done.returncode == 0, done
                 rows = file.read_bytes().count(b"\n") - 1
                 print(f"{name}: {rows} rows, {time.monotonic() - began:.2f} s, {cpu_seconds(pid) - cpu:.2f} s of the node's CPU, "
-                      f"{resident_mib(pid) - memory:+} MiB")
+                      f"{(node.resident_kib() - memory) / 1024:+.0f} MiB")
         finally:
             node.kill()
 
