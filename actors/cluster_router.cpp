@@ -9,6 +9,7 @@
 #include "formats/codec/reply.hpp"
 #include "sluice/peer.pb.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -100,7 +101,9 @@ void cluster_router::propose(partition_id to, std::vector<partition::proposal> b
   auto leader = leader_of(to);
   if (leader == local_.node() && local_.handle_of(to))
     return local_.propose(to, std::move(batch));
-  if (leader && leader != local_.node() && send(leader, partition::encode_forwarded(to, batch, request_scope::ids())))
+  bool is_fenced = std::ranges::any_of(batch, [](const partition::proposal& p) { return p.fence.has_value(); });
+  if (leader && leader != local_.node() && !is_fenced &&
+      send(leader, partition::encode_forwarded(to, batch, request_scope::ids())))
     return;
   refuse(batch);
 }

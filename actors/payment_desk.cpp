@@ -125,7 +125,7 @@ void settle(self_pointer self, std::uint64_t id, const domain::charge_move& last
   ++(last.outcome == domain::charge_outcome::done      ? state.figures->done
      : last.outcome == domain::charge_outcome::refused ? state.figures->refused
                                                        : state.figures->unknown);
-  state.report(c.partition, c.session, c.course.settled(last));
+  state.report(c.origin, c.session, c.course.settled(last));
   forget(self, id);
 }
 
@@ -133,7 +133,7 @@ void settle(self_pointer self, std::uint64_t id, const domain::charge_move& last
 void leave(self_pointer self, const leave_charges& which) {
   auto& state = self->state;
   auto is_left = [&which](const charge_under_way& c) {
-    return c.partition == which.partition &&
+    return c.origin.partition == which.partition &&
            (which.groups.empty() ||
             std::find(which.groups.begin(), which.groups.end(), c.session.event) != which.groups.end());
   };
@@ -184,7 +184,7 @@ payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port*
         for (const auto& effect : *m.body)
           if (auto charge = codec::decode_charge(effect.body)) {
             domain::charge_course course{self->state.settings.patience, std::move(*charge), effect.again};
-            self->state.waiting.push_back({m.partition, effect.of, std::move(course), {}});
+            self->state.waiting.push_back({{m.partition, effect.index}, effect.of, std::move(course), {}});
           }
         fill(self);
       },

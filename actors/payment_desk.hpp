@@ -75,7 +75,7 @@ using payment_desk_actor =
 
 /// One step of a reservation's payment. Steps of the same reservation run one after the other, in the order they came.
 struct charge_under_way {
-  partition_id partition;
+  partition::effect_origin origin;
   entity_ref session;
   domain::charge_course course;
   domain::charge_move next; // the call to make, or the one under way
@@ -85,8 +85,9 @@ struct charge_under_way {
   bool left = false; // not to be retried; the provider's answer is still reported if it decides the step
 };
 
-/// Called from the desk's actor, with the partition that started the charge.
-using report_outcome = std::function<void(partition_id, const entity_ref& session, const domain::charge_settled&)>;
+/// Called from the desk's actor.
+using report_outcome =
+    std::function<void(const partition::effect_origin&, const entity_ref& session, const domain::charge_settled&)>;
 
 struct payment_desk_state {
   static inline const char* name = "payment_desk";

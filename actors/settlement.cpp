@@ -5,21 +5,21 @@
 
 namespace sluice::actors {
 
-void settlement::report(partition_id started_by, const entity_ref& session, const domain::charge_settled& outcome) {
+void settlement::report(const partition::effect_origin& origin, const entity_ref& session,
+                        const domain::charge_settled& outcome) {
+  auto later = domain::for_later_leader(outcome);
+  bool is_fenced = later.outcome != outcome.outcome;
+  auto current = route_to(is_fenced ? origin.partition : routes_.partition_of(session.event));
   std::uint64_t number = 0;
   {
     std::lock_guard lock{lock_};
     number = next_++;
-    unanswered_[number] = {session, outcome, route{started_by, routes_.route_version(started_by)}};
+    unanswered_[number] = {session, later, current};
   }
-  local_.propose(started_by, proposal_of(number, session, outcome));
-}
-
-void settlement::leave(partition_id partition) {
-  std::lock_guard lock{lock_};
-  for (auto& [number, report] : unanswered_)
-    if (report.sent_by && report.sent_by->first == partition)
-      report.sent_by.reset();
+  auto batch = proposal_of(number, session, outcome);
+  if (is_fenced)
+    batch[0].fence = origin;
+  routes_.propose(current.first, std::move(batch));
 }
 
 void settlement::tick() {
@@ -27,10 +27,9 @@ void settlement::tick() {
   {
     std::lock_guard lock{lock_};
     for (auto& [number, report] : unanswered_) {
-      auto to = routes_.partition_of(report.session.event);
-      route current{to, routes_.route_version(to)};
+      auto current = route_to(routes_.partition_of(report.session.event));
       if (std::exchange(report.sent_by, current) != current)
-        again.emplace_back(to, proposal_of(number, report.session, domain::for_later_leader(report.outcome)));
+        again.emplace_back(current.first, proposal_of(number, report.session, report.outcome));
     }
   }
   for (auto& [to, batch] : again)

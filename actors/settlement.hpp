@@ -18,16 +18,11 @@ namespace sluice::actors {
 /// Thread-safe.
 class settlement final : public answer_port {
 public:
-  /// `local` reaches only this node's replicas, and shares its ports with `routes`.
-  settlement(router& routes, router& local) : routes_{routes}, local_{local}, port_{routes.add_port(*this)} {}
+  explicit settlement(router& routes) : routes_{routes}, port_{routes.add_port(*this)} {}
 
-  /// Proposes the outcome to the local replica that started the charge. A retry may reach a later leader, and so says
-  /// only what `domain::for_later_leader` leaves of it.
-  void report(partition_id started_by, const entity_ref& session, const domain::charge_settled& outcome);
-
-  /// The local replica has stopped leading, and answers nothing that it has not committed. The route may have changed
-  /// before it took the proposal.
-  void leave(partition_id partition);
+  /// An outcome that holds only if the charge was not started again is fenced by `origin`. A retry says only what
+  /// `domain::for_later_leader` leaves of it.
+  void report(const partition::effect_origin& origin, const entity_ref& session, const domain::charge_settled& outcome);
 
   /// Proposes again what was refused or may have been lost, see router::route_version. Call it several times a second.
   void tick();
@@ -39,15 +34,16 @@ private:
 
   struct unanswered {
     entity_ref session;
-    domain::charge_settled outcome;
-    std::optional<route> sent_by; // empty: to be sent again
+    domain::charge_settled outcome; // for a retry
+    std::optional<route> sent_by;   // empty: to be sent again
   };
+
+  route route_to(partition_id to) const { return {to, routes_.route_version(to)}; }
 
   std::vector<partition::proposal> proposal_of(std::uint64_t number, const entity_ref& session,
                                                const domain::charge_settled& outcome) const;
 
   router& routes_;
-  router& local_;
   std::uint8_t port_;
   std::mutex lock_; // not held while proposing: a refusal may call `take` at once
   std::uint64_t next_ = 1;

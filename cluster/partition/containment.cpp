@@ -174,6 +174,7 @@ void core::execute_releases(outputs& out) {
     for (const auto& [key, effect] : state_.open_effects)
       if (leader_.leads() && key.first.event == fault.unit.event && !is_planted(planted::release_drops_charges))
         out.effects.push_back({key.first, key.second, effect, true});
+    leader_.note_resumed_effects();
   }
 }
 

@@ -2,6 +2,7 @@
 #include "cluster/partition/core.hpp"
 
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -132,6 +133,8 @@ void core::on(const reading& now, propose in, outputs& out) {
       leader_.refuse(p, errc::not_leader, out);
     else if (is_for_entity && !state_.slots.is_here(p.to.event)) // clients repeat it until the slot has arrived
       leader_.refuse(p, errc::not_leader, out, state_.slots.home_of(p.to.event));
+    else if (p.fence && !leader_.is_first_attempt(*p.fence))
+      leader_.refuse(p, errc::not_leader, out);
     else if (is_for_entity && state_.is_suspended(p.to, state_.applied + 1))
       leader_.refuse(p, errc::event_suspended, out);
     else if (p.bytes() > config_.command_bytes_max)
@@ -295,6 +298,7 @@ void core::begin_leading(const reading& now, outputs& out) {
   out.leading_began = true;
   publisher_.begin();
   state_.resume_effects(out.effects);
+  leader_.note_resumed_effects();
   courier_.start_over(now.host);
   if (config_.founding > state_.founding) {
     moves_.propose_founding();
@@ -329,20 +333,16 @@ void core::propose_entry(const reading& now, std::vector<proposal> batch, output
 
 void core::set_timer(const reading& now, outputs& out) {
   auto next = raft_timer_;
-  auto consider = [&](std::optional<host_time> at) {
-    if (at)
-      next = next ? std::min(*next, *at) : *at;
-  };
-  consider(leader_.next_due(now.host));
-  consider(moves_.next_pull());
+  keep_earliest(next, leader_.next_due(now.host));
+  keep_earliest(next, moves_.next_pull());
   if (stall_)
-    consider(stall_->next_turn());
+    keep_earliest(next, stall_->next_turn());
   if (leader_.leads() && state_.sent.size() > 0)
-    consider(courier_.began() + config_.resend);
+    keep_earliest(next, courier_.began() + config_.resend);
   if ((entities_.active() > 0 || checkpoints_.has_forgotten()) && !step_.running())
-    consider(passivated_ + std::chrono::seconds{1});
+    keep_earliest(next, passivated_ + std::chrono::seconds{1});
   if (checkpoints_.is_taking() && entities_.owes())
-    consider(now.host + milliseconds{1});
+    keep_earliest(next, now.host + milliseconds{1});
   if (next)
     out.timer = std::max(*next, now.host);
 }

@@ -1,6 +1,7 @@
 #include "cluster/partition/leadership.hpp"
 
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
@@ -242,19 +243,17 @@ std::optional<host_time> leadership::next_due(host_time now) const {
   if (!leads_)
     return std::nullopt;
   std::optional<host_time> next;
-  auto consider = [&next](host_time due) { next = std::min(next.value_or(due), due); };
   if (auto deadline = state_.deadlines.next())
-    consider(host_time_of(*deadline));
+    keep_earliest(next, host_time_of(*deadline));
   if (!unlooked_.empty())
-    consider(look_at_);
+    keep_earliest(next, look_at_);
   if (needs_watch_)
-    consider(watch_at_);
-  if (auto due = time_entry_due())
-    consider(*due);
+    keep_earliest(next, watch_at_);
+  keep_earliest(next, time_entry_due());
   auto from = std::max(propose_from_, pace_.next().value_or(propose_from_));
   from = std::max(from, lingers_until().value_or(from));
   if (!waiting_.empty() && from > now)
-    consider(from);
+    keep_earliest(next, from);
   return next;
 }
 

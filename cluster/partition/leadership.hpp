@@ -33,6 +33,14 @@ public:
   /// After a failure that ends the process: nobody is told anything any more.
   void abandon() { leads_ = false; }
 
+  /// Open effects are started again, which ends the fences of all earlier ones.
+  void note_resumed_effects() { resumed_at_ = state_.applied; }
+
+  /// Whether the effect has been started only once. Call only while this replica leads the effect's event.
+  bool is_first_attempt(const effect_origin& effect) const {
+    return effect.partition == config_.partition && effect.index > resumed_at_;
+  }
+
   // ---- log time ----
 
   log_time log_time_at(host_time now) const;
@@ -100,6 +108,7 @@ private:
   const config& config_;
   state& state_;
   bool leads_ = false;
+  log_index resumed_at_ = 0;
   host_time since_{};
   log_time from_{};
   wall_time last_wall_{};      // of the latest stamp

@@ -2,6 +2,7 @@
 
 #include "base/core/hash/hash.hpp"
 #include "base/core/planted.hpp"
+#include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "cluster/partition/wire.hpp"
 
@@ -104,7 +105,7 @@ std::optional<host_time> moves::next_pull() const {
   std::optional<host_time> next;
   for (const auto& [slot, p] : pulling_)
     if (!p.proposed)
-      next = next ? std::min(*next, p.asked + config_.resend) : p.asked + config_.resend;
+      keep_earliest(next, p.asked + config_.resend);
   return next;
 }
 
@@ -214,6 +215,7 @@ void moves::cancel(slot_number slot, slot_state& s, outputs& out) {
   out.homes.push_back({slot, config_.partition, config_.partition});
   if (leader_.leads())
     state_.resume_effects(out.effects, slot);
+  leader_.note_resumed_effects();
   publisher_.begin();
 }
 
@@ -292,6 +294,7 @@ void moves::open(slot_number slot, log_index index, outputs& out) {
       out.effects.push_back({of, e.key(), e.body(), true});
     state_.open_effects.emplace(std::make_pair(std::move(of), e.key()), e.body());
   }
+  leader_.note_resumed_effects();
   for (const auto& of : luggage.roster())
     state_.roster.insert(decode(of));
   for (auto event : luggage.ended_groups())

@@ -47,6 +47,12 @@ struct note_source {
   friend bool operator==(const note_source&, const note_source&) = default;
 };
 
+/// The entry that opened an effect.
+struct effect_origin {
+  partition_id partition;
+  log_index index = 0;
+};
+
 /// A command that is not in the log yet.
 struct proposal {
   entity_ref to;
@@ -56,6 +62,8 @@ struct proposal {
   std::optional<note_source> note; // set: this is a note from another partition
   std::optional<note_source> ack;  // set: `partition` has received our notes up to `sequence`; no entity is involved
   bool is_step = false;            // `body` is a PartitionStep, which the partition executes itself (slots.hpp)
+  /// Set: refused if that effect may have been started again since. Only for the node's own replica.
+  std::optional<effect_origin> fence = std::nullopt;
 
   std::size_t bytes() const { return body.size() + request_id.size() + to.user.size() + 48; }
 };
@@ -356,7 +364,8 @@ struct effect_out {
   entity_ref of;
   std::string key;
   std::string body;
-  bool again = false; // an earlier leader may have started it already
+  bool again = false;  // an earlier leader may have started it already
+  log_index index = 0; // of the entry that opened it; 0 with `again`
 };
 
 /// The encoded facts of one entry, to be appended to the feed. A replayed entry writes the same bytes again.

@@ -47,7 +47,9 @@ public:
     system_ = std::make_unique<caf::actor_system>(config_);
     self_ = system_->spawn(
         actors::payment_desk, &provider,
-        [this](partition_id, const entity_ref&, const domain::charge_settled& outcome) { settled.push_back(outcome); },
+        [this](const partition::effect_origin&, const entity_ref&, const domain::charge_settled& outcome) {
+          settled.push_back(outcome);
+        },
         settings_, &figures);
   }
 

@@ -18,11 +18,15 @@ namespace {
 class silent_router final : public actors::router {
 public:
   std::vector<charge_outcome> outcomes;
+  std::vector<log_index> fences;
   std::uint64_t version = 0;
 
   void propose(partition_id, std::vector<partition::proposal> proposals) override {
-    for (const auto& p : proposals)
+    for (const auto& p : proposals) {
       outcomes.push_back(std::get<domain::charge_settled>(*codec::decode<domain::session_message>(p.body)).outcome);
+      if (p.fence)
+        fences.push_back(p.fence->index);
+    }
   }
 
   const partition_map& assigned() const override { return assigned_; }
@@ -48,51 +52,50 @@ private:
 } // namespace
 
 TEST_CASE("settlement: only the leader that made the call may rely on a refused key", "[actors]") {
-  enum class cause : std::uint8_t { new_route, refusal, step_down };
-  auto retried_after = GENERATE(cause::new_route, cause::refusal, cause::step_down);
+  bool is_route_changed = GENERATE(true, false);
   domain::charge_settled refusal;
   refusal.step = domain::charge_step::authorise;
   refusal.outcome = charge_outcome::refused;
   auto repeated = charge_outcome::refused;
+  std::vector<log_index> fences;
   SECTION("declined") {
     refusal.payment = domain::payment_state::declined;
   }
   SECTION("key refused") {
     refusal.fault = call_fault::key_refused;
     repeated = charge_outcome::unknown;
+    fences = {7};
   }
   silent_router routes;
-  silent_router local;
-  actors::settlement settlement{routes, local};
-  settlement.report({0}, entity_ref::of_session({1}, "alice"), refusal);
+  actors::settlement settlement{routes};
+  settlement.report({{0}, 7}, entity_ref::of_session({1}, "alice"), refusal);
   settlement.tick();
-  CHECK(local.outcomes == std::vector{charge_outcome::refused});
-  CHECK(routes.outcomes.empty());
+  CHECK(routes.outcomes == std::vector{charge_outcome::refused});
+  CHECK(routes.fences == fences);
 
   auto origin = routes.origin_of(0, 1);
-  if (retried_after == cause::new_route)
+  if (is_route_changed)
     ++routes.version;
-  else if (retried_after == cause::refusal)
-    settlement.take({}, {{origin, errc::not_leader}});
   else
-    settlement.leave({0});
+    settlement.take({}, {{origin, errc::not_leader}});
   settlement.tick();
   settlement.tick();
-  CHECK(routes.outcomes == std::vector{repeated});
+  CHECK(routes.outcomes == std::vector{charge_outcome::refused, repeated});
+  CHECK(routes.fences == fences);
 
   settlement.take({{origin, 1, {}}}, {});
   ++routes.version;
   settlement.tick();
-  CHECK(routes.outcomes.size() + local.outcomes.size() == 2);
+  CHECK(routes.outcomes.size() == 2);
 }
 
 TEST_CASE("settlement: an outcome for a deleted event is dropped", "[actors]") {
   silent_router routes;
-  actors::settlement settlement{routes, routes};
+  actors::settlement settlement{routes};
   domain::charge_settled outcome;
   outcome.step = domain::charge_step::capture;
   outcome.outcome = charge_outcome::done;
-  settlement.report({0}, entity_ref::of_session({1}, "alice"), outcome);
+  settlement.report({{0}, 7}, entity_ref::of_session({1}, "alice"), outcome);
   settlement.take({}, {{routes.origin_of(0, 1), errc::event_unknown}});
   ++routes.version;
   settlement.tick();

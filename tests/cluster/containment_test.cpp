@@ -56,9 +56,11 @@ TEST_CASE("containment: the second fault suspends the event until its release", 
   CHECK(r.effects.empty());
   CHECK((r.deliveries.empty() || r.deliveries.back().index < suspended.index));
 
+  effect_origin before_release{{1}, r.core().applied()};
   r.handle(partition::propose{{release_of(suspended)}});
   r.pass(100ms);
   CHECK(r.effects.size() == 1);
+  CHECK(r.refusals.at(r.propose(the_event, join{"bob"}, before_release)) == errc::not_leader);
   CHECK(next_queue_number(r) == 2);
 }
 

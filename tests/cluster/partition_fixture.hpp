@@ -94,9 +94,11 @@ public:
   }
 
   /// Hands in one command, without waiting for anything. The number is what answers and refusals are found by.
-  std::uint64_t propose(const entity_ref& to, const sluice::test::any_message& m) {
+  std::uint64_t propose(const entity_ref& to, const sluice::test::any_message& m,
+                        std::optional<effect_origin> fence = std::nullopt) {
     auto number = ++requests_;
-    handle(partition::propose{{{to, {self_, 1, number}, std::to_string(number), sluice::test::bytes_of(m), {}, {}}}});
+    handle(partition::propose{
+        {{to, {self_, 1, number}, std::to_string(number), sluice::test::bytes_of(m), {}, {}, false, fence}}});
     return number;
   }
 

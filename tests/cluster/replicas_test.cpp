@@ -53,6 +53,30 @@ TEST_CASE("replicas: only the leader answers, publishes and charges; its success
   CHECK_FALSE(first.answers.contains(lost));
 }
 
+TEST_CASE("replicas: a fenced proposal is refused after another replica has led", "[cluster][partition]") {
+  three_replicas three;
+  auto& first = three.leader();
+  open_house(first, {"alice"});
+  first.get<hold_reply>(session_of("alice"), hold_of(1, 1, {1}));
+  first.get<reservation_reply>(session_of("alice"), payment_of_alice());
+  effect_origin fence{{1}, first.effects.at(0).index};
+  auto is_executed = [&](replica& leader) {
+    REQUIRE(&three.leader() == &leader);
+    auto number = leader.propose(the_event, join{"bob"}, fence);
+    three.pass(100ms);
+    CHECK(leader.answers.contains(number) != leader.refusals.contains(number));
+    return leader.answers.contains(number);
+  };
+  CHECK(is_executed(first));
+
+  auto& second = *three.followers().front();
+  for (auto* next : {&second, &first}) {
+    three.leader().handle(transfer{next->self()});
+    three.pass(1s);
+    CHECK_FALSE(is_executed(*next));
+  }
+}
+
 TEST_CASE("replicas: one that differs from the majority ends, and its data is not used again", "[cluster][partition]") {
   three_replicas three;
   open_house(three.leader(), {"alice"});

@@ -73,6 +73,28 @@ TEST_CASE("slots: the work on a payment stops where its event leaves, and goes o
   CHECK(now.opened.size() == (p.others_hear ? 1 : 0));
 }
 
+TEST_CASE("slots: a fenced proposal is refused after a move has started its effect again",
+          "[cluster][partition][slots]") {
+  pair_of_partitions p;
+  open_house(p.a(), {"alice"});
+  p.a().get<hold_reply>(session_of("alice"), hold_of(1, 1, {1}));
+  p.a().get<reservation_reply>(session_of("alice"), payment_of_alice());
+  effect_origin fence{{1}, p.a().effects.at(0).index};
+  auto is_executed = [&fence](replica& leader) {
+    auto number = leader.propose(the_event, join{"bob"}, fence);
+    leader.pass(100ms);
+    CHECK(leader.answers.contains(number) != leader.refusals.contains(number));
+    return leader.answers.contains(number);
+  };
+  CHECK(is_executed(p.a()));
+  p.others_hear = GENERATE(true, false); // false: the move is called off
+  p.move(p.a(), 2);
+  CHECK_FALSE(is_executed(p.b()));
+  p.move(p.others_hear ? p.b() : p.a(), 1);
+  REQUIRE(p.a().effects.size() == 2);
+  CHECK_FALSE(is_executed(p.a()));
+}
+
 TEST_CASE("slots: what is asked while it is on its way is refused, and nothing of it is executed",
           "[cluster][partition][slots]") {
   pair_of_partitions p;

@@ -32,8 +32,7 @@ actors::card_keeper::ask_node card_calls(rpc::rpc_channel& calls) {
 
 payment_service::payment_service(const parts& p)
     : gateway_{gateway_parts(p)}, monitor_{{p.settings, gateway_, p.models, p.decisions, p.jobs, p.pools, p.metrics}},
-      front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes,
-                                                                                                   p.routes.local()} {
+      front_{gateway_, p.models}, cards_{p.calls.self(), front_, card_calls(p.calls)}, settlement_{p.routes} {
   actors::report_outcome report = std::bind_front(&actors::settlement::report, &settlement_);
   desk_ = p.system.spawn(actors::payment_desk, &cards_, std::move(report), actors::desk_settings{}, &figures_);
   p.calls.answer_with<rpc::calls::charge_kept>([this](const rpc::calls::charge_kept& q, const auto& done) {
@@ -49,7 +48,6 @@ payment_service::payment_service(const parts& p)
 void payment_service::stop() {
   monitor_.stop();
   gateway_.stop();
-  settlement_.tick(); // the jobs stopped before leadership moved
   caf::anon_send(desk_, actors::stop_desk{});
 }
 
@@ -60,7 +58,6 @@ void payment_service::start(partition_id partition, std::vector<partition::effec
 
 void payment_service::leave(partition_id partition) {
   leave(partition, {});
-  settlement_.leave(partition);
 }
 
 void payment_service::leave(partition_id partition, const std::vector<event_number>& groups) {

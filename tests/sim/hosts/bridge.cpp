@@ -23,13 +23,14 @@ void bridge::request(const entity_ref& to, std::shared_ptr<const test::any_messa
   begin(to, std::move(m), is_query, std::move(done), retry::alone);
 }
 
-void bridge::request_locally(const entity_ref& to, std::shared_ptr<const test::any_message> m,
-                             std::function<void(const node_answer&)> done) {
-  begin(to, std::move(m), false, std::move(done), retry::never);
+void bridge::request_fenced(const partition::effect_origin& fence, const entity_ref& to,
+                            std::shared_ptr<const test::any_message> m, std::function<void(const node_answer&)> done) {
+  begin(to, std::move(m), false, std::move(done), retry::never, fence);
 }
 
 void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-                   std::function<void(const node_answer&)> done, retry retries) {
+                   std::function<void(const node_answer&)> done, retry retries,
+                   std::optional<partition::effect_origin> fence) {
   auto number = next_++;
   auto partition = partition_of(to.event);
   node_.all_checkers().asked_of({node_.id(), node_.incarnation(), number}, partition, to, m, is_query);
@@ -43,7 +44,8 @@ void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message
                                    {},
                                    0,
                                    retries == retry::never ? 0 : run_.time.now() + gives_up_after,
-                                   retries});
+                                   retries,
+                                   fence});
   send(number);
 }
 
@@ -119,6 +121,7 @@ void bridge::send(std::uint64_t number) {
     command.from = from;
     command.request_id = std::to_string(number);
     command.body = p.body;
+    command.fence = p.fence;
     waiting.commands.push_back(std::move(command));
   }
   if (run_.settings.nodes > 1 && p.retries != retry::with_burst)

@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 
 namespace sluice::simulation {
 
@@ -36,8 +37,8 @@ public:
                std::function<void(const node_answer&)> done);
 
   /// A command for this node's own replica. It fails at the first refusal or timeout.
-  void request_locally(const entity_ref& to, std::shared_ptr<const test::any_message> m,
-                       std::function<void(const node_answer&)> done);
+  void request_fenced(const partition::effect_origin& fence, const entity_ref& to,
+                      std::shared_ptr<const test::any_message> m, std::function<void(const node_answer&)> done);
 
   /// Commands that belong together, sent together and again together. `done` hears of each.
   void request_all(const entity_ref& to, const std::vector<std::shared_ptr<const test::any_message>>& all,
@@ -71,6 +72,7 @@ private:
     std::uint32_t tries = 0;
     micros until = 0;
     retry retries = retry::alone;
+    std::optional<partition::effect_origin> fence;
   };
 
   struct lead {
@@ -85,7 +87,8 @@ private:
   };
 
   void begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-             std::function<void(const node_answer&)> done, retry retries);
+             std::function<void(const node_answer&)> done, retry retries,
+             std::optional<partition::effect_origin> fence = std::nullopt);
   /// Its time is over: whoever asked was told.
   bool gave_up(std::map<std::uint64_t, pending>::iterator late);
   void send(std::uint64_t number);

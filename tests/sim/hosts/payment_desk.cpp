@@ -26,7 +26,8 @@ domain::charge_patience hurried() {
 
 } // namespace
 
-void payment_desk::start(partition_id partition, const entity_ref& session, const domain::charge& c, bool again) {
+void payment_desk::start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c,
+                         bool again) {
   if (run_.telling())
     run_.say("desk: begins " + to_text(c.reservation) + " step " + std::to_string(static_cast<int>(c.step)) +
              " attempt " + std::to_string(c.attempt) + (again ? " again" : ""));
@@ -36,17 +37,17 @@ void payment_desk::start(partition_id partition, const entity_ref& session, cons
       return; // a new leader of this very process asks again
   if (!line.empty() && domain::supersedes(c.step, line.front().course.what().step))
     line.front().left = true; // undoing it need not wait until the payment was tried long enough
-  line.push_back({partition, session, ++last_, domain::charge_course{hurried(), c, again}});
+  line.push_back({origin, session, ++last_, domain::charge_course{hurried(), c, again}});
   if (line.size() == 1)
     go_on(c.reservation, line.front().course.begin());
 }
 
 void payment_desk::leave(partition_id partition) {
-  leave_if([partition](const job& j) { return j.partition == partition; });
+  leave_if([partition](const job& j) { return j.origin.partition == partition; });
 }
 
 void payment_desk::leave(partition_id partition, event_number event) {
-  leave_if([partition, event](const job& j) { return j.partition == partition && j.session.event == event; });
+  leave_if([partition, event](const job& j) { return j.origin.partition == partition && j.session.event == event; });
 }
 
 template <class Which>
@@ -69,7 +70,7 @@ void payment_desk::go_on(const reservation_id& id, domain::charge_move next) {
   auto& j = lines_.at(id).front();
   j.next = std::move(next);
   if (j.next.what == domain::charge_move::kind::settle) {
-    report_(j.session, j.course.settled(j.next));
+    report_(j.origin, j.session, j.course.settled(j.next));
     return this->next(id);
   }
   if (j.next.wait.count() == 0)

@@ -7,6 +7,7 @@
 #include "sim/scene.hpp"
 
 #include "base/core/entity.hpp"
+#include "cluster/partition/types.hpp"
 #include "domain/effects.hpp"
 
 #include <deque>
@@ -18,13 +19,15 @@ namespace sluice::simulation {
 /// Owned by one life of a node.
 class payment_desk {
 public:
-  using settle = std::function<void(const entity_ref& session, const domain::charge_settled&)>;
+  using settle =
+      std::function<void(const partition::effect_origin&, const entity_ref& session, const domain::charge_settled&)>;
 
   payment_desk(scene& run, node_clock& clock, sim_provider& provider, settle report)
       : run_{run}, clock_{clock}, provider_{provider}, report_{std::move(report)} {}
 
   /// `again`: an earlier leader may have begun it.
-  void start(partition_id partition, const entity_ref& session, const domain::charge& c, bool again = false);
+  void start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c,
+             bool again = false);
   /// Another node leads the partition.
   void leave(partition_id partition);
   /// The event is about to live in another partition.
@@ -32,7 +35,7 @@ public:
 
 private:
   struct job {
-    partition_id partition;
+    partition::effect_origin origin;
     entity_ref session;
     std::uint64_t number = 0;
     domain::charge_course course;

@@ -20,8 +20,9 @@ TEST_CASE("sim: what an event that moved asks its desk for again outlives the pa
   sim_provider provider{run};
   provider.before_capture = [](const reservation_id&) {};
   std::vector<charge_step> settled;
-  payment_desk desk{run, clock, provider,
-                    [&](const entity_ref&, const domain::charge_settled& s) { settled.push_back(s.step); }};
+  payment_desk desk{run, clock, provider, [&](const auto&, const entity_ref&, const domain::charge_settled& s) {
+                      settled.push_back(s.step);
+                    }};
   auto user = entity_ref::of_session({1}, "alice");
   auto charge = [](charge_step step) {
     domain::charge c;
@@ -29,10 +30,10 @@ TEST_CASE("sim: what an event that moved asks its desk for again outlives the pa
     c.amount = 5'000;
     return c;
   };
-  desk.start({0}, user, charge(charge_step::authorise));
-  desk.start({0}, user, charge(charge_step::capture));
+  desk.start({{0}, 1}, user, charge(charge_step::authorise));
+  desk.start({{0}, 1}, user, charge(charge_step::capture));
   desk.leave({0}, event_number{1}); // it moves, while the authorisation is on its way
-  desk.start({1}, user, charge(charge_step::capture));
+  desk.start({{1}, 1}, user, charge(charge_step::capture));
   desk.leave({0}); // another node leads where it was
   while (!run.time.empty() && !run.failed())
     run.time.step();

@@ -66,8 +66,7 @@ void sim_node::boot() {
         if (!fetcher_->flushed(partition, checkpoint))
           replicas_.at(partition)->handle(partition::checkpoint_flushed{checkpoint});
       });
-  desk_ = std::make_unique<payment_desk>(
-      run_, clock_, provider_, [this](const entity_ref& session, const auto& outcome) { settle(session, outcome); });
+  desk_ = std::make_unique<payment_desk>(run_, clock_, provider_, [this](const auto&... report) { settle(report...); });
   bridge_ = std::make_unique<bridge>(run_, *this);
   fetcher_ = std::make_unique<fetcher>(run_, *this);
   for (auto* extension : home_.extensions)
@@ -309,8 +308,8 @@ void sim_node::charge(partition_id partition, const partition::effect_out& effec
     return run_.fail("host", "an effect that is no charge");
   // One after the other, as messages to one actor come.
   charged_at_ = std::max(charged_at_ + 1, run_.time.now() + run_.dice.between(0, 100));
-  clock_.after(charged_at_ - run_.time.now(), [this, partition, of = effect.of, charge = *c, again = effect.again] {
-    desk_->start(partition, of, charge, again);
+  clock_.after(charged_at_ - run_.time.now(), [this, partition, effect, charge = *c] {
+    desk_->start({partition, effect.index}, effect.of, charge, effect.again);
   });
 }
 
@@ -364,19 +363,20 @@ void sim_node::leading_ended(partition_id partition) {
 }
 
 /// To whoever leads by now, until it is taken: the next leader may not have begun the charge again.
-void sim_node::settle(const entity_ref& session, const domain::charge_settled& outcome) {
+void sim_node::settle(const partition::effect_origin& origin, const entity_ref& session,
+                      const domain::charge_settled& outcome) {
   auto m = std::make_shared<const test::any_message>(outcome);
   if (run_.telling())
     run_.say("node " + std::to_string(id_.value) + " desk: " + words_for(*m));
   auto later = domain::for_later_leader(outcome);
-  auto repeat = [this, session, later](const node_answer& a) {
+  auto repeat = [this, origin, session, later](const node_answer& a) {
     if (!a.reply && a.why != errc::event_unknown)
-      clock_.after(50 * ms, [this, session, later] { settle(session, later); });
+      clock_.after(50 * ms, [this, origin, session, later] { settle(origin, session, later); });
   };
   if (later.outcome == outcome.outcome)
     bridge_->request(session, m, false, repeat);
   else
-    bridge_->request_locally(session, m, repeat);
+    bridge_->request_fenced(origin, session, m, repeat);
   if (run_.strikes(fault::repeated_outcome, run_.settings.outcome_repeated))
     clock_.after(run_.dice.between(0, 5 * second), [this, session, later] {
       bridge_->request(session, std::make_shared<const test::any_message>(later), false, [](const node_answer&) {});

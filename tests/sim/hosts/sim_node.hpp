@@ -126,7 +126,7 @@ private:
   void on(node_id from, std::uint64_t incarnation, slot_request& p);
   void on(node_id from, std::uint64_t incarnation, slot_parcel& p);
 
-  void settle(const entity_ref& session, const domain::charge_settled& outcome);
+  void settle(const partition::effect_origin& origin, const entity_ref& session, const domain::charge_settled& outcome);
   void on_durable(const disk_writer::durable& d);
   /// After every event of this node: a power cut within it takes effect now.
   void after_event();
