@@ -232,6 +232,8 @@ private:
   void scene_of_sleeper(std::uint32_t act, replica& leader);
   void scene_of_flood(std::uint32_t act, replica& leader);
   void scene_of_stranger(std::uint32_t act, replica& leader);
+  void scene_of_overlap(std::uint32_t act, replica& leader);
+  bool promote_unheard(replica& leader);
   void next_act(std::uint32_t act, std::int64_t in);
   node_id other_voter(const replica& than);
   void lose_dancer();

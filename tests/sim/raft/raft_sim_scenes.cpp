@@ -13,7 +13,7 @@ void cluster_sim::next_act(std::uint32_t act, std::int64_t in) {
 
 void cluster_sim::scene(const event& e) {
   auto* l = leader();
-  if (!l || now_ < l->paused_until || target_.voters.size() != 3)
+  if (!l || now_ < l->paused_until || std::ssize(target_.voters) != weather_.voters)
     return next_act(e.slot, 20 * ms);
   switch (weather_.plot) {
   case plot::promotion:
@@ -24,6 +24,8 @@ void cluster_sim::scene(const event& e) {
     return scene_of_flood(e.slot, *l);
   case plot::stranger:
     return scene_of_stranger(e.slot, *l);
+  case plot::overlap:
+    return scene_of_overlap(e.slot, *l);
   default:
     return;
   }
@@ -37,28 +39,33 @@ node_id cluster_sim::other_voter(const replica& than) {
   return others[dice_.below(others.size())];
 }
 
+/// The leader appends the learner's promotion, which reaches nobody. False: it refused, and the scene starts again later.
+bool cluster_sim::promote_unheard(replica& leader) {
+  actor_ = *target_.learners.begin();
+  promoted_ = target_;
+  promoted_.learners.clear();
+  promoted_.voters.insert(actor_);
+  cut_[leader.id.value - 1].fill(true);
+  give(leader, raft::reconfigure{0, promoted_});
+  if (leader.core->members() != promoted_) { // the learner has not caught up
+    give(leader, raft::reconfigure{0, target_});
+    cut_ = {};
+    next_act(0, 50 * ms);
+    return false;
+  }
+  act_ = 1; // continues with the next leader
+  return true;
+}
+
 /// Nobody hears the leader promote the learner before it dies. The first entry of the next leader reaches the learner alone, and
 /// then that one's disk is lost, or the whole node. The learner's log is the newest; the first leader needs its vote.
 void cluster_sim::scene_of_promotion(std::uint32_t act, replica& leader) {
   auto me = leader.id.value - 1;
   switch (act) {
-  case 0: {
-    actor_ = *target_.learners.begin();
-    auto grown = target_;
-    grown.learners.clear();
-    grown.voters.insert(actor_);
-    cut_[me].fill(true);
-    give(leader, raft::reconfigure{0, grown});
-    if (leader.core->members() != grown) { // not caught up just now
-      give(leader, raft::reconfigure{0, target_});
-      cut_ = {};
-      return next_act(0, 50 * ms);
-    }
-    schedule(now_ + 2 * weather_.disk_max + 1 * ms, kind::harass, me, leader.life, 1);
-    act_ = 1; // goes on with the next leader
-    promoted_ = std::move(grown);
+  case 0:
+    if (promote_unheard(leader))
+      schedule(now_ + 2 * weather_.disk_max + 1 * ms, kind::harass, me, leader.life, 1);
     return;
-  }
   case 1:
     for (std::size_t i = 0; i < nodes_.size(); ++i)
       cut_[me][i] = i + 1 != actor_.value;
@@ -72,6 +79,26 @@ void cluster_sim::scene_of_promotion(std::uint32_t act, replica& leader) {
     crash(leader, -1);
     leader.gone = true;
   }
+}
+
+/// Nobody hears the leader of four voters add a fifth. Its successor reaches one follower only, and is asked to remove a voter. If it
+/// did so before committing an entry, it would have two of three votes, and the first leader three of five.
+void cluster_sim::scene_of_overlap(std::uint32_t act, replica& leader) {
+  if (act == 0) {
+    if (promote_unheard(leader))
+      actor_ = leader.id;
+    return;
+  }
+  ++counts_.scenes;
+  act_ = 2;
+  target_.voters.erase(actor_);
+  target_.learners.insert(actor_);
+  auto follower = other_voter(leader);
+  auto is_with_leader = [&](const replica& r) { return r.id == leader.id || r.id == follower; };
+  for (const auto& from : nodes_)
+    for (const auto& to : nodes_)
+      cut_[from.id.value - 1][to.id.value - 1] = is_with_leader(from) != is_with_leader(to);
+  schedule(now_ + 2 * second, kind::unsplit);
 }
 
 /// A paused leader finds in its inbox what a node said before it lost its disk, and is asked to go on with that node alone.

@@ -88,8 +88,8 @@ void limits(weather& w, chance& dice) {
 
 /// Nothing else happens to those of a scene, and they are few.
 void stage(weather& w, chance& dice) {
-  w.voters = 3;
-  w.learners = w.plot == plot::promotion ? 1 : 0;
+  w.voters = w.plot == plot::overlap ? 4 : 3;
+  w.learners = w.plot == plot::promotion || w.plot == plot::overlap ? 1 : 0;
   w.crash_every = w.pause_every = w.split_every = w.slow_disk_every = w.transfer_every = 0;
   w.change_every = w.wipe_every = w.hint_every = w.absurd_every = 0;
   w.harass_permille = w.hint_permille = 0;
@@ -194,6 +194,7 @@ void direct(weather& w, chance& dice) {
   case plot::sleeper:
   case plot::flood:
   case plot::stranger:
+  case plot::overlap:
     stage(w, dice);
     return;
   }
@@ -214,7 +215,7 @@ weather forecast(chance& dice) {
   w.disk_max = w.disk_min + spread(dice, 20, 100 * ms);
   auto chosen = dice.below(10);
   constexpr plot plots[] = {plot::figure_eight, plot::dance, plot::siege, plot::amnesia, plot::echo};
-  constexpr plot scenes[] = {plot::promotion, plot::sleeper, plot::flood, plot::stranger};
+  constexpr plot scenes[] = {plot::promotion, plot::sleeper, plot::flood, plot::stranger, plot::overlap};
   if (chosen < std::size(plots))
     w.plot = plots[chosen];
   else if (chosen == std::size(plots))

@@ -22,6 +22,7 @@ enum class plot : std::uint8_t {
   sleeper,  // a leader wakes up, finds old answers of a dead node, and is to make do with that one
   flood,    // a lost log is refilled while its leader has much that nobody will keep
   stranger, // who is being added hears that it is not needed
+  overlap,  // two leaders change the membership in opposite directions
 };
 
 struct weather {
