@@ -6,6 +6,7 @@
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
 #include "domain/schedule/sale_schedule.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 
 #include <algorithm>
