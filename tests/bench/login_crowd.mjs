@@ -9,7 +9,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const [port, providerPort] = process.argv.slice(2).map(Number);
 const issuer = `http://127.0.0.1:${providerPort}`;
-const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+// Calling export() on a generated key can deadlock Node.js 20 in a garbage collection.
+const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicKeyEncoding: { format: 'jwk' } });
 const encoded = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
 const OPEN_MAX = 128; // people at a time: with more, a slow machine's provider would time out
 const agent = new Agent({ keepAlive: true, maxSockets: 256 });
@@ -23,7 +24,7 @@ function idToken(code) {
 
 const endpoints = {
   '/.well-known/openid-configuration': () => ({ issuer, authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token`, userinfo_endpoint: `${issuer}/me`, jwks_uri: `${issuer}/keys` }),
-  '/keys': () => ({ keys: [publicKey.export({ format: 'jwk' })] }),
+  '/keys': () => ({ keys: [publicKey] }),
   '/token': async (asked) => idToken(new URLSearchParams(await text(asked)).get('code')),
   '/me': ({ headers }) => ({ sub: headers.authorization.slice(7), name: 'A Student', email: 'student@example.edu', groups: ['students', 'year-2'] }),
 };

@@ -13,18 +13,21 @@ ALGORITHMS = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES
 MAKE_TOKENS = """
 const crypto = require('crypto');
 const [algorithms, claims] = JSON.parse(process.argv[1]);
-const rsa = crypto.generateKeyPairSync('rsa', { modulusLength: 2048 });
+// Calling export() on a generated key can deadlock Node.js 20 in a garbage collection.
+const generate = (type, options) => crypto.generateKeyPairSync(type, { ...options, publicKeyEncoding: { format: 'jwk' } });
+const rsa = generate('rsa', { modulusLength: 2048 });
 const text = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
 console.log(JSON.stringify(algorithms.map((alg) => {
   const bits = alg.slice(2);
-  const pair = alg === 'EdDSA' ? crypto.generateKeyPairSync('ed25519')
-    : alg[0] === 'E' ? crypto.generateKeyPairSync('ec', { namedCurve: 'P-' + bits.replace('512', '521') }) : rsa;
+  const pair = alg === 'EdDSA' ? generate('ed25519')
+    : alg[0] === 'E' ? generate('ec', { namedCurve: 'P-' + bits.replace('512', '521') }) : rsa;
   const signed = text({ alg, kid: alg }) + '.' + text({ ...claims, sub: alg });
   const padding = alg[0] === 'P' ? { padding: crypto.constants.RSA_PKCS1_PSS_PADDING, saltLength: bits / 8 } : {};
   const signature = crypto.sign(alg === 'EdDSA' ? null : 'sha' + bits, Buffer.from(signed),
                                 { key: pair.privateKey, dsaEncoding: 'ieee-p1363', ...padding });
-  return { token: signed + '.' + signature.toString('base64url'), pem: pair.publicKey.export({ type: 'spki', format: 'pem' }),
-           jwk: { ...pair.publicKey.export({ format: 'jwk' }), kid: alg, alg, use: 'sig' } };
+  return { token: signed + '.' + signature.toString('base64url'),
+           pem: crypto.createPublicKey({ key: pair.publicKey, format: 'jwk' }).export({ type: 'spki', format: 'pem' }),
+           jwk: { ...pair.publicKey, kid: alg, alg, use: 'sig' } };
 })));
 """
 
