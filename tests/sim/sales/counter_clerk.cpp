@@ -66,7 +66,7 @@ const counter_clerk::known_booking* counter_clerk::some_booking() {
 
 template <class Command>
 void counter_clerk::send(const entity_ref& to, Command command, const network::handler& done) {
-  auto make = [this, command]() mutable {
+  auto make = [&, command]() mutable {
     if constexpr (requires { command.hold; }) {
       auto id = *std::optional{command.reservation};
       command.hold = draw_id<hold_id>(dice_, id.event(), id.queue_entry());

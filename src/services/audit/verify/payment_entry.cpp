@@ -1,5 +1,6 @@
 #include "services/audit/verify/payment_entry.hpp"
 
+#include "base/core/text/text_id.hpp"
 #include "domain/money.hpp"
 #include "domain/session/reservation.hpp"
 
