@@ -1,5 +1,7 @@
 #include "services/delivery/waiting_readers.hpp"
 
+#include "base/core/time/earliest.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -18,13 +20,12 @@ void waiting_readers::replied(node_id node, std::optional<std::uint64_t> version
 
 waiting_readers::actions waiting_readers::step(time_point now, const std::set<node_id>& leaders) {
   actions out;
-  auto step_by = [&out](time_point at) { out.next_step = std::min(out.next_step.value_or(at), at); };
   auto wake_at = wake_not_before_;
   for (auto it = readers_.begin(); it != readers_.end();) {
     const auto& [reader, p] = *it;
     bool is_outdated = p.changes != changes_;
     if (auto due = is_outdated ? std::min(p.deadline, wake_at) : p.deadline; due > now) {
-      step_by(due);
+      keep_earliest(out.next_step, due);
       ++it;
       continue;
     }
@@ -40,7 +41,7 @@ waiting_readers::actions waiting_readers::step(time_point now, const std::set<no
     if (s.is_polled)
       continue;
     if (s.not_before > now) {
-      step_by(s.not_before);
+      keep_earliest(out.next_step, s.not_before);
       continue;
     }
     s.is_polled = true;
