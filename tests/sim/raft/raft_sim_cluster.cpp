@@ -322,10 +322,8 @@ void cluster_sim::new_role(replica& r, const raft::role_changed& now) {
              " without committed index " + std::to_string(top));
   if (stormy_ && dice_.permille(weather_.harass_permille))
     harass(r);
-  if (stormy_ && weather_.plot == plot::promotion && act_ == 1)
-    scene_of_promotion(1, r); // before its first entry leaves
-  if (stormy_ && weather_.plot == plot::overlap && act_ == 1)
-    scene_of_overlap(1, r);
+  if (stormy_ && std::exchange(awaits_leader_, false))
+    play(1, r); // before its first entry leaves
   schedule(now_ + (weather_.plot == plot::dance ? 100 : spread(dice_, 1 * ms, 100 * ms)), kind::administer, 0, 0, 1);
 }
 

@@ -228,6 +228,7 @@ private:
 
   // ---- raft_sim_scenes.cpp: what chance alone would need ages for
   void scene(const event& e);
+  void play(std::uint32_t act, replica& leader);
   void scene_of_promotion(std::uint32_t act, replica& leader);
   void scene_of_sleeper(std::uint32_t act, replica& leader);
   void scene_of_flood(std::uint32_t act, replica& leader);
@@ -286,9 +287,9 @@ private:
   std::optional<rollback_case> rollback_;
   log_term highest_led_term_ = 0;
 
-  std::uint32_t act_ = 0;     // of the scene
-  node_id actor_{};           // who it is about
-  raft::membership promoted_; // what the first leader wrote
+  bool awaits_leader_ = false; // the next leader plays act 1
+  node_id actor_{};            // who it is about
+  raft::membership promoted_;  // what the first leader wrote
   raft::vacate outdated_;
   raft::membership target_;
   bool stormy_ = true;

@@ -7,7 +7,6 @@
 namespace sluice::sim {
 
 void cluster_sim::next_act(std::uint32_t act, std::int64_t in) {
-  act_ = act;
   schedule(now_ + in, kind::scene, 0, 0, act);
 }
 
@@ -15,17 +14,21 @@ void cluster_sim::scene(const event& e) {
   auto* l = leader();
   if (!l || now_ < l->paused_until || std::ssize(target_.voters) != weather_.voters)
     return next_act(e.slot, 20 * ms);
+  play(e.slot, *l);
+}
+
+void cluster_sim::play(std::uint32_t act, replica& leader) {
   switch (weather_.plot) {
   case plot::promotion:
-    return scene_of_promotion(e.slot, *l);
+    return scene_of_promotion(act, leader);
   case plot::sleeper:
-    return scene_of_sleeper(e.slot, *l);
+    return scene_of_sleeper(act, leader);
   case plot::flood:
-    return scene_of_flood(e.slot, *l);
+    return scene_of_flood(act, leader);
   case plot::stranger:
-    return scene_of_stranger(e.slot, *l);
+    return scene_of_stranger(act, leader);
   case plot::overlap:
-    return scene_of_overlap(e.slot, *l);
+    return scene_of_overlap(act, leader);
   default:
     return;
   }
@@ -53,7 +56,7 @@ bool cluster_sim::promote_unheard(replica& leader) {
     next_act(0, 50 * ms);
     return false;
   }
-  act_ = 1; // continues with the next leader
+  awaits_leader_ = true;
   return true;
 }
 
@@ -90,7 +93,6 @@ void cluster_sim::scene_of_overlap(std::uint32_t act, replica& leader) {
     return;
   }
   ++counts_.scenes;
-  act_ = 2;
   target_.voters.erase(actor_);
   target_.learners.insert(actor_);
   auto follower = other_voter(leader);
