@@ -28,7 +28,7 @@ public:
 class effect_port {
 public:
   virtual ~effect_port() = default;
-  virtual void start(partition_id partition, std::vector<partition::effect_out> effects) = 0;
+  virtual void start(std::vector<partition::effect_out> effects) = 0;
   /// This node no longer leads the partition. Nothing more is tried here: the next leader takes over all open effects.
   virtual void leave(partition_id partition) = 0;
   /// These placement groups are moving to another partition, whose leader takes over their effects.

@@ -177,7 +177,7 @@ void partition_host::carry_out() {
   if (out_.leading_ended)
     services_.effects->leave(partition_);
   if (!out_.effects.empty())
-    services_.effects->start(partition_, std::move(out_.effects));
+    services_.effects->start(std::move(out_.effects));
   if (!out_.left.empty())
     services_.effects->leave(partition_, out_.left);
   for (auto& n : out_.notes)

@@ -183,8 +183,8 @@ payment_desk_actor::behavior_type payment_desk(self_pointer self, provider_port*
       [self](const start_charges& m) {
         for (const auto& effect : *m.body)
           if (auto charge = codec::decode_charge(effect.body)) {
-            domain::charge_course course{self->state.settings.patience, std::move(*charge), effect.again};
-            self->state.waiting.push_back({{m.partition, effect.index}, effect.of, std::move(course), {}});
+            domain::charge_course course{self->state.settings.patience, std::move(*charge), effect.origin.is_resumed()};
+            self->state.waiting.push_back({effect.origin, effect.of, std::move(course), {}});
           }
         fill(self);
       },

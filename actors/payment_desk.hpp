@@ -39,7 +39,6 @@ struct desk_figures {
 };
 
 struct start_charges {
-  partition_id partition;
   std::shared_ptr<const std::vector<partition::effect_out>> body;
 };
 

@@ -171,10 +171,8 @@ void core::execute_releases(outputs& out) {
     state_.deadlines.delay_group(fault.unit.event, delay); // also repeats the pulses that were omitted
     if (delay > milliseconds{0})                           // its schedule follows the wall clock, which has run on
       state_.deadlines.set_at_latest(fault.unit, state_.last.log);
-    for (const auto& [key, effect] : state_.open_effects)
-      if (leader_.leads() && key.first.event == fault.unit.event && !is_planted(planted::release_drops_charges))
-        out.effects.push_back({key.first, key.second, effect, true});
-    leader_.note_resumed_effects();
+    if (!is_planted(planted::release_drops_charges))
+      leader_.resume_effects([&fault](event_number event) { return event == fault.unit.event; }, out);
   }
 }
 

@@ -297,8 +297,8 @@ void core::begin_leading(const reading& now, outputs& out) {
   leader_.begin(now);
   out.leading_began = true;
   publisher_.begin();
-  state_.resume_effects(out.effects);
-  leader_.note_resumed_effects();
+  if (!is_planted(planted::drops_open_charges))
+    leader_.resume_effects([](event_number) { return true; }, out);
   courier_.start_over(now.host);
   if (config_.founding > state_.founding) {
     moves_.propose_founding();

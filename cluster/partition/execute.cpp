@@ -233,7 +233,7 @@ void core::carry_out(const entity_ref& from, delivered& d, outputs& out) {
   for (auto& e : d.effects) {
     state_.state_hash = hash_of(e.key, hash_of(e.body, state_.state_hash));
     if (!e.body.empty() && (leader_.leads() || is_planted(planted::followers_charge)))
-      out.effects.push_back({from, e.key, e.body, false, d.index});
+      out.effects.push_back({from, e.key, e.body, {config_.partition, d.index}});
     auto key = std::make_pair(from, std::move(e.key));
     if (e.body.empty())
       state_.open_effects.erase(key);

@@ -53,6 +53,17 @@ bool leadership::end(outputs& out) {
   return led;
 }
 
+void leadership::resume_effects(const std::function<bool(event_number)>& is_selected, outputs& out) {
+  resumed_at_ = state_.applied;
+  if (!leads_)
+    return;
+  for (const auto& [key, body] : state_.open_effects) {
+    const auto& [of, name] = key;
+    if (is_selected(of.event) && state_.slots.is_here(of.event) && !state_.is_suspended(of, state_.applied))
+      out.effects.push_back({of, name, body, {config_.partition}});
+  }
+}
+
 // ---- log time --------------------------------------------------------------------------------------------------------
 
 log_time leadership::log_time_at(host_time now) const {

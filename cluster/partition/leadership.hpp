@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -33,8 +34,9 @@ public:
   /// After a failure that ends the process: nobody is told anything any more.
   void abandon() { leads_ = false; }
 
-  /// Open effects are started again, which ends the fences of all earlier ones.
-  void note_resumed_effects() { resumed_at_ = state_.applied; }
+  /// If this replica leads, starts the open effects of the selected events again, unless they are suspended or moving. In any case
+  /// it ends the fences of all the partition's earlier effects.
+  void resume_effects(const std::function<bool(event_number)>& is_selected, outputs& out);
 
   /// Whether the effect has been started only once. Call only while this replica leads the effect's event.
   bool is_first_attempt(const effect_origin& effect) const {

@@ -28,6 +28,10 @@ std::string step_of(slot_number slot, const std::function<void(proto::PartitionS
   return step.SerializeAsString();
 }
 
+auto events_in(slot_number slot) {
+  return [slot](event_number event) { return slot_of(event) == slot; };
+}
+
 } // namespace
 
 // ---- asked for ---------------------------------------------------------------------------------------------------
@@ -213,9 +217,7 @@ void moves::cancel(slot_number slot, slot_state& s, outputs& out) {
   if (s.stays.empty())
     s.assigned = config_.partition;
   out.homes.push_back({slot, config_.partition, config_.partition});
-  if (leader_.leads())
-    state_.resume_effects(out.effects, slot);
-  leader_.note_resumed_effects();
+  leader_.resume_effects(events_in(slot), out);
   publisher_.begin();
 }
 
@@ -286,15 +288,10 @@ void moves::open(slot_number slot, log_index index, outputs& out) {
   for (const auto& d : luggage.deadlines())
     if (!is_planted(planted::moves_no_deadlines))
       state_.deadlines.set(decode(d.entity()), log_time_from_ms(d.at_ms()) - s.time_shift);
-  for (const auto& e : luggage.open_effects()) {
-    if (is_planted(planted::moves_no_charges))
-      break;
-    auto of = decode(e.entity());
-    if (leader_.leads())
-      out.effects.push_back({of, e.key(), e.body(), true});
-    state_.open_effects.emplace(std::make_pair(std::move(of), e.key()), e.body());
-  }
-  leader_.note_resumed_effects();
+  for (const auto& e : luggage.open_effects())
+    if (!is_planted(planted::moves_no_charges))
+      state_.open_effects.emplace(std::make_pair(decode(e.entity()), e.key()), e.body());
+  leader_.resume_effects(events_in(slot), out);
   for (const auto& of : luggage.roster())
     state_.roster.insert(decode(of));
   for (auto event : luggage.ended_groups())

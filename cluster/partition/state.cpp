@@ -69,15 +69,6 @@ event_number state::last_event() const {
                   ended == ended_groups.begin() ? event_number{} : *std::prev(ended));
 }
 
-void state::resume_effects(std::vector<effect_out>& out, std::optional<slot_number> only) const {
-  if (is_planted(planted::drops_open_charges))
-    return;
-  for (const auto& [key, body] : open_effects)
-    if (slots.is_here(key.first.event) && !is_suspended(key.first, applied) &&
-        (!only || slot_of(key.first.event) == *only))
-      out.push_back({key.first, key.second, body, true});
-}
-
 void state::forget(event_number event) {
   deadlines.erase_group(event);
   std::erase_if(open_effects, [&](const auto& e) { return e.first.first.event == event; });

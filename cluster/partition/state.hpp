@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -62,9 +61,6 @@ struct state {
 
   /// The highest event number ever executed here.
   event_number last_event() const;
-
-  /// The open effects of groups that this partition executes, to be started again; of one slot or of all.
-  void resume_effects(std::vector<effect_out>& out, std::optional<slot_number> only = std::nullopt) const;
 
   /// The group ended or moved away.
   void forget(event_number event);

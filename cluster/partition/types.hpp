@@ -50,7 +50,10 @@ struct note_source {
 /// The entry that opened an effect.
 struct effect_origin {
   partition_id partition;
-  log_index index = 0;
+  log_index index = 0; // 0: it is resumed
+
+  /// An earlier leader may have started it already.
+  bool is_resumed() const { return index == 0; }
 };
 
 /// A command that is not in the log yet.
@@ -364,8 +367,7 @@ struct effect_out {
   entity_ref of;
   std::string key;
   std::string body;
-  bool again = false;  // an earlier leader may have started it already
-  log_index index = 0; // of the entry that opened it; 0 with `again`
+  effect_origin origin;
 };
 
 /// The encoded facts of one entry, to be appended to the feed. A replayed entry writes the same bytes again.

@@ -251,7 +251,7 @@ private:
 
   void leave(partition_id, const std::vector<event_number>&) override {}
 
-  void start(partition_id, std::vector<partition::effect_out> some) override {
+  void start(std::vector<partition::effect_out> some) override {
     for (auto& e : some)
       effects.push_back(std::move(e));
   }

@@ -68,8 +68,8 @@ public:
     c.currency = "KRW";
     c.details = details;
     auto effects = std::make_shared<std::vector<partition::effect_out>>();
-    effects->push_back({entity_ref::of_session({1}, "alice"), "key", codec::encode(c)});
-    caf::anon_send(self_, actors::start_charges{partition, effects});
+    effects->push_back({entity_ref::of_session({1}, "alice"), "key", codec::encode(c), {partition, 1}});
+    caf::anon_send(self_, actors::start_charges{effects});
     run();
   }
 

@@ -126,6 +126,16 @@ public:
     return answers.at(number);
   }
 
+  /// Whether a command with this fence is executed or refused.
+  bool passes(const effect_origin& fence) {
+    auto number = propose(the_event, join{"bob"}, fence);
+    settle();
+    if (others)
+      others();
+    CHECK(answers.contains(number) != refusals.contains(number));
+    return answers.contains(number);
+  }
+
   template <class Reply>
   Reply get(const entity_ref& to, const sluice::test::any_message& m) {
     auto r = run(to, m);

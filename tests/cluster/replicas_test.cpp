@@ -15,7 +15,7 @@ TEST_CASE("replicas: only the leader answers, publishes and charges; its success
   first.get<reservation_reply>(session_of("alice"), payment_of_alice());
   three.pass(100ms);
   REQUIRE(first.effects.size() == 1);
-  CHECK_FALSE(first.effects[0].again);
+  CHECK_FALSE(first.effects[0].origin.is_resumed());
   CHECK_FALSE(first.publications.empty());
   for (auto* other : three.followers()) {
     CHECK(other->core().state_hash() == first.core().state_hash());
@@ -44,7 +44,7 @@ TEST_CASE("replicas: only the leader answers, publishes and charges; its success
   auto& next = three.leader();
   REQUIRE(&next != &first);
   REQUIRE(next.effects.size() == 1);
-  CHECK(next.effects[0].again); // the first may have asked the provider already
+  CHECK(next.effects[0].origin.is_resumed()); // the first may have asked the provider already
   CHECK(next.effects[0].body == first.effects[0].body);
   CHECK(next.get<ticket_reply>(the_event, join{"dave"}).ticket.value == 2); // carol's join is not executed anywhere
   three.cut_off = nullptr;
@@ -59,21 +59,15 @@ TEST_CASE("replicas: a fenced proposal is refused after another replica has led"
   open_house(first, {"alice"});
   first.get<hold_reply>(session_of("alice"), hold_of(1, 1, {1}));
   first.get<reservation_reply>(session_of("alice"), payment_of_alice());
-  effect_origin fence{{1}, first.effects.at(0).index};
-  auto is_executed = [&](replica& leader) {
-    REQUIRE(&three.leader() == &leader);
-    auto number = leader.propose(the_event, join{"bob"}, fence);
-    three.pass(100ms);
-    CHECK(leader.answers.contains(number) != leader.refusals.contains(number));
-    return leader.answers.contains(number);
-  };
-  CHECK(is_executed(first));
+  auto fence = first.effects.at(0).origin;
+  CHECK(first.passes(fence));
 
   auto& second = *three.followers().front();
   for (auto* next : {&second, &first}) {
     three.leader().handle(transfer{next->self()});
     three.pass(1s);
-    CHECK_FALSE(is_executed(*next));
+    REQUIRE(&three.leader() == next);
+    CHECK_FALSE(next->passes(fence));
   }
 }
 

@@ -69,7 +69,7 @@ TEST_CASE("slots: the work on a payment stops where its event leaves, and goes o
   }
   auto& now = p.others_hear ? p.b() : p.a();
   CHECK(now.working_on == work);
-  CHECK(now.effects.back().again); // the provider may know of it
+  CHECK(now.effects.back().origin.is_resumed()); // the provider may know of it
   CHECK(now.opened.size() == (p.others_hear ? 1 : 0));
 }
 
@@ -79,20 +79,14 @@ TEST_CASE("slots: a fenced proposal is refused after a move has started its effe
   open_house(p.a(), {"alice"});
   p.a().get<hold_reply>(session_of("alice"), hold_of(1, 1, {1}));
   p.a().get<reservation_reply>(session_of("alice"), payment_of_alice());
-  effect_origin fence{{1}, p.a().effects.at(0).index};
-  auto is_executed = [&fence](replica& leader) {
-    auto number = leader.propose(the_event, join{"bob"}, fence);
-    leader.pass(100ms);
-    CHECK(leader.answers.contains(number) != leader.refusals.contains(number));
-    return leader.answers.contains(number);
-  };
-  CHECK(is_executed(p.a()));
+  auto fence = p.a().effects.at(0).origin;
+  CHECK(p.a().passes(fence));
   p.others_hear = GENERATE(true, false); // false: the move is called off
   p.move(p.a(), 2);
-  CHECK_FALSE(is_executed(p.b()));
+  CHECK_FALSE(p.b().passes(fence));
   p.move(p.others_hear ? p.b() : p.a(), 1);
   REQUIRE(p.a().effects.size() == 2);
-  CHECK_FALSE(is_executed(p.a()));
+  CHECK_FALSE(p.a().passes(fence));
 }
 
 TEST_CASE("slots: what is asked while it is on its way is refused, and nothing of it is executed",

@@ -51,9 +51,9 @@ void payment_service::stop() {
   caf::anon_send(desk_, actors::stop_desk{});
 }
 
-void payment_service::start(partition_id partition, std::vector<partition::effect_out> effects) {
+void payment_service::start(std::vector<partition::effect_out> effects) {
   auto charges = std::make_shared<const std::vector<partition::effect_out>>(std::move(effects));
-  caf::anon_send(desk_, actors::start_charges{partition, std::move(charges)});
+  caf::anon_send(desk_, actors::start_charges{std::move(charges)});
 }
 
 void payment_service::leave(partition_id partition) {

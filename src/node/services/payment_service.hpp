@@ -47,7 +47,7 @@ public:
   /// Call once the partitions have stopped, and before their actor system is destroyed.
   void release_actor() { desk_ = actors::payment_desk_actor{}; }
 
-  void start(partition_id partition, std::vector<partition::effect_out> effects) override;
+  void start(std::vector<partition::effect_out> effects) override;
   void leave(partition_id partition) override;
   void leave(partition_id partition, const std::vector<event_number>& groups) override;
 

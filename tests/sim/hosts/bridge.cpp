@@ -20,37 +20,25 @@ void bridge::request(const entity_ref& to, std::shared_ptr<const test::any_messa
   if (run_.telling())
     run_.say("node " + std::to_string(node_.id().value) + " request " + std::to_string(next_) + " to " + to_string(to) +
              ": " + words_for(*m));
-  begin(to, std::move(m), is_query, std::move(done), retry::alone);
+  begin({to, std::move(m), is_query, std::move(done)});
 }
 
 void bridge::request_fenced(const partition::effect_origin& fence, const entity_ref& to,
                             std::shared_ptr<const test::any_message> m, std::function<void(const node_answer&)> done) {
-  begin(to, std::move(m), false, std::move(done), retry::never, fence);
+  begin({to, std::move(m), false, std::move(done), fence});
 }
 
-void bridge::begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-                   std::function<void(const node_answer&)> done, retry retries,
-                   std::optional<partition::effect_origin> fence) {
+void bridge::begin(pending p) {
   auto number = next_++;
-  auto partition = partition_of(to.event);
-  node_.all_checkers().asked_of({node_.id(), node_.incarnation(), number}, partition, to, m, is_query);
-  auto body = test::bytes_of(*m);
-  pending_.emplace(number, pending{to,
-                                   partition,
-                                   std::move(m),
-                                   std::move(body),
-                                   is_query,
-                                   std::move(done),
-                                   {},
-                                   0,
-                                   retries == retry::never ? 0 : run_.time.now() + gives_up_after,
-                                   retries,
-                                   fence});
+  node_.all_checkers().asked_of({node_.id(), node_.incarnation(), number}, partition_of(p), p.to, p.what, p.is_query);
+  p.body = test::bytes_of(*p.what);
+  p.until = p.fence ? 0 : run_.time.now() + gives_up_after;
+  pending_.emplace(number, std::move(p));
   send(number);
 }
 
-partition_id bridge::partition_of(event_number event) const {
-  return ways_.partition_of(node_.home().assigned(), event);
+partition_id bridge::partition_of(const pending& p) const {
+  return p.fence ? p.fence->partition : ways_.partition_of(node_.home().assigned(), p.to.event);
 }
 
 bool bridge::gave_up(std::map<std::uint64_t, pending>::iterator late) {
@@ -66,8 +54,7 @@ void bridge::request_all(const entity_ref& to, const std::vector<std::shared_ptr
                          const burst_handler& done) {
   auto first = next_;
   for (const auto& m : all)
-    begin(
-        to, m, false, [m, done](const node_answer& a) { done(*m, a); }, retry::with_burst);
+    begin({.to = to, .what = m, .done = [m, done](const node_answer& a) { done(*m, a); }, .is_in_burst = true});
   if (run_.telling())
     run_.say("node " + std::to_string(node_.id().value) + " requests " + std::to_string(first) + " to " +
              std::to_string(next_ - 1) + " to " + to_string(to));
@@ -92,7 +79,7 @@ void bridge::burst_again(std::uint64_t first, std::uint64_t end) {
 }
 
 node_id bridge::choose(const pending& p) {
-  if (p.retries == retry::never)
+  if (p.fence)
     return node_.id();
   if (auto known = leader_of(p.partition))
     return known;
@@ -104,7 +91,7 @@ node_id bridge::choose(const pending& p) {
 
 void bridge::send(std::uint64_t number) {
   auto& p = pending_.at(number);
-  p.partition = partition_of(p.to.event);
+  p.partition = partition_of(p);
   p.sent_to = choose(p);
   if (p.tries++ > 0)
     ++run_.counts[deed::resent];
@@ -124,7 +111,7 @@ void bridge::send(std::uint64_t number) {
     command.fence = p.fence;
     waiting.commands.push_back(std::move(command));
   }
-  if (run_.settings.nodes > 1 && p.retries != retry::with_burst)
+  if (run_.settings.nodes > 1 && !p.is_in_burst)
     again(number, run_.settings.bridge_patience);
 }
 
@@ -148,7 +135,7 @@ void bridge::flush(node_id to, partition_id partition) {
 /// Unless it was sent another time, or answered, until then.
 void bridge::again(std::uint64_t number, micros wait) {
   auto& p = pending_.at(number);
-  if (p.retries == retry::with_burst)
+  if (p.is_in_burst)
     return;
   node_.clock().after(wait, [this, number, tries = p.tries] {
     auto found = pending_.find(number);

@@ -36,7 +36,7 @@ public:
   void request(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
                std::function<void(const node_answer&)> done);
 
-  /// A command for this node's own replica. It fails at the first refusal or timeout.
+  /// A command for this node's own replica of the fence's partition. It fails at the first refusal or timeout.
   void request_fenced(const partition::effect_origin& fence, const entity_ref& to,
                       std::shared_ptr<const test::any_message> m, std::function<void(const node_answer&)> done);
 
@@ -59,20 +59,18 @@ public:
   node_id leader_of(partition_id partition) const;
 
 private:
-  enum class retry : std::uint8_t { alone, with_burst, never };
-
   struct pending {
     entity_ref to;
-    partition_id partition;
     std::shared_ptr<const test::any_message> what;
-    std::string body;
     bool is_query = false;
     std::function<void(const node_answer&)> done;
-    node_id sent_to;
+    std::optional<partition::effect_origin> fence = std::nullopt;
+    bool is_in_burst = false; // retried with the others of `request_all`
+    partition_id partition = {};
+    std::string body = {};
+    node_id sent_to = {};
     std::uint32_t tries = 0;
     micros until = 0;
-    retry retries = retry::alone;
-    std::optional<partition::effect_origin> fence;
   };
 
   struct lead {
@@ -86,9 +84,7 @@ private:
     std::vector<partition::query> questions;
   };
 
-  void begin(const entity_ref& to, std::shared_ptr<const test::any_message> m, bool is_query,
-             std::function<void(const node_answer&)> done, retry retries,
-             std::optional<partition::effect_origin> fence = std::nullopt);
+  void begin(pending p);
   /// Its time is over: whoever asked was told.
   bool gave_up(std::map<std::uint64_t, pending>::iterator late);
   void send(std::uint64_t number);
@@ -96,7 +92,7 @@ private:
   void burst_again(std::uint64_t first, std::uint64_t end);
   void flush(node_id to, partition_id partition);
   node_id choose(const pending& p);
-  partition_id partition_of(event_number event) const;
+  partition_id partition_of(const pending& p) const;
 
   scene& run_;
   sim_node& node_;

@@ -26,18 +26,17 @@ domain::charge_patience hurried() {
 
 } // namespace
 
-void payment_desk::start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c,
-                         bool again) {
+void payment_desk::start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c) {
   if (run_.telling())
     run_.say("desk: begins " + to_text(c.reservation) + " step " + std::to_string(static_cast<int>(c.step)) +
-             " attempt " + std::to_string(c.attempt) + (again ? " again" : ""));
+             " attempt " + std::to_string(c.attempt) + (origin.is_resumed() ? " again" : ""));
   auto& line = lines_[c.reservation];
   for (const auto& known : line)
     if (known.course.what() == c && !known.left)
       return; // a new leader of this very process asks again
   if (!line.empty() && domain::supersedes(c.step, line.front().course.what().step))
     line.front().left = true; // undoing it need not wait until the payment was tried long enough
-  line.push_back({origin, session, ++last_, domain::charge_course{hurried(), c, again}});
+  line.push_back({origin, session, ++last_, domain::charge_course{hurried(), c, origin.is_resumed()}});
   if (line.size() == 1)
     go_on(c.reservation, line.front().course.begin());
 }

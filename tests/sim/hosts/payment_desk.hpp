@@ -25,9 +25,7 @@ public:
   payment_desk(scene& run, node_clock& clock, sim_provider& provider, settle report)
       : run_{run}, clock_{clock}, provider_{provider}, report_{std::move(report)} {}
 
-  /// `again`: an earlier leader may have begun it.
-  void start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c,
-             bool again = false);
+  void start(const partition::effect_origin& origin, const entity_ref& session, const domain::charge& c);
   /// Another node leads the partition.
   void leave(partition_id partition);
   /// The event is about to live in another partition.

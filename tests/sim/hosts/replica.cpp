@@ -443,7 +443,7 @@ void replica::tell_world(partition::outputs& out) {
   for (const auto& p : out.pulls)
     node_.pull_slot(id_, p);
   for (const auto& e : out.effects)
-    node_.charge(id_, e);
+    node_.charge(e);
   for (auto& n : out.notes)
     if (!run_.stormy || run_.stalled_notes != std::pair{id_, n.to} || !n.what.note)
       node_.send_note(n.to, std::move(n.what));

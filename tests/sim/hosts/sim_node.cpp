@@ -302,15 +302,14 @@ void sim_node::send_note(partition_id to, partition::proposal note) {
   }
 }
 
-void sim_node::charge(partition_id partition, const partition::effect_out& effect) {
+void sim_node::charge(const partition::effect_out& effect) {
   auto c = codec::decode_charge(effect.body);
   if (!c)
     return run_.fail("host", "an effect that is no charge");
   // One after the other, as messages to one actor come.
   charged_at_ = std::max(charged_at_ + 1, run_.time.now() + run_.dice.between(0, 100));
-  clock_.after(charged_at_ - run_.time.now(), [this, partition, effect, charge = *c] {
-    desk_->start({partition, effect.index}, effect.of, charge, effect.again);
-  });
+  clock_.after(charged_at_ - run_.time.now(),
+               [this, effect, charge = *c] { desk_->start(effect.origin, effect.of, charge); });
 }
 
 void sim_node::leaves(partition_id partition, event_number event) {

@@ -94,7 +94,7 @@ public:
               const std::vector<partition::answer_out>& all, bool is_query);
   void refuse(partition_id by, const partition::refusal_out& refusal);
   void send_note(partition_id to, partition::proposal note);
-  void charge(partition_id partition, const partition::effect_out& effect);
+  void charge(const partition::effect_out& effect);
   /// Its charges are the next partition's.
   void leaves(partition_id partition, event_number event);
   node_id leader_of(partition_id partition);
