@@ -172,6 +172,18 @@ class Moves(MoveCase):
         self.assert_problem(self.cluster[1].client(self.cluster[1].key).get("/admin/v1/events/nobody/place"), 404, "EVENT_UNKNOWN")
 
 
+class DuringAnElection(MoveCase):
+    def test_the_command_waits_for_a_new_leader(self):
+        self.cluster.put_event(definition("show", rows=2, seats=5))
+        home = self.cluster.homes["show"]
+        leader = self.cluster.leader(home)
+        other = self.cluster.any(but=leader)
+        leader.pause()
+        self.addCleanup(leader.resume)
+        self.order_move(other, "show", self.other(home))
+        Customer(other, "show").enter().buy("A-1-1")
+
+
 class UnderLoad(HistoryChecks, MoveCase):
     """One long sale, moved around; afterwards each test looks at one side of it."""
 
@@ -215,11 +227,11 @@ class UnderLoad(HistoryChecks, MoveCase):
 
     @classmethod
     def go(cls, event, partition):
-        """How often it had to be ordered: with a leader gone, more than once."""
+        """How often it had to be ordered: with a leader gone, perhaps more than once."""
         def is_there():
             node = wait_for(lambda: next((n for n in cls.cluster.nodes if n.running and n.is_ready()), None), 20, "a node is ready")
             done = node.ctl("cluster", "move", event, str(partition), "--wait", "20")
-            cls.orders += "try again" not in done.stderr  # a leader that hands over takes no order
+            cls.orders += 1
             return done.returncode == 0
         cls.orders = 0
         wait_for(is_there, 60, f"{event} gets to partition {partition}", 0.2)

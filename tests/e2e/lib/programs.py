@@ -283,12 +283,9 @@ class Node(Program):
         return self.admin("PATCH", f"/events/{event}/admission", settings)
 
     def move(self, event, partition):
-        """Leaders are balanced at any time, and a move is refused while one hands over."""
-        def moved():
-            done = self.ctl("cluster", "move", event, str(partition), "--wait", "30")
-            assert done.returncode == 0 or "try again" in done.stderr, done
-            return done.returncode == 0 and done
-        return wait_for(moved, 20, f"{event} moves to partition {partition}", 0.2)
+        done = self.ctl("cluster", "move", event, str(partition), "--wait", "30")
+        assert done.returncode == 0, done
+        return done
 
     def stats(self, event):
         return self.admin("GET", f"/events/{event}/stats")

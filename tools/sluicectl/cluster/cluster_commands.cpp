@@ -22,6 +22,12 @@ std::string node_body(const std::string& node) {
   return body;
 }
 
+/// A cluster action refuses with 409 even if the obstacle will pass, as an election does. Only its words tell.
+bool asks_to_retry(const failure& why) {
+  return why.code() == exit_code::not_ready ||
+         (why.code() == exit_code::refused && why.message().find("; try again") != std::string::npos);
+}
+
 /// Prints what was done: "node b: draining", {"node":"b","result":"draining"}.
 void tell(const settings& s, const std::string& kind, const std::string& what, const std::string& result) {
   if (!s.json)
@@ -154,8 +160,17 @@ void move_event(const settings& s, const std::string& event, std::uint32_t parti
   admin_api api{s};
   std::string body;
   json::json_writer{body}.begin_object().field("event", event).field("partition", partition).end_object();
+  std::string obstacle; // in the last answer
   auto is_there = [&] {
-    return flag_in(api.send(verb::post, std::string{actions} + "move", body, "moving the event").body, "moved");
+    try {
+      obstacle.clear();
+      return flag_in(api.send(verb::post, std::string{actions} + "move", body, "moving the event").body, "moved");
+    } catch (const failure& why) {
+      if (wait_seconds == 0 || !asks_to_retry(why))
+        throw;
+      obstacle = why.message();
+      return false;
+    }
   };
   auto until = clock::now() + std::chrono::seconds{wait_seconds};
   auto where = "partition " + std::to_string(partition);
@@ -164,8 +179,9 @@ void move_event(const settings& s, const std::string& event, std::uint32_t parti
     if (wait_seconds == 0)
       return tell(s, "event", event, "on its way to " + where);
     if (clock::now() >= until)
-      throw failure{exit_code::not_ready, "event " + event + " is not in " + where +
-                                              " yet; the move continues: run the same command again to check"};
+      throw failure{exit_code::not_ready,
+                    "event " + event + " is not in " + where + " yet; " +
+                        (obstacle.empty() ? "the move continues: run the same command again to check" : obstacle)};
     shown.show("moving " + event + " to " + where);
     std::this_thread::sleep_for(std::chrono::milliseconds{200});
   }
