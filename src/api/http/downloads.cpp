@@ -8,9 +8,8 @@ namespace sluice::http {
 void work_on_file(bridge& b, const call_ptr& c, std::function<result<std::string>()> work,
                   std::function<void(std::string&)> done) {
   constexpr std::size_t waiting_max = 100;
-  auto task = [finish = routes::or_fail<std::string>(b, c, std::move(done)), work = std::move(work)] {
-    finish(work());
-  };
+  auto finish = routes::or_fail<std::string>(b, c, std::move(done));
+  auto task = [finish = std::move(finish), work = std::move(work)] { finish(work()); };
   auto* queue = b.services().node.downloads;
   if (queue == nullptr)
     task();
