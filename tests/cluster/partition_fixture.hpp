@@ -120,8 +120,8 @@ public:
   reply run(const entity_ref& to, const sluice::test::any_message& m) {
     auto number = propose(to, m);
     settle();
-    if (others)
-      others();
+    if (pass_on_all_replicas)
+      pass_on_all_replicas(10ms);
     REQUIRE(answers.contains(number));
     return answers.at(number);
   }
@@ -129,9 +129,7 @@ public:
   /// Whether a command with this fence is executed or refused.
   bool passes(const effect_origin& fence) {
     auto number = propose(the_event, join{"bob"}, fence);
-    settle();
-    if (others)
-      others();
+    pass_on_all_replicas ? pass_on_all_replicas(100ms) : pass(100ms);
     CHECK(answers.contains(number) != refusals.contains(number));
     return answers.contains(number);
   }
@@ -237,8 +235,8 @@ public:
     settle();
   }
 
-  std::function<void()> others; // where there are other replicas: their part of a command
-  std::uint32_t level = 1;      // the feature level that the host has heard of
+  std::function<void(milliseconds)> pass_on_all_replicas; // only where there are other replicas
+  std::uint32_t level = 1;                                // the feature level that the host has heard of
   milliseconds clock_error{};
   bool is_clock_confirmed = true;
   bool may_end = false;        // the process, by a fatal mistake

@@ -15,7 +15,7 @@ public:
       settings.consensus.self = {number};
       settings.consensus.seed = 7 + number;
       r = std::make_unique<replica>(settings, disk{}, true, std::set<node_id>{{1}, {2}, {3}});
-      r->others = [this] { pass(10ms); };
+      r->pass_on_all_replicas = [this](milliseconds time) { pass(time); };
     }
     pass(2s);
   }

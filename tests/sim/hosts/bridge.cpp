@@ -111,7 +111,7 @@ void bridge::send(std::uint64_t number) {
     command.fence = p.fence;
     waiting.commands.push_back(std::move(command));
   }
-  if (run_.settings.nodes > 1 && !p.is_in_burst)
+  if (run_.settings.nodes > 1)
     again(number, run_.settings.bridge_patience);
 }
 
