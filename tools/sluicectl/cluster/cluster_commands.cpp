@@ -174,13 +174,14 @@ void move_event(const settings& s, const std::string& event, std::uint32_t parti
   };
   auto until = clock::now() + std::chrono::seconds{wait_seconds};
   auto where = "partition " + std::to_string(partition);
+  auto not_there = "event " + event + " is not in " + where + " yet; ";
   progress shown{!s.json};
   while (!is_there()) {
     if (wait_seconds == 0)
       return tell(s, "event", event, "on its way to " + where);
     if (clock::now() >= until)
       throw failure{exit_code::not_ready,
-                    "event " + event + " is not in " + where + " yet; " +
+                    not_there +
                         (obstacle.empty() ? "the move continues: run the same command again to check" : obstacle)};
     shown.show("moving " + event + " to " + where);
     std::this_thread::sleep_for(std::chrono::milliseconds{200});
