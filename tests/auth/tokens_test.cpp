@@ -136,24 +136,23 @@ TEST_CASE("crypto: Ed25519 gives the key and signature of RFC 8032, test 2", "[h
   CHECK(key.public_key() == from_hex("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c"));
   CHECK(key.sign("r") == signature);
   CHECK(is_signed_by(key.public_key(), "r", signature));
-  CHECK(key.has_signed("r", signature));
-  CHECK_FALSE(key.has_signed("s", signature));
-  CHECK_FALSE(key.has_signed("r", signature.substr(1)));
+  CHECK_FALSE(is_signed_by(key.public_key(), "s", signature));
+  CHECK_FALSE(is_signed_by(key.public_key(), "r", signature.substr(1)));
   CHECK_FALSE(is_signed_by("short", "r", signature));
 }
 
-TEST_CASE("crypto: the signer's quick check refuses every changed bit, as the public one does", "[http][tokens]") {
+TEST_CASE("crypto: a signature with any changed bit is refused", "[http][tokens]") {
   for (char number = 0; number < 4; ++number) {
     ed25519_key key{std::string(32, number)};
     std::string text(static_cast<std::size_t>(number) * 70, 't');
     auto signature = key.sign(text);
-    CHECK(key.has_signed(text, signature));
-    CHECK_FALSE(key.has_signed(text + 't', signature));
-    CHECK_FALSE(ed25519_key{std::string(32, 'x')}.has_signed(text, signature));
+    CHECK(is_signed_by(key.public_key(), text, signature));
+    CHECK_FALSE(is_signed_by(key.public_key(), text + 't', signature));
+    CHECK_FALSE(is_signed_by(ed25519_key{std::string(32, 'x')}.public_key(), text, signature));
     for (std::size_t bit = 0; bit < 8 * signature.size(); ++bit) {
       auto changed = signature;
       changed[bit / 8] = static_cast<char>(changed[bit / 8] ^ 1 << bit % 8);
-      REQUIRE_FALSE(key.has_signed(text, changed));
+      REQUIRE_FALSE(is_signed_by(key.public_key(), text, changed));
     }
   }
 }

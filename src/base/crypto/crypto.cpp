@@ -244,50 +244,17 @@ std::uint64_t keyed_hash::of(std::string_view text) {
 
 // On libsodium, which signs and verifies in half the time that OpenSSL 3.0 takes.
 
-namespace {
-
-using scalar = std::array<unsigned char, crypto_core_ed25519_SCALARBYTES>;
-
-/// SHA-512 of the parts, modulo the order of the group.
-scalar hashed_scalar(std::initializer_list<std::string_view> parts) {
-  crypto_hash_sha512_state state;
-  crypto_hash_sha512_init(&state);
-  for (auto part : parts)
-    crypto_hash_sha512_update(&state, bytes_of(part), part.size());
-  std::array<unsigned char, crypto_hash_sha512_BYTES> digest{};
-  crypto_hash_sha512_final(&state, digest.data());
-  scalar reduced{};
-  crypto_core_ed25519_scalar_reduce(reduced.data(), digest.data());
-  sodium_memzero(digest.data(), digest.size());
-  return reduced;
-}
-
-} // namespace
-
 struct ed25519_key::pair {
   std::array<unsigned char, crypto_sign_SECRETKEYBYTES> secret{};
   std::string public_key = std::string(crypto_sign_PUBLICKEYBYTES, '\0');
-  scalar secret_scalar{}; // `s` and `prefix` of RFC 8032, 5.1.5
-  std::array<char, 32> prefix{};
 
-  ~pair() {
-    sodium_memzero(secret.data(), secret.size());
-    sodium_memzero(secret_scalar.data(), secret_scalar.size());
-    sodium_memzero(prefix.data(), prefix.size());
-  }
+  ~pair() { sodium_memzero(secret.data(), secret.size()); }
 };
 
 ed25519_key::ed25519_key(std::string_view seed) : pair_{std::make_unique<pair>()} {
   SLUICE_ASSERT(seed.size() == crypto_sign_SEEDBYTES, "Ed25519 key not accepted");
   start_sodium();
   crypto_sign_seed_keypair(bytes_of(pair_->public_key), pair_->secret.data(), bytes_of(seed));
-  std::array<unsigned char, crypto_hash_sha512_BYTES> wide{};
-  crypto_hash_sha512(wide.data(), bytes_of(seed), seed.size());
-  std::copy(wide.begin() + 32, wide.end(), pair_->prefix.begin());
-  wide.fill(0);
-  crypto_sign_ed25519_sk_to_curve25519(wide.data(), pair_->secret.data()); // the same scalar
-  crypto_core_ed25519_scalar_reduce(pair_->secret_scalar.data(), wide.data());
-  sodium_memzero(wide.data(), wide.size());
 }
 
 ed25519_key::~ed25519_key() = default;
@@ -300,30 +267,13 @@ std::string ed25519_key::sign(std::string_view text) const {
   return signature;
 }
 
-/// A signature is R and S = r + k * s, where r is a secret hash of the text, and k a hash of R and the text (RFC 8032, 5.1.6). So
-/// S is a MAC of the text and R, and the signer can recompute it without any arithmetic on the curve. Whoever knew the S for
-/// a second R could solve for the key, so the expected value must never leave this function.
-bool ed25519_key::has_signed(std::string_view text, std::string_view signature) const {
-  if (signature.size() != crypto_sign_BYTES)
-    return false;
-  auto r = hashed_scalar({{pair_->prefix.data(), pair_->prefix.size()}, text});
-  auto k = hashed_scalar({signature.substr(0, 32), pair_->public_key, text});
-  scalar expected{};
-  crypto_core_ed25519_scalar_mul(expected.data(), k.data(), pair_->secret_scalar.data());
-  crypto_core_ed25519_scalar_add(expected.data(), expected.data(), r.data());
-  bool is_equal = sodium_memcmp(expected.data(), bytes_of(signature.substr(32)), expected.size()) == 0;
-  sodium_memzero(r.data(), r.size());
-  sodium_memzero(expected.data(), expected.size());
-  return is_equal;
-}
-
 bool is_signed_by(std::string_view public_key, std::string_view text, std::string_view signature) {
   start_sodium();
   return public_key.size() == crypto_sign_PUBLICKEYBYTES && signature.size() == crypto_sign_BYTES &&
          crypto_sign_verify_detached(bytes_of(signature), bytes_of(text), text.size(), bytes_of(public_key)) == 0;
 }
 
-std::string ed25519_key::public_key() const {
+const std::string& ed25519_key::public_key() const {
   return pair_->public_key;
 }
 

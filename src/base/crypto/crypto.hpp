@@ -92,9 +92,7 @@ public:
   ed25519_key& operator=(ed25519_key&&) noexcept;
 
   std::string sign(std::string_view text) const; // 64 bytes; deterministic
-  /// Whether `sign` gives this signature. In constant time, and much faster than `is_signed_by`.
-  bool has_signed(std::string_view text, std::string_view signature) const;
-  std::string public_key() const; // 32 bytes
+  const std::string& public_key() const;         // 32 bytes
 
 private:
   struct pair;

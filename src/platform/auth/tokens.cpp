@@ -364,7 +364,7 @@ result<claims> token_office::verify(std::string_view token) {
     if (header != admission_headers_[i])
       continue;
     if (!verified_->contains(token)) {
-      if (!keys_->admission()[i].pair.has_signed(signed_part, *signature))
+      if (!crypto::is_signed_by(keys_->admission()[i].pair.public_key(), signed_part, *signature))
         return invalid_token();
       verified_->add(token);
     }
