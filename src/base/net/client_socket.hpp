@@ -2,8 +2,6 @@
 // through Asio's buffers, and a push stream can move the socket to another thread.
 #pragma once
 
-#include "base/net/socket_read.hpp"
-
 #include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>
@@ -21,6 +19,11 @@ struct ssl_st;
 struct ssl_ctx_st;
 
 namespace sluice::net {
+
+namespace asio = boost::asio;
+
+/// Uses a concrete executor instead of Asio's type-erased default, which costs a virtual call per operation.
+using tcp_socket = asio::basic_stream_socket<asio::ip::tcp, asio::io_context::executor_type>;
 
 /// The server's TLS certificate. It can be replaced at run time; open connections keep the old one. Thread-safe.
 class edge_tls {
@@ -56,7 +59,7 @@ public:
   template <class Handler>
   void async_read_some(asio::mutable_buffer into, Handler handler) {
     if (!ssl_)
-      return async_read_available(socket_, into, std::move(handler));
+      return socket_.async_read_some(into, std::move(handler));
     boost::system::error_code ec;
     auto size = read_some(into, ec);
     if (ec != asio::error::would_block) {

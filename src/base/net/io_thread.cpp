@@ -35,7 +35,6 @@ io_thread::io_thread(edge& shared, const asio::ip::tcp::endpoint& at)
   acceptor_.set_option(reuse_port{true});
   acceptor_.non_blocking(true);
   acceptor_.set_option(asio::socket_base::enable_connection_aborted{true}); // or Asio would wait for the next one
-  report_unread_bytes(acceptor_.native_handle());
   acceptor_.bind(at);
   acceptor_.listen(65'535); // the kernel lowers it to net.core.somaxconn
 }
