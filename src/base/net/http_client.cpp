@@ -64,8 +64,9 @@ private:
       set(CURLOPT_CUSTOMREQUEST, request_.method.c_str());
       set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request_.body.size()));
       set(CURLOPT_POSTFIELDS, request_.body.c_str());
-      set(CURLOPT_FRESH_CONNECT, request_.is_idempotent ? 0L : 1L);
-      set(CURLOPT_FORBID_REUSE, request_.is_idempotent ? 0L : 1L);
+      bool reuses = request_.is_idempotent || !request_.may_be_resent;
+      set(CURLOPT_FRESH_CONNECT, reuses ? 0L : 1L);
+      set(CURLOPT_FORBID_REUSE, reuses ? 0L : 1L);
       // Suppresses libcurl's defaults, not the caller's. Version 7 would sign these headers although it does not send them.
       if (request_.aws_scope.empty())
         headers.insert(headers.end(), {"Expect:", "Content-Type:"});
@@ -96,8 +97,11 @@ private:
   }
 
   static int on_connected(void* self, char*, char*, int, int) {
-    static_cast<http_transfer*>(self)->is_connected_ = true;
-    return CURL_PREREQFUNC_OK;
+    auto& t = *static_cast<http_transfer*>(self);
+    if (!std::exchange(t.is_connected_, true) || t.request_.may_be_resent)
+      return CURL_PREREQFUNC_OK;
+    t.fail(http_error::broken, "the connection ended without a response");
+    return CURL_PREREQFUNC_ABORT;
   }
 
   static std::size_t on_header(char*, std::size_t, std::size_t size, void* self) {

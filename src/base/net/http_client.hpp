@@ -17,7 +17,7 @@
 namespace sluice::net {
 
 struct http_request {
-  /// Only GET and `is_idempotent` reuse a connection. libcurl resends a request when a reused connection turns out to be closed, and any other
+  /// By default only GET and `is_idempotent` reuse a connection. libcurl resends a request when a reused connection turns out to be closed, and any other
   /// request may already have taken effect.
   std::string method = "GET";
   std::string url = {};
@@ -38,6 +38,8 @@ struct http_request {
   std::uint64_t group = 0;    // see async_http_client::cancel
   std::string aws_scope = {}; // "REGION:SERVICE" for an AWS Signature Version 4; empty: none
   std::string aws_login = {}; // "KEY:SECRET"
+  /// False: it reuses a connection, but fails as `broken` where libcurl would resend it. For a caller with its own retries.
+  bool may_be_resent = true;
 };
 
 enum class http_error : std::uint8_t {

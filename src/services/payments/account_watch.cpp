@@ -25,7 +25,7 @@ account_watch::account_watch(const account_settings& account)
 void account_watch::on_result(host_time now, const call_result& result) {
   const auto& reply = result.reply;
   ++(was_attempted(result.failure) ? state_.calls : state_.deferred);
-  state_.timeouts += result.failure == call_failure::timeout || result.failure == call_failure::expired ? 1 : 0;
+  state_.timeouts += result.failure == call_failure::timeout ? 1 : 0;
   state_.rate_limited += reply.status == 429 ? 1 : 0;
   if (!is_below_server_error(reply.status))
     return;

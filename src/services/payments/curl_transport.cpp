@@ -1,7 +1,5 @@
 #include "services/payments/curl_transport.hpp"
 
-#include <algorithm>
-
 namespace sluice::payments {
 
 namespace {
@@ -55,8 +53,7 @@ void curl_transport::send(http_call call, call_limits limits, callback done) {
   auto request = template_;
   request.method = std::move(call.method);
   request.url += call.target;
-  request.is_idempotent = std::any_of(call.headers.begin(), call.headers.end(),
-                                      [](const std::string& h) { return h.starts_with("Idempotency-Key:"); });
+  request.may_be_resent = request.method == "GET";
   request.headers = std::move(call.headers);
   request.body = std::move(call.body);
   request.timeout = limits.timeout;

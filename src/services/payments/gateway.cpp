@@ -1,9 +1,7 @@
 #include "services/payments/gateway.hpp"
 
-#include "base/core/text/web_address.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "services/payments/curl_transport.hpp"
-#include "services/payments/provider_client.hpp"
 
 namespace sluice::payments {
 
@@ -19,16 +17,6 @@ watch_time system_time() {
   return {host_time{std::chrono::duration_cast<host_time::duration>(steady)}, wall_now()};
 }
 
-std::unique_ptr<transport> charge_transport(const account_settings& account, std::size_t connections_max) {
-  if (account.redirects())
-    return std::make_unique<curl_transport>(account, hosted_calls_max, charge_bytes_max);
-  auto address = web_address::from(account.url);
-  if (!address || address->is_secure)
-    return std::make_unique<curl_transport>(account, connections_max, charge_bytes_max);
-  return std::make_unique<provider_client>(
-      provider_client::settings{address->at, address->path == "/" ? "" : address->path, connections_max});
-}
-
 domain::provider_answer unknown_account(const std::string& name) {
   domain::provider_answer a;
   a.fault = domain::call_fault::invalid;
@@ -41,7 +29,9 @@ domain::provider_answer unknown_account(const std::string& name) {
 gateway::gateway(const parts& p) : public_url_{p.public_url} {
   for (const auto& settings : p.accounts)
     clients_[settings.name] = std::make_unique<account_client>(account_client::parts{
-        settings, p.fingerprint_key, p.gate, charge_transport(settings, p.connections_max),
+        settings, p.fingerprint_key, p.gate,
+        std::make_unique<curl_transport>(settings, settings.redirects() ? hosted_calls_max : p.connections_max,
+                                         charge_bytes_max),
         std::make_unique<curl_transport>(settings, background_calls_max, list_bytes_max),
         [is_suspended = p.is_suspended, name = settings.name] { return is_suspended(name); }, system_time});
 }

@@ -13,7 +13,6 @@ enum class call_failure : std::uint8_t {
   none, // a complete response arrived, with any status
   // The call was not attempted:
   busy,      // no budget, or too many calls are in progress
-  expired,   // it waited for a connection until its deadline
   suspended, // this node must not use the account
   // The call was attempted:
   dns,
@@ -27,7 +26,7 @@ enum class call_failure : std::uint8_t {
 };
 
 constexpr bool was_attempted(call_failure f) {
-  return f != call_failure::busy && f != call_failure::expired && f != call_failure::suspended;
+  return f != call_failure::busy && f != call_failure::suspended;
 }
 
 struct call_result {
@@ -37,8 +36,8 @@ struct call_result {
 };
 
 struct call_limits {
-  milliseconds timeout{}; // includes the wait for a connection
-  bool is_slow = false;   // an authorisation, which can take a minute: these get at most 3/4 of the connections
+  milliseconds timeout{};
+  bool is_slow = false; // an authorisation, which can take a minute: these get at most 3/4 of the connections
 };
 
 /// Thread-safe.
