@@ -46,11 +46,12 @@ crowd_sockets::~crowd_sockets() {
   ::close(priority_epoll_);
 }
 
-void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
+void crowd_sockets::open(lane_number i, const sockaddr_in& to, in_addr source) {
   auto& l = lanes_[i];
   l.fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
   if (l.fd < 0)
-    throw std::system_error{errno, std::generic_category(), "cannot open a connection; use more --clients"};
+    throw std::system_error{errno, std::generic_category(),
+                            "cannot open a connection; raise the limit on open files, or give onsale more --clients"};
   const int on = 1;
   setsockopt(l.fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   setsockopt(l.fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
@@ -59,7 +60,9 @@ void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
   from.sin_addr = source;
   if (bind(l.fd, reinterpret_cast<const sockaddr*>(&from), sizeof from) != 0 ||
       (connect(l.fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0 && errno == EADDRNOTAVAIL))
-    throw std::system_error{errno, std::generic_category(), "cannot connect from a loopback address"};
+    throw std::system_error{errno, std::generic_category(), "cannot connect: no local address or port is free"};
+  l.is_connecting = true;
+  ++connecting_;
   if (has_tls_)
     l.tls = start_tls(l.fd);
   watch(i);
@@ -67,6 +70,7 @@ void crowd_sockets::open(lane_number i, in_addr source, const sockaddr_in& to) {
 
 void crowd_sockets::prioritise(lane_number i) {
   has_priority_[i] = true;
+  has_any_priority_ = true;
   if (is_open(i) && epoll_ctl(epoll_, EPOLL_CTL_DEL, lanes_[i].fd, nullptr) == 0)
     watch(i);
 }
@@ -85,15 +89,21 @@ void crowd_sockets::close(lane_number i) {
   if (l.fd < 0)
     return;
   ::close(l.fd);
+  end_connecting(l);
   auto generation = l.generation + 1;
   l = lane{};
   l.generation = generation;
 }
 
-void crowd_sockets::send(lane_number i, std::string request, bool is_stream) {
+void crowd_sockets::end_connecting(lane& l) {
+  if (std::exchange(l.is_connecting, false))
+    --connecting_;
+}
+
+void crowd_sockets::send(lane_number i, std::string_view request, bool is_stream) {
   auto& l = lanes_[i];
   l.next = is_stream ? expecting::stream_head : expecting::response;
-  l.out = std::move(request);
+  l.out = request;
   flush(l);
 }
 
@@ -120,13 +130,14 @@ long crowd_sockets::read(lane& l) {
   return why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_WRITE ? 0 : -1;
 }
 
-bool crowd_sockets::serve() {
-  return serve_some(priority_epoll_) && serve_some(epoll_);
+bool crowd_sockets::serve(nanoseconds timeout) {
+  return (!has_any_priority_ || serve_some(priority_epoll_, {})) && serve_some(epoll_, timeout);
 }
 
-bool crowd_sockets::serve_some(int epoll) {
+bool crowd_sockets::serve_some(int epoll, nanoseconds timeout) {
   std::array<epoll_event, 64> ready; // filled by the call
-  auto count = epoll_wait(epoll, ready.data(), static_cast<int>(ready.size()), 0);
+  const timespec limit{timeout / std::chrono::seconds{1}, (timeout % std::chrono::seconds{1}).count()};
+  auto count = epoll_pwait2(epoll, ready.data(), static_cast<int>(ready.size()), &limit, nullptr);
   for (int n = 0; n < count; ++n) {
     const auto& event = ready[static_cast<std::size_t>(n)];
     auto i = static_cast<lane_number>(event.data.u64);
@@ -138,6 +149,7 @@ bool crowd_sockets::serve_some(int epoll) {
 
 void crowd_sockets::on_ready(lane_number i, bool has_hung_up) {
   auto& l = lanes_[i];
+  end_connecting(l);
   const auto generation = l.generation;
   for (std::size_t total = 0;;) {
     auto size = read(l);

@@ -1,9 +1,10 @@
-// The connections of one client process to several nodes, with or without TLS. Each carries one request at a time, or
+// The connections of one client thread to several nodes, with or without TLS. Each carries one request at a time, or
 // a stream of server-sent events.
 #pragma once
 
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/load/client_tls.hpp"
+#include "sluice-bench/load/schedule.hpp"
 #include "sluice-bench/load/workload.hpp"
 
 #include <cstdint>
@@ -28,6 +29,9 @@ public:
 
 class crowd_sockets {
 public:
+  /// How many connections to open at once: fewer than a listener's backlog takes.
+  static constexpr std::size_t connect_batch = 500;
+
   crowd_sockets(std::size_t lanes, bool has_tls, crowd_listener& listener);
   ~crowd_sockets();
   crowd_sockets(const crowd_sockets&) = delete;
@@ -35,15 +39,18 @@ public:
 
   bool is_open(lane_number i) const { return lanes_[i].fd >= 0; }
 
+  /// How many of the open connections the other side has yet to accept.
+  std::size_t connecting() const { return connecting_; }
+
   /// Throws std::system_error if this process has no descriptor or port left.
-  void open(lane_number i, in_addr source, const sockaddr_in& to);
+  void open(lane_number i, const sockaddr_in& to, in_addr source = {});
   void close(lane_number i);
   /// A failure is reported by a later `serve`.
-  void send(lane_number i, std::string request, bool is_stream);
+  void send(lane_number i, std::string_view request, bool is_stream);
   /// From now on, the lane's connections are served before the others, behind which they could wait for seconds.
   void prioritise(lane_number i);
-  /// Handles what has arrived, without waiting. False: there may be more.
-  bool serve();
+  /// Handles what has arrived, and waits at most `timeout` for the lanes without priority. False: there may be more.
+  bool serve(nanoseconds timeout = {});
 
 private:
   enum class expecting : std::uint8_t { response, stream_head, events };
@@ -51,6 +58,7 @@ private:
   struct lane {
     int fd = -1;
     std::uint32_t generation = 0; // tells a connection from earlier ones of the lane
+    bool is_connecting = false;
     expecting next = expecting::response;
     tls_connection tls;
     std::string out; // not sent yet
@@ -59,7 +67,8 @@ private:
 
   void watch(lane_number i);
   /// False: there may be more.
-  bool serve_some(int epoll);
+  bool serve_some(int epoll, nanoseconds timeout);
+  void end_connecting(lane& l);
   static void flush(lane& l);
   /// The number of bytes read into `scratch_`; 0: none at present; negative: the connection has ended.
   long read(lane& l);
@@ -70,6 +79,8 @@ private:
 
   std::vector<lane> lanes_;
   std::vector<bool> has_priority_; // by lane
+  bool has_any_priority_ = false;
+  std::size_t connecting_ = 0;
   bool has_tls_;
   crowd_listener& listener_;
   int epoll_;

@@ -1,6 +1,6 @@
 #include "sluice-bench/load/engine.hpp"
 
-#include "sluice-bench/load/sockets.hpp"
+#include "sluice-bench/load/crowd_sockets.hpp"
 
 #include <algorithm>
 #include <queue>
@@ -37,11 +37,11 @@ double thread_cpu_seconds() {
   return seconds(used.ru_utime) + seconds(used.ru_stime);
 }
 
-class engine final : public socket_listener {
+class engine final : public crowd_listener {
 public:
   engine(const stage_settings& settings, const std::optional<schedule>& plan, std::uint32_t lanes, workload& work)
       : settings_{settings}, work_{work}, plan_{plan}, nodes_{static_cast<lane_number>(settings.to.others.size() + 1)},
-        sockets_{settings.to.all_nodes(), std::size_t{lanes} * nodes_}, lanes_(lanes) {
+        sockets_{std::size_t{lanes} * nodes_, false, *this}, lanes_(lanes) {
     for (auto name : work_.kinds())
       figures_.kinds.push_back({std::string{name}, {}});
     prctl(PR_SET_TIMERSLACK, 1000); // open loop: wake when the next arrival is due, not 50 µs later
@@ -51,7 +51,7 @@ public:
   engine& operator=(const engine&) = delete;
 
   stage_figures run() {
-    sockets_.connect_all(*this);
+    connect_all();
     auto now = clock::now();
     measured_from_ = now + settings_.warm_up;
     measured_until_ = settings_.length.count() > 0 ? measured_from_ + settings_.length : time_point::max();
@@ -80,6 +80,25 @@ public:
   }
 
 private:
+  void connect(lane_number socket) {
+    sockets_.open(socket, addresses_[socket % nodes_]);
+    ++figures_.connects;
+  }
+
+  /// Before the measurement, so that no latency includes it.
+  void connect_all() {
+    auto deadline = clock::now() + std::chrono::seconds{10};
+    auto await_at_most = [&](std::size_t connecting) {
+      while (sockets_.connecting() > connecting && clock::now() < deadline)
+        sockets_.serve(std::chrono::milliseconds{10});
+    };
+    for (lane_number socket = 0; socket < lanes_.size() * nodes_; ++socket) {
+      connect(socket);
+      await_at_most(crowd_sockets::connect_batch);
+    }
+    await_at_most(0);
+  }
+
   // ---- units of work ----
 
   bool over(time_point now) {
@@ -138,7 +157,9 @@ private:
       l.deadline = now + settings_.timeout;
       ++in_flight_;
       l.socket = i * nodes_ + static_cast<lane_number>(node_choice_() % nodes_);
-      return sockets_.send(l.socket, s.bytes);
+      if (!sockets_.is_open(l.socket))
+        connect(l.socket);
+      return sockets_.send(l.socket, s.bytes, false);
     case step::what::wait:
       l.is = lane::state::waiting;
       timers_.push({s.until, i});
@@ -197,9 +218,10 @@ private:
     return l.is == lane::state::in_flight && l.socket == socket;
   }
 
-  void answered(lane_number socket, const answer& a, time_point now) override {
+  void answered(lane_number socket, const answer& a) override {
     if (!is_in_flight(socket)) // an answer to nobody: a server that closes an idle connection may say why
-      return sockets_.disconnect(socket);
+      return sockets_.close(socket);
+    auto now = clock::now();
     auto i = socket / nodes_;
     auto& l = lanes_[i];
     --in_flight_;
@@ -213,12 +235,14 @@ private:
     follow(i, work_.answered(i, a, now), now, now);
   }
 
+  void heard(lane_number, std::string_view, std::string_view) override {} // it opens no streams
+
   /// The connection is gone, with or without a request on it.
-  void lost(lane_number socket, time_point now) override {
+  void lost(lane_number socket) override {
     if (!is_in_flight(socket))
       return;
     ++figures_.broken;
-    give_up(socket / nodes_, now);
+    give_up(socket / nodes_, clock::now());
   }
 
   void give_up(lane_number i, time_point now) {
@@ -242,7 +266,7 @@ private:
       if (lanes_[i].is != lane::state::in_flight || lanes_[i].deadline > now)
         continue;
       ++figures_.timeouts;
-      sockets_.disconnect(lanes_[i].socket);
+      sockets_.close(lanes_[i].socket);
       give_up(i, now);
     }
   }
@@ -256,7 +280,7 @@ private:
     if (arrivals_ && !idle_.empty())
       if (auto due = arrivals_->next_due())
         wake = std::min(wake, tick_of(*due));
-    sockets_.serve(std::max(nanoseconds{}, std::chrono::duration_cast<nanoseconds>(wake - now)), *this);
+    sockets_.serve(std::max(nanoseconds{}, std::chrono::duration_cast<nanoseconds>(wake - now)));
   }
 
   /// What never came counts as well, with the time waited for it.
@@ -276,7 +300,6 @@ private:
       if (statuses_[s] > 0)
         figures_.statuses[s] = statuses_[s];
     auto end = ended_ ? stage_end_ : now;
-    figures_.connects = sockets_.connects();
     figures_.seconds = std::max(0.0, std::chrono::duration<double>(end - measured_from_).count());
   }
 
@@ -284,9 +307,10 @@ private:
   workload& work_;
   std::optional<schedule> plan_;
   std::optional<arrivals> arrivals_;
+  std::vector<sockaddr_in> addresses_ = settings_.to.all_nodes();
   lane_number nodes_;
   std::minstd_rand node_choice_; // NOLINT(cert-msc32-c,cert-msc51-cpp): the same choices in every run
-  lane_sockets sockets_;
+  crowd_sockets sockets_;
   std::vector<lane> lanes_;
   std::vector<lane_number> idle_;
   using timer = std::pair<time_point, lane_number>;

@@ -1,6 +1,7 @@
 // Very many people who watch their place by server-sent events: sockets that only listen.
 #pragma once
 
+#include "sluice-bench/load/crowd_sockets.hpp"
 #include "sluice-bench/load/engine.hpp"
 #include "sluice-bench/load/token_loads.hpp"
 
@@ -9,37 +10,31 @@
 #include <string_view>
 #include <vector>
 
-#include <netinet/in.h>
-
 namespace sluice::bench {
 
 /// All on the calling thread.
-class open_streams {
+class open_streams final : private crowd_listener {
 public:
   /// Opens a stream for each ticket, and waits until every one has told its place.
   open_streams(const target& to, const std::string& event, const std::vector<token_holder>& people);
-  ~open_streams();
-  open_streams(const open_streams&) = delete;
-  open_streams& operator=(const open_streams&) = delete;
 
-  std::size_t size() const { return streams_.size(); }
+  std::size_t size() const { return has_heard_.size(); }
 
-  /// From now on nobody has heard anything.
-  void forget();
-  /// How many more have heard `word`, at the latest after `patience`.
-  std::size_t hear(std::string_view word, nanoseconds patience);
+  /// How many streams get an event with this name, or with this word in its data, within the timeout.
+  std::size_t hear(std::string word, nanoseconds timeout);
 
 private:
-  struct stream {
-    int fd = -1;
-    std::string tail; // of what came, as a word may arrive in two pieces
-    bool has_heard = false;
-  };
+  void answered(lane_number lane, const answer& refusal) override;
+  void heard(lane_number lane, std::string_view event, std::string_view data) override;
 
-  void open(const target& to, const std::string& request);
+  void lost(lane_number) override {} // it counts as not having heard
 
-  int epoll_ = -1;
-  std::vector<stream> streams_;
+  std::size_t await_hearers(std::size_t count, nanoseconds timeout);
+
+  crowd_sockets sockets_;
+  std::string word_ = "position";
+  std::vector<bool> has_heard_; // by lane
+  std::size_t hearers_ = 0;
 };
 
 } // namespace sluice::bench

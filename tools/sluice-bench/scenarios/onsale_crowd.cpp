@@ -163,7 +163,7 @@ private:
     auto hash = mix(p.number + 1);
     while (run_.is_killed[node = hash % plan_.nodes.size()])
       hash = mix(hash);
-    sockets_.open(p.call_lane, {htonl(static_cast<std::uint32_t>(0x7F01'0000 + p.number))}, plan_.nodes[node]);
+    sockets_.open(p.call_lane, plan_.nodes[node], {htonl(static_cast<std::uint32_t>(0x7F01'0000 + p.number))});
     count(p, p.call_lane, true);
   }
 

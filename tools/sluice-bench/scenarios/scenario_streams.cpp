@@ -44,7 +44,6 @@ int streams(streams_wish w) {
   std::size_t updates = 0;
   std::size_t missed = 0;
   for (; !is_over || updates == 0; ++updates) {
-    watching.forget();
     auto word = "update " + std::to_string(updates) + '.';
     auto began = clock::now();
     node.admin().must("POST", "/admin/v1/events/" + events.front() + "/actions/message",
