@@ -102,7 +102,7 @@ constexpr std::uint32_t delivery_level = 5;
 /// A command is not executed in an entry of a lower level than its own.
 constexpr std::uint32_t checked_commands_level = 5;
 
-// Level 6, which is not released yet. It also has `suspension_level`, in cluster/partition/entry_fault.hpp.
+// Level 6. It also has `suspension_level`, in cluster/partition/entry_fault.hpp.
 
 /// A removal or an erasure waits until its group has no other message in the entry.
 constexpr std::uint32_t deferral_level = 6;

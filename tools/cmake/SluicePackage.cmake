@@ -7,6 +7,7 @@ set(documents share/doc/sluice)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME sluice)
+string(REPLACE "-" "~" CPACK_PACKAGE_VERSION ${SLUICE_VERSION}) # for dpkg, 1.0.0~dev comes before 1.0.0
 set(CPACK_PACKAGE_CONTACT "The authors of Sluice <sluice@example.org>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "booking engine: waiting room, seats and payment")
 set(CPACK_PACKAGE_DESCRIPTION "Holds back a flood of people and lets them through in order: a waiting\n\

@@ -137,7 +137,7 @@ class Contents(PackageCase):
         field = lambda name: self.dpkg_deb("-f", self.package, name).strip()
         version = subprocess.run([self.root / "usr/bin/sluiced", "--version"], capture_output=True, text=True, timeout=20).stdout.strip()
         self.assertEqual(field("Package"), "sluice")
-        self.assertRegex(version, rf"^{re.escape(field('Version'))} \(commit \w+, feature level \d+\)$")
+        self.assertRegex(version, rf"^{re.escape(field('Version').replace('~', '-'))} \(commit \w+, feature level \d+\)$")
         self.assertEqual(field("Architecture"), subprocess.run(["dpkg", "--print-architecture"], capture_output=True,
                                                                text=True).stdout.strip())
         self.assertRegex(field("Maintainer"), r"^.+ <\S+@\S+>$")
