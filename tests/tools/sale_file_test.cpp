@@ -256,4 +256,11 @@ TEST_CASE_METHOD(event_files, "sale settings: a stricter rule warns if buyers ma
   CHECK(warnings("13:00-15:00", "10:00-15:00").empty());
 }
 
+TEST_CASE_METHOD(event_files, "event files: YAML keeps how an event is paid", "[tools][sale_file]") {
+  auto d = definition(full);
+  d.payment = domain::external_payment;
+  d.checkout_url = "https://shop.example/checkout";
+  CHECK(definition(ctl::write_yaml(d)) == d);
+}
+
 } // namespace sale_file_test

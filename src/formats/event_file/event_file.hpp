@@ -27,8 +27,14 @@ domain::admission_patch read_admission_patch(const json::document& body, std::ve
 
 enum class access_codes : std::uint8_t { shown, hidden };
 
-/// The canonical form: every row and seat written out. Reading it back gives an equal definition. With hidden codes,
+enum class file_style : std::uint8_t {
+  canonical, // times in UTC, and every seat written out
+  editable, // as a person would write it: local times, ranges of seats, and no seat id or category that follows from its place
+};
+
+/// The file as JSON. Reading it back gives an equal definition. With hidden codes,
 /// each lane and buyer group has none and is marked `codesHidden`: such a file can be read as file_of::node, but never applied.
-std::string write_event_file(const domain::event_definition& definition, access_codes codes = access_codes::shown);
+std::string write_event_file(const domain::event_definition& definition, access_codes codes = access_codes::shown,
+                             file_style style = file_style::canonical);
 
 } // namespace sluice::event_file

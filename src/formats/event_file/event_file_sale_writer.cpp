@@ -113,19 +113,6 @@ void write_series_link(json::json_writer& w, const domain::event_definition& d) 
     w.key("series").begin_object().field("id", d.series.id).field("name", d.series.name).end_object();
 }
 
-void write_seat_marks(json::json_writer& w, const domain::row_definition& row) {
-  auto write_numbers = [&](std::string_view name, auto is_marked) {
-    std::vector<std::string> numbers;
-    for (const auto& seat : row.seats)
-      if (is_marked(seat))
-        numbers.push_back(seat.number);
-    write_texts(w, name, numbers);
-  };
-  write_numbers("aisleAfter", [](const auto& seat) { return seat.aisle_after; });
-  write_numbers("wheelchair", [](const auto& seat) { return seat.kind == domain::seat_kind::wheelchair; });
-  write_numbers("companion", [](const auto& seat) { return seat.kind == domain::seat_kind::companion; });
-}
-
 void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes) {
   write_series_link(w, d);
   write_entries(w, "buyerGroups", d.buyer_groups, [&](const domain::buyer_group_definition& group) {

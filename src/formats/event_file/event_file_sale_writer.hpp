@@ -20,7 +20,6 @@ void write_area_rules(json::json_writer& w, const domain::event_definition& d, c
 void write_area_slots(json::json_writer& w, const domain::area_definition& area);
 void write_area_groups(json::json_writer& w, const domain::event_definition& d);
 void write_series_link(json::json_writer& w, const domain::event_definition& d);
-void write_seat_marks(json::json_writer& w, const domain::row_definition& row);
 /// `buyerGroups`, `ticketTypes`, `groups`, `offSale`, `focalPoint` and `series`.
 void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes);
 

@@ -5,6 +5,7 @@
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
+#include "formats/event_file/event_file_seat_writer.hpp"
 
 #include <span>
 
@@ -30,20 +31,21 @@ void write_settings(json::json_writer& w, const Owner& o, std::span<const domain
 
 } // namespace
 
-std::string write_event_file(const event_definition& d, access_codes codes) {
+std::string write_event_file(const event_definition& d, access_codes codes, file_style style) {
   std::string text;
   json::json_writer w{text};
-  auto category = [&](std::uint32_t i) { return std::string_view{d.categories.at(i).id}; };
+  auto time_text = [&](wall_time t) {
+    return style == file_style::editable ? json::editable_text(t, d.time_zone) : json::to_text(t);
+  };
   w.begin_object();
   w.field("id", d.id).field("name", d.name).field("venue", d.venue);
-  w.field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone);
-  auto time_text = [](wall_time t) { return json::to_text(t); };
+  w.field("startsAt", time_text(d.starts_at)).field("timeZone", d.time_zone);
   if (d.sale_opens_at || d.sale_closes_at || !d.phases.empty()) {
     write_sale_times(w.key("sale").begin_object(), d, time_text);
     w.end_object();
   }
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
-    w.field("cancelUntil", policy.at ? json::to_text(*policy.at) : domain::relative_text(policy));
+    w.field("cancelUntil", policy.at ? time_text(*policy.at) : domain::relative_text(policy));
   if (d.retention_seconds > 0)
     w.field("retention", domain::retention_text(d.retention_seconds));
   if (!d.payment.empty())
@@ -57,42 +59,14 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
     write_category_rules(w, c);
     w.end_object();
   }
-  w.end_array().key("sections").begin_array();
-  for (const auto& section : d.sections) {
-    w.begin_object().field("id", section.id).field("name", section.name);
-    if (!section.floor.empty())
-      w.field("floor", section.floor);
-    w.key("blocks").begin_array();
-    for (const auto& block : section.blocks) {
-      w.begin_object().field("id", block.id).field("name", block.name).key("rows").begin_array();
-      for (const auto& row : block.rows) {
-        w.begin_object().field("id", row.id).key("seats").begin_array();
-        for (const auto& seat : row.seats)
-          w.begin_object()
-              .field("id", seat.id)
-              .field("number", seat.number)
-              .field("category", category(seat.category))
-              .end_object();
-        w.end_array();
-        write_seat_marks(w, row);
-        if (!row.at.empty()) {
-          w.key("at").begin_array();
-          for (std::size_t i = 0; i + 1 < row.at.size(); i += 2)
-            w.begin_array().integer(row.at[i]).integer(row.at[i + 1]).end_array();
-          w.end_array();
-        }
-        w.end_object();
-      }
-      w.end_array().end_object();
-    }
-    w.end_array().end_object();
-  }
-  w.end_array().key("areas").begin_array();
+  w.end_array();
+  write_sections(w, d, style);
+  w.key("areas").begin_array();
   for (const auto& area : d.areas) {
     w.begin_object().field("id", area.id).field("name", area.name);
-    w.field("category", category(area.category)).field("capacity", area.capacity);
-    write_area_rules(w, d, area);
+    w.field("category", d.categories.at(area.category).id).field("capacity", area.capacity);
     write_area_slots(w, area);
+    write_area_rules(w, d, area);
     write_shares(w, area.reserved, time_text);
     w.end_object();
   }
@@ -145,7 +119,7 @@ std::string write_event_file(const event_definition& d, access_codes codes) {
         for (const auto& code : lane.codes)
           w.string(code);
       w.end_array();
-      if (codes == access_codes::hidden)
+      if (codes == access_codes::hidden || lane.codes.empty()) // it was read from such a file
         w.field("codesHidden", true);
       w.end_object();
     }
