@@ -40,9 +40,8 @@ slot_prospect moves::prospect(slot_number slot, partition_id to) const {
   using kind = slot_prospect::kind;
   using stage = slot_state::stage;
   if (!leader_.leads())
-    return {kind::impossible,
-            {},
-            "another node leads partition " + std::to_string(config_.partition.value) + "; try again"};
+    return {
+        kind::not_now, {}, "another node leads partition " + std::to_string(config_.partition.value) + "; try again"};
   const auto* s = state_.slots.find(slot);
   if (s != nullptr && s->where == stage::left)
     return {kind::elsewhere, s->peer, {}};

@@ -27,11 +27,11 @@ namespace sluice::partition {
 
 /// Whether a slot can be moved to a given partition.
 struct slot_prospect {
-  enum class kind : std::uint8_t { possible, under_way, done, elsewhere, impossible };
+  enum class kind : std::uint8_t { possible, under_way, done, elsewhere, impossible, not_now };
 
   kind is = kind::impossible;
   partition_id where; // with elsewhere: the partition that has the slot
-  std::string why;    // with impossible: the reason, for people
+  std::string why;    // with the last two: the reason, for people
 };
 
 /// Owned by one partition core.

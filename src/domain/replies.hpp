@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/errc.hpp"
+#include "base/core/error_cause.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
@@ -27,6 +28,8 @@ struct refusal {
   std::string detail;                                     // for people
   std::vector<std::pair<block_number, seat_index>> seats; // of seat_not_available
   std::optional<broken_rule> rule = std::nullopt;
+  /// Sessions store their refusals, so a cause in one of those needs a feature level.
+  error_cause cause = error_cause::none;
 
   static constexpr std::uint32_t wire_number = 2;
 

@@ -93,7 +93,8 @@ private:
   }
 
   /// Enumerators, and numbers that name an element of a list of two.
-  inline static const std::map<std::string, std::uint32_t> numbers{{"action", 2},
+  inline static const std::map<std::string, std::uint32_t> numbers{{"sluice.proto.RefusalReply.cause", 2},
+                                                                   {"action", 2},
                                                                    {"call", 3},
                                                                    {"challenge", 1},
                                                                    {"gate_when_down", 1},

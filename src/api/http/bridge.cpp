@@ -15,6 +15,16 @@
 
 namespace sluice::http {
 
+namespace {
+
+/// As a further member of a problem.
+std::string cause_member(error_cause cause) {
+  auto code = code_of(cause);
+  return code.empty() ? std::string{} : R"(,"cause":")" + std::string{code} + '"';
+}
+
+} // namespace
+
 bridge::bridge(asio::io_context& context, bridge_services& services)
     : context_{context}, services_{services}, router_{all_routes()},
       requester_{context, services.routes, {limits().in_flight_max, limits().answer_timeout}, services.in_flight},
@@ -234,7 +244,8 @@ bool bridge::is_active(const call_ptr& c, std::uint32_t needed) {
   auto level = std::to_string(needed);
   fail(c, errc::action_not_allowed,
        "this needs feature level " + level + ", and the cluster is at " + std::to_string(active) +
-           "; when every node runs this version: sluicectl cluster activate-feature " + level);
+           "; when every node runs this version: sluicectl cluster activate-feature " + level,
+       cause_member(error_cause::feature_level));
   return false;
 }
 
@@ -312,13 +323,13 @@ void bridge::fail(const call_ptr& c, errc why, std::string_view detail, std::str
 }
 
 void bridge::fail(const call_ptr& c, const error& why) {
-  fail(c, why.code, why.detail);
+  fail(c, why.code, why.detail, cause_member(why.cause));
 }
 
 void bridge::fail(const call_ptr& c, const domain::refusal& why) {
-  std::string extra;
+  auto extra = cause_member(received_cause(why.cause, why.detail));
   if (!why.seats.empty() && c->plan) {
-    extra = ",\"seats\":";
+    extra += ",\"seats\":";
     json::json_writer w{extra};
     w.begin_array();
     for (const auto& [block, seat] : why.seats)

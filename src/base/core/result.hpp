@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/errc.hpp"
+#include "base/core/error_cause.hpp"
 
 #include <string>
 #include <utility>
@@ -13,6 +14,7 @@ namespace sluice {
 struct error {
   errc code{errc::internal};
   std::string detail;
+  error_cause cause = error_cause::none;
 
   friend bool operator==(const error&, const error&) = default;
 };

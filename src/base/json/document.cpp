@@ -77,6 +77,10 @@ const document* object_reader::take(std::string_view name, document::kind kind, 
   }
   if (d->is != kind) {
     errors_.push_back({errc::bad_value, pointer_to(name), "must be " + std::string{name_of(kind)}, d->line});
+    // The most common mistake: a row or seat number without quotes.
+    if (kind == document::kind::string && d->is != document::kind::array && d->is != document::kind::object)
+      errors_.back().detail +=
+          ": put it in quotes" + (d->is == document::kind::integer ? ", \"" + std::to_string(d->integer) + '"' : "");
     return nullptr;
   }
   return d;

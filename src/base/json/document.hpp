@@ -59,6 +59,7 @@ struct document_error {
   std::string pointer;
   std::string detail;
   int line = 0;
+  error_cause cause = error_cause::none;
 };
 
 /// Reads the fields of one object and collects what is wrong with them. Every field must be asked for, or `finish`
@@ -148,6 +149,11 @@ public:
   json_writer& field(std::string_view name, std::string_view text) { return key(name).string(text); }
 
   json_writer& field(std::string_view name, const char* text) { return key(name).string(text); }
+
+  /// Left out if there is none.
+  json_writer& field(std::string_view name, error_cause cause) {
+    return code_of(cause).empty() ? *this : field(name, code_of(cause));
+  }
 
   template <std::integral Integer>
   json_writer& field(std::string_view name, Integer value) {

@@ -2,6 +2,7 @@
 // admin API and the machine alike.
 #pragma once
 
+#include "base/core/error_cause.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/billing/tax.hpp"
@@ -610,6 +611,7 @@ std::optional<std::uint32_t> lane_for(const event_definition& definition, std::s
 struct definition_error {
   std::string pointer;
   std::string detail;
+  error_cause cause = error_cause::none;
 
   friend bool operator==(const definition_error&, const definition_error&) = default;
 };

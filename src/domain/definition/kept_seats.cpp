@@ -56,9 +56,11 @@ public:
         lost.push_back("'" + was(o).id + "' (" + row_and_number(was(o)) + ": " + why + ")");
     if (!lost.empty() && !force) {
       bool one = lost.size() == 1;
-      return error{errc::event_in_sale, std::to_string(lost.size()) + (one ? " seat is" : " seats are") +
-                                            " held or sold and would be taken from " +
-                                            (one ? "its owner: " : "their owners: ") + some_of(lost)};
+      return error{errc::event_in_sale,
+                   std::to_string(lost.size()) + (one ? " seat is" : " seats are") +
+                       " held or sold and would be taken from " + (one ? "its owner: " : "their owners: ") +
+                       some_of(lost),
+                   error_cause::seats_owned};
     }
     for (const auto& o : owned_) {
       auto& seat = now(o);

@@ -4,8 +4,8 @@
 
 namespace sluice::domain {
 
-void event_context::refuse(errc why, std::string detail) {
-  respond(refusal{why, std::move(detail), {}});
+void event_context::refuse(errc why, std::string detail, error_cause cause) {
+  respond(refusal{why, std::move(detail), {}, std::nullopt, cause});
 }
 
 void event_context::record_change(const char* what, std::string by, std::string detail) {

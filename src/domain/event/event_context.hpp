@@ -41,7 +41,7 @@ public:
     out_.emplace_back(answer{std::forward<Reply>(body)});
   }
 
-  void refuse(errc why, std::string detail = {});
+  void refuse(errc why, std::string detail = {}, error_cause cause = error_cause::none);
 
   /// Appends a record to the feed.
   template <class Fact>

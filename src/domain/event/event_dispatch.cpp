@@ -234,6 +234,9 @@ void event::on(event_context& ctx, const put_off_removal& t) {
     return defer_to_self(ctx, put_off_removal{t.wish, std::max(t.steps, 1U) - 1});
   if (auto why = why_not_remove(t.wish.force); !why.empty())
     return ctx.refuse(errc::event_in_sale, std::move(why));
+  if (sales_.sold() > 0 && !t.wish.force)
+    return ctx.refuse(errc::event_in_sale, "seats are sold; removing it forgets them (force)",
+                      error_cause::seats_owned);
   remove(ctx, t.wish.by);
 }
 
@@ -261,8 +264,6 @@ std::string event::why_not_remove(bool force) const {
   if (payments.charges_resting > 0)
     return std::to_string(payments.charges_resting) +
            " payments were abandoned without a response and are still checked, in case the provider authorises them late; deleting the event ends those checks, and leaves it to the provider to expire such an authorisation (force)";
-  if (sales_.sold() > 0)
-    return "seats are sold; removing it forgets them (force)";
   return {};
 }
 

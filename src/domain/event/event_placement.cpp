@@ -18,7 +18,7 @@ bool event_placement::define(event_context& ctx, const define_event& c, const in
   }
   auto next = place(ctx.number(), before, stock.state().blocks, c.definition, taken, c.force);
   if (!next) {
-    ctx.refuse(next.why().code, next.why().detail);
+    ctx.refuse(next.why().code, next.why().detail, next.why().cause);
     return false;
   }
   if (before && before->definition == c.definition && next->blocks == before->blocks) {

@@ -16,7 +16,7 @@ namespace {
 constexpr std::uint32_t queue_entries_max = 1'000'000'000;
 
 refusal unknown_access_code() {
-  return {errc::bad_value, "accessCode: there is no such code", {}};
+  return {errc::bad_value, "accessCode: there is no such code", {}, std::nullopt, error_cause::access_code};
 }
 
 } // namespace

@@ -121,7 +121,7 @@ std::optional<domain::reply> decode_reply(std::string_view bytes) {
 namespace sluice::wire {
 
 codec::written_refusal form<domain::refusal>::of(const domain::refusal& r) {
-  codec::written_refusal written{r.why, r.detail, {}, {}, r.rule};
+  codec::written_refusal written{r.why, r.detail, {}, {}, r.rule, r.cause};
   for (const auto& [block, seat] : r.seats) {
     written.blocks.push_back(block);
     written.seats.push_back(seat);
@@ -130,7 +130,7 @@ codec::written_refusal form<domain::refusal>::of(const domain::refusal& r) {
 }
 
 bool form<domain::refusal>::into(codec::written_refusal&& from, domain::refusal& to) {
-  to = {from.why, std::move(from.detail), {}, std::move(from.rule)};
+  to = {from.why, std::move(from.detail), {}, std::move(from.rule), from.cause};
   for (std::size_t i = 0; i < std::min(from.blocks.size(), from.seats.size()); ++i)
     to.seats.emplace_back(from.blocks[i], from.seats[i]);
   return from.blocks.size() == from.seats.size();

@@ -18,8 +18,9 @@ struct written_refusal {
   std::vector<block_number> blocks;
   std::vector<seat_index> seats;
   std::optional<domain::broken_rule> rule;
+  error_cause cause = error_cause::none;
 
-  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.detail)(3, m.blocks)(4, m.seats)(100, m.rule); }
+  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.detail)(3, m.blocks)(4, m.seats)(100, m.rule)(300, m.cause); }
 };
 
 std::string encode(const domain::reply& r);

@@ -91,8 +91,8 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
   merged.is = json::document::kind::object;
   merged.line = event.line;
   for (const auto& name : names) {
-    auto fail = [&](std::string why) {
-      errors.push_back({errc::definition_invalid, "/include", std::move(why), name.line});
+    auto fail = [&](std::string why, error_cause cause = error_cause::none) {
+      errors.push_back({errc::definition_invalid, "/include", std::move(why), name.line, cause});
     };
     if (auto why = included.size() < includes_max ? objection_to_include(name.text) : "must name at most 16 files";
         !why.empty()) {
@@ -102,7 +102,7 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
     auto file = (std::filesystem::path{path == "-" ? "" : path}.parent_path() / name.text).string();
     auto parsed = files.parse(file);
     if (!parsed) {
-      fail(parsed.why().detail);
+      fail(parsed.why().detail, parsed.why().cause);
       continue;
     }
     auto& part = parsed->content;

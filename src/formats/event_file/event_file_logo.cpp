@@ -35,15 +35,15 @@ void take_in_logo(json::document& event, const std::string& path, file_source& f
   auto* logo = organiser ? field_to_change(*organiser, "logo") : nullptr;
   if (logo == nullptr || logo->text.empty() || logo->text.starts_with("data:"))
     return;
-  auto fail = [&](const std::string& why) {
-    errors.push_back({errc::definition_invalid, "/organiser/logo", why, logo->line});
+  auto fail = [&](const std::string& why, error_cause cause = error_cause::none) {
+    errors.push_back({errc::definition_invalid, "/organiser/logo", why, logo->line, cause});
   };
   if (logo->text.find("://") != std::string::npos)
     return fail("must be a file, not an address: pages load nothing from other sites");
   auto file = std::filesystem::path{path == "-" ? "." : path}.parent_path() / logo->text;
   auto bytes = files.read(file.string(), domain::logo_bytes_max);
   if (!bytes)
-    return fail(bytes.why().detail);
+    return fail(bytes.why().detail, bytes.why().cause);
   auto kind = image_kind_of(*bytes);
   if (kind.empty())
     return fail(file.string() + " is not a PNG, JPEG, WebP, GIF or SVG image");

@@ -10,7 +10,7 @@ namespace sluice::event_file {
 namespace {
 
 /// The value a JSON pointer names. If there is none, the innermost existing value on its path.
-const json::document& value_at(const json::document& root, std::string_view pointer, bool& whole_way) {
+const json::document& value_at(const json::document& root, std::string_view pointer) {
   const auto* at = &root;
   while (pointer.starts_with('/')) {
     pointer.remove_prefix(1);
@@ -31,13 +31,10 @@ const json::document& value_at(const json::document& root, std::string_view poin
       if (parsed.ec == std::errc{} && index < at->items.size())
         next = &at->items[index];
     }
-    if (next == nullptr) {
-      whole_way = false;
+    if (next == nullptr)
       return *at;
-    }
     at = next;
   }
-  whole_way = true;
   return *at;
 }
 
@@ -74,17 +71,8 @@ std::vector<domain::definition_error> cut_by_comments(std::string_view text) {
 }
 
 void locate_mistake(const json::document& file, json::document_error& mistake) {
-  bool whole_way = false;
-  const auto& value = value_at(file, mistake.pointer, whole_way);
   if (mistake.line == 0)
-    mistake.line = value.line;
-  // The most common mistake: a row or seat number without quotes.
-  if (!whole_way || mistake.detail != "must be a string")
-    return;
-  if (value.is == json::document::kind::integer)
-    mistake.detail += ": put it in quotes, \"" + std::to_string(value.integer) + "\"";
-  else if (value.is != json::document::kind::array && value.is != json::document::kind::object)
-    mistake.detail += ": put it in quotes";
+    mistake.line = value_at(file, mistake.pointer).line;
 }
 
 } // namespace sluice::event_file

@@ -19,7 +19,7 @@ std::optional<json::text_error> parse_event_text(std::string_view file_name, std
 /// Warns of lines such as `name: Show #2`, in which YAML takes #2 for a comment. A real comment has a space after the sign.
 std::vector<domain::definition_error> cut_by_comments(std::string_view text);
 
-/// Gives a mistake the line of its value, unless it has one, and advises quotes where they are missing.
+/// Gives a mistake the line of its value, unless it has one.
 void locate_mistake(const json::document& file, json::document_error& mistake);
 
 } // namespace sluice::event_file

@@ -44,7 +44,7 @@ std::string cluster_admin_service::describe() const {
 
 void cluster_admin_service::move(event_number event, partition_id to, rpc::on_moved done) {
   if (parts_.backups.is_running())
-    return done(rpc::move_state::impossible, "this node is making a backup; try again when it is done");
+    return done(rpc::move_state::not_now, "this node is making a backup; try again when it is done");
   parts_.peers.move(event, to, done);
 }
 

@@ -13,7 +13,7 @@ namespace sluice::rpc {
 /// `error` is a message for the operator, and empty on success.
 using on_done = std::function<void(std::string error)>;
 
-enum class move_state : std::uint8_t { impossible, begun, under_way, done };
+enum class move_state : std::uint8_t { impossible, begun, under_way, done, not_now };
 using on_moved = std::function<void(move_state, std::string error)>;
 
 struct event_place {

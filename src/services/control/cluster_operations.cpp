@@ -28,6 +28,8 @@ rpc::move_state move_state_of(move_progress progress) {
     return rpc::move_state::under_way;
   case move_progress::done:
     return rpc::move_state::done;
+  case move_progress::not_now:
+    return rpc::move_state::not_now;
   case move_progress::impossible:
     break;
   }

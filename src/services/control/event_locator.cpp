@@ -29,6 +29,8 @@ std::optional<move_reply> reply_from(const result<rpc::calls::move::answer>& ans
     return move_reply{{move_progress::under_way}};
   case prospect::kind::elsewhere:
     return move_reply{.elsewhere = answer->where};
+  case prospect::kind::not_now:
+    return move_reply{{move_progress::not_now, answer->why}};
   case prospect::kind::impossible:
     break;
   }
@@ -62,7 +64,7 @@ void answer_move(actors::cluster_router& routes, const rpc::calls::move& q,
   if (!is_valid || !routes.local().handle_of(q.at))
     return done(rpc::not_the_leader());
   if (auto why = why_not_move(q.at, q.to, routed_leaders(routes)); !why.empty())
-    return done(rpc::calls::move::answer{prospect::kind::impossible, {}, std::move(why)});
+    return done(rpc::calls::move::answer{prospect::kind::not_now, {}, std::move(why)});
   tell_partition(routes, q.at, actors::move_slot_to{{q.slot, q.to}, [done](const prospect& p) {
                                                       done(rpc::calls::move::answer{p.is, p.where, p.why});
                                                     }});
@@ -134,7 +136,7 @@ void event_locator::move(event_number event, partition_id to, const on_moved& do
   auto at = routes_.partition_of(event);
   auto leader = routes_.leader_of(at);
   if (!leader)
-    return done({move_progress::impossible, no_leader_message(at)});
+    return done({move_progress::not_now, no_leader_message(at)});
   calls_.ask(leader, rpc::calls::move{at, slot_of(event), to},
              [this, event, at, to, attempt, done](const auto& answer) {
                auto next = after_move(attempt, reply_from(answer));

@@ -286,6 +286,9 @@ bool uses_account(const domain::event_definition& event) {
 std::vector<domain::definition_error> doubts_about_account(const domain::event_definition& event,
                                                            const account_directory& accounts) {
   std::vector<domain::definition_error> doubts;
+  auto doubt = [&doubts](std::string pointer, std::string detail) {
+    doubts.push_back({std::move(pointer), std::move(detail), error_cause::payment_account});
+  };
   if (!uses_account(event))
     return doubts;
   auto found = accounts.find(event.payment);
@@ -294,31 +297,28 @@ std::vector<domain::definition_error> doubts_about_account(const domain::event_d
     for (const auto& a : accounts.all())
       names.push_back(a->settings.name);
     auto meant = std::string{word_meant(event.payment, names)};
-    doubts.push_back(
-        {"/payment", "names a payment account that this node does not have, so nobody can pay; " +
-                         (meant.empty() ? "add [payment." + event.payment + "] to every node's configuration"
-                                        : "did you mean '" + meant + "'?")});
+    doubt("/payment", "names a payment account that this node does not have, so nobody can pay; " +
+                          (meant.empty() ? "add [payment." + event.payment + "] to every node's configuration"
+                                         : "did you mean '" + meant + "'?"));
     return doubts;
   }
   auto label = "payment account " + label_of_account(event.payment);
   if (found->settings.redirects() && accounts.public_url().empty())
-    doubts.push_back(
-        {"/payment",
-         "names the " + label + ", which needs public-url in every node's configuration; nobody can pay without it"});
+    doubt("/payment",
+          "names the " + label + ", which needs public-url in every node's configuration; nobody can pay without it");
   std::vector<std::string> reasons; // an unsupported currency is the same for all categories
   for (std::size_t i = 0; i < event.categories.size(); ++i) {
     auto price = event.categories[i].price;
     auto why = price > 0 ? found->dialect->doubt_about(price, event.currency) : std::string{};
     if (why.empty() || std::find(reasons.begin(), reasons.end(), why) != reasons.end())
       continue;
-    doubts.push_back(
-        {"/categories/" + std::to_string(i) + "/price", with_detail("would be refused by the " + label, why)});
+    doubt("/categories/" + std::to_string(i) + "/price", with_detail("would be refused by the " + label, why));
     reasons.push_back(std::move(why));
   }
   if (auto most = purchases_per_minute(found->settings); most > 0 && event.admission.users_per_minute > most)
-    doubts.push_back({"/admission/usersPerMinute", "is more than the " + std::to_string(most) +
-                                                       " purchases a minute that the rate limit of the " + label +
-                                                       " allows, so Sluice will admit fewer people"});
+    doubt("/admission/usersPerMinute", "is more than the " + std::to_string(most) +
+                                           " purchases a minute that the rate limit of the " + label +
+                                           " allows, so Sluice will admit fewer people");
   return doubts;
 }
 

@@ -33,7 +33,7 @@ TEST_CASE("event_mover: redirects are followed a bounded number of times", "[con
     CHECK_FALSE(moved.result);
   } else {
     CHECK(located.result == event_location{});
-    CHECK(moved.result == move_result{move_progress::impossible, "the event keeps changing partitions; try again"});
+    CHECK(moved.result == move_result{move_progress::not_now, "the event keeps changing partitions; try again"});
   }
 }
 
@@ -43,7 +43,7 @@ TEST_CASE("event_mover: the leader's answer to a move is passed on", "[control][
   auto next = after_move(1, move_reply{result});
   CHECK(next.result == result);
   CHECK_FALSE(next.redirect);
-  CHECK(after_move(1, std::nullopt).result.value().is == move_progress::impossible);
+  CHECK(after_move(1, std::nullopt).result.value().is == move_progress::not_now);
 }
 
 TEST_CASE("event_mover: a move needs leaders for its destination and the catalogue", "[control][mover]") {

@@ -57,7 +57,7 @@ class SingleNode(Case):
             self.assertEqual(failed.returncode, 1, failed)
             self.assertIn(f"{obstacle}/backups: Not a directory; check that the `backups` setting", failed.stderr)
             self.assertIn("BACKUP_FAILED", failed.stderr)
-            self.assertNotIn("try again", failed.stderr)
+            self.assertNotRegex(failed.stderr, "try again|retry after")
         obstacle.unlink()
         self.assertEqual(node.ctl("backup", "create").returncode, 0)
 

@@ -185,8 +185,8 @@ std::optional<admin_api::answer> try_preview(admin_api& api, const std::string& 
   try {
     return api.send(verb::post, path + "/preview", body, "previewing");
   } catch (const failure& why) {
-    if (why.message().starts_with("this needs feature level") ||
-        why.problem().find("\"NOT_FOUND\"") != std::string::npos)
+    if (auto problem = problem_of(why);
+        cause_in(problem) == error_cause::feature_level || problem.text_of("code") == "NOT_FOUND")
       return std::nullopt;
     throw;
   }

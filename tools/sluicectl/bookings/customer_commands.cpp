@@ -111,7 +111,7 @@ void find_customer(const settings& s, const customer_arguments& a) {
     try {
       found = ask_about_customer(api, "search", by_part);
     } catch (const failure& why) {
-      if (why.problem().find("/partial") == std::string::npos) // otherwise an older node
+      if (std::ranges::count(why.mistakes(), "/partial", &mistake::pointer) == 0) // otherwise an older node
         throw;
     }
   const auto& customers = list_in(found.body, "customers");

@@ -50,15 +50,7 @@ std::string retry_hint(const json::document& problem) {
   const auto* ms = problem.find("retryAfterMs");
   if (ms == nullptr || ms->integer <= 0)
     return {};
-  const auto* detail = problem.find("detail");
-  auto text = detail != nullptr ? std::string_view{detail->text} : std::string_view{};
-  auto delay = " in " + std::to_string((ms->integer + 999) / 1000) + " s";
-  if (text.ends_with("try again"))
-    return delay;
-  // A node that says what to wait for or what to check knows that a short delay is not enough.
-  bool has_advice =
-      text.find("try again") != std::string_view::npos || text.find("sluicectl ") != std::string_view::npos;
-  return has_advice ? std::string{} : "; try again" + delay;
+  return ", retry after " + std::to_string((ms->integer + 999) / 1000) + " s";
 }
 
 std::string text_of(const json::document& d, std::string_view name) {
@@ -151,6 +143,15 @@ admin_api::answer admin_api::receive(verb method, const std::string& target, con
   return a;
 }
 
+error_cause cause_in(const json::document& problem) {
+  return received_cause(error_cause_named(problem.text_of("cause")), problem.text_of("detail"));
+}
+
+json::document problem_of(const failure& why) {
+  auto problem = json::parse_json(why.problem());
+  return problem ? std::move(*problem) : json::document{};
+}
+
 void admin_api::refuse(const answer& a) const {
   auto code = text_of(a.body, "code");
   auto detail = text_of(a.body, "detail");
@@ -163,19 +164,17 @@ void admin_api::refuse(const answer& a) const {
     for (const auto& e : errors->items)
       mistakes.push_back({{}, 0, text_of(e, "pointer"), text_of(e, "detail")});
   std::string hint;
-  if (a.status == 401 && !text_of(a.body, "detail").starts_with("the key expired"))
+  if (a.status == 401 && cause_in(a.body) != error_cause::key_expired)
     hint = (key_.text.empty() ? "; " + key_.note : "; the key belongs to another cluster, or was deleted") +
            "; if the admin key is lost, see: sluicectl key recover --help";
   else if (code == "EVENT_UNKNOWN")
     hint = "; see: sluicectl event list";
-  else if (a.status == 503 || a.status == 429)
-    hint = retry_hint(a.body);
   // The mistakes are listed one by one, so the summary only counts them.
   auto what =
       mistakes.empty() ? detail : std::to_string(mistakes.size()) + (mistakes.size() == 1 ? " mistake" : " mistakes");
   throw failure{a.status == 503 || a.status == 429 ? exit_code::not_ready : exit_code::refused,
-                what + hint + " (" + code + (request.empty() ? "" : ", request " + request) + ")", std::move(mistakes),
-                a.text};
+                what + hint + " (" + code + (request.empty() ? "" : ", request " + request) + retry_hint(a.body) + ")",
+                std::move(mistakes), a.text};
 }
 
 admin_api::answer admin_api::get(const std::string& target, const std::string& doing, bool slow) {

@@ -77,4 +77,9 @@ private:
   std::string idempotency_key_;
 };
 
+/// Of a node's problem, or of a refusal or warning in its response.
+error_cause cause_in(const json::document& problem);
+/// The node's problem; null if the node did not cause the failure.
+json::document problem_of(const failure& why);
+
 } // namespace sluice::ctl

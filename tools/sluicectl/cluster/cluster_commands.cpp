@@ -22,10 +22,9 @@ std::string node_body(const std::string& node) {
   return body;
 }
 
-/// A cluster action refuses with 409 even if the obstacle will pass, as an election does. Only its words tell.
+/// A cluster action refuses with 409 even if the obstacle will pass, as an election does.
 bool asks_to_retry(const failure& why) {
-  return why.code() == exit_code::not_ready ||
-         (why.code() == exit_code::refused && why.message().find("; try again") != std::string::npos);
+  return why.code() == exit_code::not_ready || cause_in(problem_of(why)) == error_cause::temporary;
 }
 
 /// Prints what was done: "node b: draining", {"node":"b","result":"draining"}.

@@ -57,12 +57,11 @@ std::string value_text(const std::string& pointer, const std::string& value, con
 }
 
 /// Where force would help: seats that a file takes from their owners.
-std::string force_hint(const std::string& why, bool force) {
-  bool helps = !force && why.find("would be taken from") != std::string::npos;
-  if (!helps)
+std::string force_hint(const json::document& refusal, bool force) {
+  if (force || cause_in(refusal) != error_cause::seats_owned)
     return "";
   std::string hint = "; --force leaves such seats with their owners and applies the rest";
-  if (why.find('~') != std::string::npos)
+  if (refusal.text_of("detail").find('~') != std::string_view::npos) // it names a derived id
     hint += ". If a block or area was only renamed, keep the id derived from its old name: add it to the file as `id:` "
             "(see `sluicectl event show`)";
   hint += ". If the file was imported, import it again with this node's --url and key, or with --ids-from and the "
@@ -78,7 +77,7 @@ admin_api::answer send_file(admin_api& api, const loaded_event& file, verb metho
   } catch (const failure& why) {
     throw failure{why.code(),
                   file.path + ": " + (file.is_date ? file.definition.id + ": " : "") + why.message() +
-                      force_hint(why.message(), force),
+                      force_hint(problem_of(why), force),
                   located(file, why.mistakes()), why.problem()};
   }
 }
@@ -122,7 +121,7 @@ void show_difference(const loaded_event& file, const json::document& plan) {
 class warning_printer {
 public:
   void print(const loaded_event& file, const std::vector<domain::definition_error>& doubts) {
-    for (const auto& [pointer, detail] : doubts) {
+    for (const auto& [pointer, detail, cause] : doubts) {
       auto at =
           pointer.starts_with('/') ? located(file, {{{}, 0, pointer, {}}}).front() : mistake{file.path, 0, {}, {}};
       auto line = "sluicectl: " + at.file + (at.line > 0 ? ":" + std::to_string(at.line) : std::string{});
@@ -157,8 +156,8 @@ std::vector<domain::definition_error> account_doubts(const settings& s, const lo
     if (admin_api api{s}; api.has_key()) {
       auto plan = api.send(verb::post, path_of(file.definition.id) + "/plan", file.json(), "asking the node");
       for (const auto& w : list_in(plan.body, "warnings"))
-        if (auto detail = text_in(w, "detail"); detail.find("payment account") != std::string::npos)
-          doubts.push_back({text_in(w, "pointer"), std::move(detail)});
+        if (cause_in(w) == error_cause::payment_account)
+          doubts.push_back({text_in(w, "pointer"), text_in(w, "detail")});
       return doubts;
     }
   } catch (const failure& why) {
@@ -327,7 +326,7 @@ private:
     if (const auto* refusal = plan.body.find("refusal"); refusal != nullptr && notes_refusal) {
       auto why = text_in(*refusal, "detail");
       refused_.push_back(
-          {file.path, 0, {}, (file.is_date ? file.definition.id + ": " : "") + why + force_hint(why, force_)});
+          {file.path, 0, {}, (file.is_date ? file.definition.id + ": " : "") + why + force_hint(*refusal, force_)});
     }
     return plan;
   }

@@ -30,7 +30,11 @@ using on_defined = std::function<void(const domain::reply&)>;
 void write_warnings(json::json_writer& w, const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
   for (const auto& warning : warnings)
-    w.begin_object().field("pointer", warning.pointer).field("detail", warning.detail).end_object();
+    w.begin_object()
+        .field("pointer", warning.pointer)
+        .field("detail", warning.detail)
+        .field("cause", warning.cause)
+        .end_object();
   w.end_array();
 }
 
@@ -103,7 +107,12 @@ std::size_t write_changes(json::json_writer& w, const std::vector<domain::defini
 
 std::optional<error> write_refusal(json::json_writer& w, std::optional<error> why) {
   if (why)
-    w.key("refusal").begin_object().field("code", code_of(why->code)).field("detail", why->detail).end_object();
+    w.key("refusal")
+        .begin_object()
+        .field("code", code_of(why->code))
+        .field("detail", why->detail)
+        .field("cause", why->cause)
+        .end_object();
   return why;
 }
 

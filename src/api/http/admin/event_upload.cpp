@@ -57,7 +57,8 @@ public:
     auto name = std::filesystem::path{path}.filename().string();
     auto found = files_.find(name);
     if (found == files_.end())
-      return error{errc::not_found, "names " + name + ": choose that file too, together with this one"};
+      return error{errc::not_found, "names " + name + ": choose that file too, together with this one",
+                   error_cause::file_missing};
     if (found->second.size() > bytes_max)
       return error{errc::bad_value,
                    "names " + name + ", which is larger than " + std::to_string(bytes_max / 1024) + " KiB"};

@@ -210,8 +210,10 @@ void move_event(bridge& b, const call_ptr& c) {
   b.services().node.cluster->move(
       c->event->number(), {partition}, [&b, c, slug, partition, told](state moved, std::string error) {
         asio::post(b.context(), [&b, c, slug, partition, told, moved, error = std::move(error)] {
-          if (moved == state::impossible)
-            return b.fail(c, errc::action_not_allowed, error);
+          if (moved == state::impossible || moved == state::not_now) {
+            auto cause = moved == state::not_now ? error_cause::temporary : error_cause::none;
+            return b.fail(c, sluice::error{errc::action_not_allowed, error, received_cause(cause, error)});
+          }
           if (moved != state::begun)
             return told(moved == state::done);
           note(b, c, "event moved", slug, "to partition " + std::to_string(partition), [told] { told(false); });

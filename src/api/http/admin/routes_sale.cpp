@@ -102,7 +102,7 @@ void remove_checked_event(bridge& b, const call_ptr& c, bool force) {
   domain::control_event command{domain::event_action::remove, {}, force, c->key_name, rpc::new_request_id()};
   b.partitions().propose(event_of(c), command, [&b, c, force](const domain::reply& reply, log_index) {
     const auto* why = std::get_if<domain::refusal>(&reply);
-    if (why != nullptr && !force && why->detail.starts_with("seats are sold"))
+    if (why != nullptr && !force && received_cause(why->cause, why->detail) == error_cause::seats_owned)
       return remove_checked_event(b, c, true);
     bool is_gone = why != nullptr && why->why == errc::event_unknown; // the command was repeated after a leader change
     answer_done(b, c, is_gone ? domain::reply{domain::done{}} : reply);

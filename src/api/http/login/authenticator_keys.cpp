@@ -61,7 +61,8 @@ result<principal> authenticator::proven_principal(const net::request& r) const {
       continue;
     if (key.terms.has_expired(now))
       return error{errc::unauthenticated,
-                   "the key expired at " + json::to_text(key.terms.expires) + "; ask for a new one"};
+                   "the key expired at " + json::to_text(key.terms.expires) + "; ask for a new one",
+                   error_cause::key_expired};
     return principal{key.name, shared, {&key}};
   }
   if (!shared->founded || (given.empty() && !has_secrets()))

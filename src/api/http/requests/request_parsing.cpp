@@ -51,7 +51,12 @@ net::response validation_problem(std::span<const json::document_error> mistakes,
   json::json_writer w{extra};
   w.begin_array();
   for (const auto& m : mistakes.first(std::min(mistakes.size(), listed_max)))
-    w.begin_object().field("pointer", m.pointer).field("detail", m.detail).field("code", code_of(m.code)).end_object();
+    w.begin_object()
+        .field("pointer", m.pointer)
+        .field("detail", m.detail)
+        .field("code", code_of(m.code))
+        .field("cause", m.cause)
+        .end_object();
   w.end_array();
   return net::problem(first.code, first.pointer + " " + first.detail, request_id, path, extra);
 }

@@ -36,6 +36,7 @@ export class Problem extends Error {
     this.status = status;
     this.body = body;
     this.code = body.code ?? 'OFFLINE';
+    this.cause = body.cause;
     this.detail = body.detail ?? '';
     this.seats = body.seats ?? [];
     this.challenge = body.challenge;

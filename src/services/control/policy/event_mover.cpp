@@ -24,12 +24,12 @@ next_step<event_location> after_locate(partition_id asked, int attempt, const st
 
 next_step<move_result> after_move(int attempt, const std::optional<move_reply>& reply) {
   if (!reply)
-    return {move_result{move_progress::impossible, "the partition's leader does not answer; try again"}};
+    return {move_result{move_progress::not_now, "the partition's leader does not answer; try again"}};
   if (!reply->elsewhere)
     return {reply->result};
   if (attempt < attempts_max)
     return {std::nullopt, reply->elsewhere};
-  return {move_result{move_progress::impossible, "the event keeps changing partitions; try again"}, reply->elsewhere};
+  return {move_result{move_progress::not_now, "the event keeps changing partitions; try again"}, reply->elsewhere};
 }
 
 /// The event is paused while it moves, and the move cannot finish without the destination and the catalogue.

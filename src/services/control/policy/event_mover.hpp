@@ -43,11 +43,11 @@ next_step<event_location> after_locate(partition_id asked, int attempt, const st
 
 // ---- moving ---------------------------------------------------------------------------------------------------------
 
-enum class move_progress : std::uint8_t { impossible, begun, under_way, done };
+enum class move_progress : std::uint8_t { impossible, begun, under_way, done, not_now };
 
 struct move_result {
   move_progress is{};
-  std::string why{}; // if impossible
+  std::string why{}; // if it is impossible, for good or for now
 
   friend bool operator==(const move_result&, const move_result&) = default;
 };

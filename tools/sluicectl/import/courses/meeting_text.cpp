@@ -113,13 +113,17 @@ public:
     return std::move(made_);
   }
 
-  /// Whether the error is about class periods, and so says more than that of `slots_from`.
-  bool has_period_problem() const { return has_period_problem_; }
+  enum class subject : std::uint8_t { time, remark, period };
+
+  /// What the error is about.
+  subject problem_subject() const { return subject_; }
 
 private:
-  void fail(std::string why) {
-    if (problem_.empty())
-      problem_ = std::move(why);
+  void fail(std::string why, subject about = subject::time) {
+    if (!problem_.empty())
+      return;
+    problem_ = std::move(why);
+    subject_ = about;
   }
 
   /// "토 사이버수업" or "TBA, Hall 2".
@@ -154,7 +158,7 @@ private:
     if (remark.empty())
       return;
     if (has_time_or_date(remark) || !weekdays_in(remark).empty())
-      fail("has '" + remark + "' where a room or a weekday with a time belongs: correct it");
+      fail("has '" + remark + "' where a room or a weekday with a time belongs: correct it", subject::remark);
     made_.remarks.push_back(std::move(remark));
   }
 
@@ -196,10 +200,10 @@ private:
     auto end = s_.after(at + 1, "0123456789");
     if (end - at > 2 || (s_.is_any(end, ":.") && s_.is_digit(end + 1)))
       return fail("has a time that is incomplete or ambiguous: write 24-hour times such as 13:00-14:15");
-    has_period_problem_ = has_period_problem_ || problem_.empty();
     fail(periods_.empty()
              ? "has a number that could be an hour or a class period: give the periods' times with --periods FILE"
-             : "has the period '" + std::string{s_.text.substr(at, end - at)} + "': add it to the --periods file");
+             : "has the period '" + std::string{s_.text.substr(at, end - at)} + "': add it to the --periods file",
+         subject::period);
   }
 
   scanned<std::vector<day_span>> clock_spans_at(std::size_t at) {
@@ -278,8 +282,8 @@ private:
       if (auto dash = s_.after(first->end, " "); s_.is_any(dash, "-~")) {
         last = period_at(s_.after(dash + 1, " "));
         if (!last || last->value < first->value) {
-          has_period_problem_ = true;
-          fail("has a range of periods that the --periods file does not have in this order: add them there");
+          fail("has a range of periods that the --periods file does not have in this order: add them there",
+               subject::period);
           break;
         }
       }
@@ -314,7 +318,7 @@ private:
   std::span<const class_period> periods_;
   meetings made_;
   bool has_marked_times_ = false; // the text does not write its times as "0900-1015"
-  bool has_period_problem_ = false;
+  subject subject_ = subject::time;
   std::string problem_;
 };
 
@@ -346,8 +350,13 @@ result<meetings> catalogue_meetings_in(std::string_view text, std::span<const cl
   if (found)
     return found;
   auto plain = plain_meetings_in(text); // the scanner knows no dates
-  bool is_plain_error_better = !scanner.has_period_problem() && !plain && !found.why().detail.starts_with("has '");
+  bool is_plain_error_better = scanner.problem_subject() == meeting_scanner::subject::time;
   return plain || is_plain_error_better ? std::move(plain) : std::move(found);
+}
+
+bool needs_periods(std::string_view text) {
+  meeting_scanner scanner{text, {}};
+  return !scanner.run() && scanner.problem_subject() == meeting_scanner::subject::period;
 }
 
 } // namespace sluice::ctl

@@ -25,4 +25,7 @@ result<meetings> plain_meetings_in(std::string_view text);
 /// The error's detail continues a sentence about the text, and names the fix.
 result<meetings> catalogue_meetings_in(std::string_view text, std::span<const class_period> periods);
 
+/// Whether a catalogue's text cannot be read without the times of its class periods.
+bool needs_periods(std::string_view text);
+
 } // namespace sluice::ctl

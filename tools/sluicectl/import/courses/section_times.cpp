@@ -105,12 +105,9 @@ std::string section_times::times_hint(const area_cells& cells, const std::string
     return "; --replace 'days:" + without_line_breaks(days) + "=DAYS' says what the cell means";
   if (format_.options.is_catalogue)
     return {};
-  auto as_catalogue = catalogue_meetings_in(text, {});
-  if (as_catalogue)
+  if (catalogue_meetings_in(text, {}))
     return "; --catalogue reads this form";
-  return as_catalogue.why().detail.find("--periods") != std::string::npos
-             ? "; for class periods, give --catalogue and --periods FILE"
-             : "";
+  return needs_periods(text) ? "; for class periods, give --catalogue and --periods FILE" : "";
 }
 
 void section_times::note_decisions(const area_cells& cells, const meetings& found, std::size_t patterns, int line) {

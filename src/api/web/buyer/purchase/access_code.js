@@ -37,7 +37,7 @@ export function accessCode(event, signal, onGroups) {
       onGroups();
       say(result.textContent);
     } catch (problem) {
-      const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');
+      const isCode = problem.cause === 'ACCESS_CODE';
       if (!signal.aborted) box.show(isCode ? { text: t`This access code is not known.`, next: t`Check it and try again.` } : problem);
     }
     busy(apply, false);

@@ -189,7 +189,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       else go({ ticket, event: api.now() - readAt < eventFreshFor ? event : undefined });
     } catch (problem) {
       busy(submit, false);
-      const isCode = problem.code === 'BAD_VALUE' && problem.detail.includes('accessCode');
+      const isCode = problem.cause === 'ACCESS_CODE';
       if (signal.aborted) return;
       const { rule } = problem.body ?? {};
       const words = isCode ? { text: t`This access code is not known.`, next: t`Check it, or join without one.` } : phaseWords(event, problem.body ?? {});

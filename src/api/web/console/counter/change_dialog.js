@@ -19,7 +19,7 @@ async function previewOf(/** @type {string} */ target, /** @type {object} */ bod
   try {
     return await api('POST', `${target}/preview`, { body });
   } catch (problem) {
-    if (problem.code === 'ACTION_NOT_ALLOWED' && problem.detail.includes('feature level')) return null;
+    if (problem.cause === 'FEATURE_LEVEL') return null;
     throw problem;
   }
 }

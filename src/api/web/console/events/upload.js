@@ -31,7 +31,7 @@ function uploadCards(signal, event) {
     const plans = answer.dates ?? [{ ...answer, id: file.id }];
     const isRefused = plans.some((plan) => plan.refusal);
     const canApply = !isRefused && plans.some(wouldChange);
-    const forceHelps = !force && plans.some((plan) => plan.refusal?.detail.includes('would be taken from'));
+    const forceHelps = !force && plans.some((plan) => plan.refusal?.cause === 'SEATS_OWNED');
     async function apply() {
       // The warnings name refunds, notices and deletions. They depend on the sale, which has gone on since the dry run.
       const latestAnswer = await api('POST', `${target}/plan`, { ...request, signal });
@@ -81,8 +81,9 @@ function uploadCards(signal, event) {
     [incomplete, lacking] = [[], ''];
     work(title, async (show) => {
       const file = await api('POST', '/event-files/convert', { body: await request, signal }).catch((problem) => {
-        const details = (problem.body?.errors ?? []).map((/** @type {{detail: string}} */ { detail }) => detail);
-        [incomplete, lacking] = [chosen, details.filter((/** @type {string} */ detail) => detail.includes('choose that file too')).join()];
+        /** @type {{cause?: string, detail: string}[]} */
+        const mistakes = problem.body?.errors ?? [];
+        [incomplete, lacking] = [chosen, mistakes.filter(({ cause }) => cause === 'FILE_MISSING').map(({ detail }) => detail).join()];
         throw problem;
       });
       await dryRun(title, file, false, show);

@@ -13,7 +13,7 @@ export function explain(/** @type {any} */ error) {
   if (error.code === 'PREVIEW_OUTDATED') return t`Something has changed since the preview, so nothing was done. Go back, and preview it again.`;
   if (error.code === 'RESERVED_FOR_GROUP') return t`The places that are left are reserved for other buyer groups.`;
   if (error.status === 0) return t`The node does not answer. Check the connection, or open the console on another node.`;
-  if (error.status === 401 && error.detail.startsWith('the key expired')) return t`This key has expired. Ask an admin for a new one.`;
+  if (error.cause === 'KEY_EXPIRED') return t`This key has expired. Ask an admin for a new one.`;
   if (error.status === 401) return t`This key is not known. Check that you copied all of it.`;
   if (error.status === 403) return t`This key’s role does not allow that.`;
   if (error.status === 404) return t`This does not exist, or no longer.`;

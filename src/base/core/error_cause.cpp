@@ -1,0 +1,59 @@
+#include "base/core/error_cause.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace sluice {
+
+namespace {
+
+struct cause_text {
+  error_cause cause;
+  std::string_view text;
+};
+
+constexpr auto cause_codes = std::to_array<cause_text>({
+    {error_cause::temporary, "TEMPORARY"},
+    {error_cause::key_expired, "KEY_EXPIRED"},
+    {error_cause::feature_level, "FEATURE_LEVEL"},
+    {error_cause::access_code, "ACCESS_CODE"},
+    {error_cause::seats_owned, "SEATS_OWNED"},
+    {error_cause::payment_account, "PAYMENT_ACCOUNT"},
+    {error_cause::file_missing, "FILE_MISSING"},
+});
+
+constexpr auto released_wordings = std::to_array<cause_text>({
+    {error_cause::key_expired, "the key expired at "},
+    {error_cause::feature_level, "this needs feature level "},
+    {error_cause::access_code, "accessCode: there is no such code"},
+    {error_cause::seats_owned, " held or sold and would be taken from "},
+    {error_cause::seats_owned, "seats are sold; removing it forgets them"},
+    {error_cause::payment_account, "names a payment account "},
+    {error_cause::payment_account, " the payment account "},
+    {error_cause::temporary, "another node leads partition "},
+    {error_cause::temporary, " has no leader right now; try again"},
+    {error_cause::temporary, "the partition's leader does not answer; try again"},
+    {error_cause::temporary, "the event keeps changing partitions; try again"},
+    {error_cause::temporary, "this node is making a backup; try again"},
+});
+
+} // namespace
+
+std::string_view code_of(error_cause cause) {
+  const auto* found = std::ranges::find(cause_codes, cause, &cause_text::cause);
+  return found == cause_codes.end() ? std::string_view{} : found->text;
+}
+
+error_cause error_cause_named(std::string_view code) {
+  const auto* found = std::ranges::find(cause_codes, code, &cause_text::text);
+  return found == cause_codes.end() ? error_cause::none : found->cause;
+}
+
+error_cause received_cause(error_cause sent, std::string_view detail) {
+  for (const auto& [cause, wording] : released_wordings)
+    if (sent == error_cause::none && detail.find(wording) != std::string_view::npos)
+      return cause;
+  return sent;
+}
+
+} // namespace sluice
