@@ -2,6 +2,7 @@
 
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>
+#include <unicode/timezone.h>
 
 #include <utility>
 
@@ -11,6 +12,22 @@ namespace {
 
 absl::Time absl_time(wall_time t) {
   return absl::FromUnixMillis(to_ms(t));
+}
+
+/// Some systems lack the files of older names, such as US/Eastern. ICU knows the other names of such a zone.
+std::optional<absl::TimeZone> load_zone(const std::string& name) {
+  absl::TimeZone zone;
+  if (absl::LoadTimeZone(name, &zone))
+    return zone;
+  // ICU also has Java's abbreviations, in which BST is Bangladesh.
+  constexpr std::string_view short_names = "CET EET EST GMT HST MET MST PRC ROC ROK UCT WET";
+  if ((name.size() == 3 && short_names.find(name) == std::string_view::npos) || name.starts_with("SystemV/"))
+    return std::nullopt;
+  auto id = icu::UnicodeString::fromUTF8(name);
+  for (std::int32_t i = 0, count = icu::TimeZone::countEquivalentIDs(id); i < count; ++i)
+    if (std::string other; absl::LoadTimeZone(icu::TimeZone::getEquivalentID(id, i).toUTF8String(other), &zone))
+      return zone;
+  return std::nullopt;
 }
 
 void append_digits(std::string& out, unsigned value, unsigned width) {
@@ -52,8 +69,8 @@ std::optional<written_time> read_time(std::string_view written, const std::strin
   std::string text{written};
   if (text.size() > 7 && text[4] == '/' && text[7] == '/') // year first: no other order is meant
     text[4] = text[7] = '-';
-  absl::TimeZone zone;
-  if (!absl::LoadTimeZone(time_zone, &zone))
+  auto zone = load_zone(time_zone);
+  if (!zone)
     return std::nullopt;
   // Also refuses a year of two digits and words like "infinite-future", which the parser would take.
   auto is_digit = [&](std::size_t at) { return at < text.size() && text[at] >= '0' && text[at] <= '9'; };
@@ -66,12 +83,12 @@ std::optional<written_time> read_time(std::string_view written, const std::strin
   absl::string_view input{text.data(), text.size()};
   for (const char* format : {"%Y-%m-%d%ET%H:%M:%E*S%Ez", "%Y-%m-%d%ET%H:%M%Ez", "%Y-%m-%d %H:%M:%E*S%Ez",
                              "%Y-%m-%d %H:%M:%E*S %Ez", "%Y-%m-%d %H:%M%Ez", "%Y-%m-%d %H:%M %Ez"})
-    if (year_first && absl::ParseTime(format, input, zone, &parsed, &error))
+    if (year_first && absl::ParseTime(format, input, *zone, &parsed, &error))
       return written_time{wall_time_from_ms(absl::ToUnixMillis(parsed))};
   for (const char* format : {"%Y-%m-%d%ET%H:%M:%E*S", "%Y-%m-%d%ET%H:%M", "%Y-%m-%d %H:%M:%E*S", "%Y-%m-%d %H:%M",
                              "%d.%m.%Y %H:%M", "%d.%m.%Y, %H:%M", "%d.%m.%Y %H:%M:%S"})
     if (absl::ParseTime(format, input, absl::UTCTimeZone(), &parsed, &error)) {
-      auto there = zone.At(absl::ToCivilSecond(parsed, absl::UTCTimeZone()));
+      auto there = zone->At(absl::ToCivilSecond(parsed, absl::UTCTimeZone()));
       if (absl::ToCivilYear(parsed, absl::UTCTimeZone()).year() < 1000)
         return std::nullopt;
       auto part = parsed - absl::FromCivil(absl::ToCivilSecond(parsed, absl::UTCTimeZone()), absl::UTCTimeZone());
@@ -111,23 +128,20 @@ std::string time_zone_named(const std::string& text) {
 }
 
 bool is_time_zone(const std::string& name) {
-  absl::TimeZone zone;
-  return absl::LoadTimeZone(name, &zone);
+  return load_zone(name).has_value();
 }
 
 std::string local_date(wall_time t, const std::string& time_zone) {
-  absl::TimeZone zone;
-  if (!absl::LoadTimeZone(time_zone, &zone))
-    zone = absl::UTCTimeZone();
+  auto zone = load_zone(time_zone).value_or(absl::UTCTimeZone());
   return absl::FormatTime("%Y-%m-%d", absl_time(t), zone);
 }
 
 std::string zoned_text(wall_time t, const std::string& time_zone) {
-  absl::TimeZone zone;
-  if (!absl::LoadTimeZone(time_zone, &zone))
+  auto zone = load_zone(time_zone);
+  if (!zone)
     return to_text(t);
   auto is_whole = to_ms(t) % 1000 == 0;
-  return absl::FormatTime(is_whole ? "%Y-%m-%dT%H:%M:%S%Ez" : "%Y-%m-%dT%H:%M:%E3S%Ez", absl_time(t), zone);
+  return absl::FormatTime(is_whole ? "%Y-%m-%dT%H:%M:%S%Ez" : "%Y-%m-%dT%H:%M:%E3S%Ez", absl_time(t), *zone);
 }
 
 std::string editable_text(wall_time t, const std::string& time_zone) {
@@ -139,10 +153,9 @@ std::string editable_text(wall_time t, const std::string& time_zone) {
 }
 
 std::string local_text(wall_time t, const std::string& time_zone) {
-  absl::TimeZone zone;
-  if (!absl::LoadTimeZone(time_zone, &zone))
-    zone = absl::UTCTimeZone();
-  return absl::FormatTime("%a %Y-%m-%d %H:%M ", absl_time(t), zone) + time_zone;
+  auto zone = load_zone(time_zone);
+  return absl::FormatTime("%a %Y-%m-%d %H:%M ", absl_time(t), zone.value_or(absl::UTCTimeZone())) +
+         (zone ? time_zone : "UTC");
 }
 
 std::string local_digits(wall_time t, const std::string& time_zone) {

@@ -29,6 +29,8 @@ bool is_time_zone(const std::string& name);
 /// The IANA name of a zone written in any letter case; empty if there is none.
 std::string time_zone_named(const std::string& text);
 
+// These use UTC in place of a zone that this machine lacks.
+
 /// YYYY-MM-DD of `t` in that zone.
 std::string local_date(wall_time t, const std::string& time_zone);
 /// RFC 3339 with that zone's offset: "2030-06-21T20:00:00+02:00".

@@ -20,7 +20,8 @@ std::string time_in_korean(wall_time at, const std::string& time_zone) {
   auto part = [&text](std::size_t from, std::size_t size) { return std::stoi(text.substr(from, size)); };
   std::chrono::weekday weekday{std::chrono::sys_days{std::chrono::year{part(0, 4)} / part(5, 2) / part(8, 2)}};
   return std::to_string(part(0, 4)) + "년 " + std::to_string(part(5, 2)) + "월 " + std::to_string(part(8, 2)) + "일 (" +
-         std::string{weekdays.at(weekday.c_encoding())} + ") " + text.substr(11, 5);
+         std::string{weekdays.at(weekday.c_encoding())} + ") " + text.substr(11, 5) +
+         (json::is_time_zone(time_zone) ? "" : " UTC");
 }
 
 template <class Named>

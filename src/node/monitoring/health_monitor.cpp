@@ -2,6 +2,7 @@
 
 #include "base/core/time/wall_clock.hpp"
 #include "base/core/time/wall_correction.hpp"
+#include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
@@ -78,6 +79,15 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
   });
 }
 
+std::set<std::string> missing_time_zones(const domain::catalogue_update& catalogue) {
+  std::set<std::string> zones;
+  for (const auto& event : catalogue.events)
+    if (event.defined)
+      zones.insert(event.time_zone);
+  std::erase_if(zones, json::is_time_zone);
+  return zones;
+}
+
 /// The keys that identify a finding in the log.
 std::string finding_keys(const diagnosis::finding& f) {
   return "code=" + f.code + (f.node.empty() ? "" : " node=" + f.node) +
@@ -152,6 +162,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.connections = parts_.server.observe_connections();
   o.backups = parts_.backups();
   o.continuous_backup = parts_.log_backup.observe();
+  o.missing_time_zones = missing_time_zones(*parts_.models.catalogue());
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {

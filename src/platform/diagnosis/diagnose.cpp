@@ -167,6 +167,10 @@ findings diagnose_node(const node_observation& o) {
     check_certificate(certificate, o.now, out);
   check_connections(o.connections, out);
   check_backups(o.backups, out);
+  for (const auto& zone : o.missing_time_zones)
+    add(out, code::time_zone_missing, "this node lacks the time zone " + zone + ", and writes its events' times in UTC",
+        "install or upgrade the packages tzdata and, where it exists, tzdata-legacy; then restart the node")
+        .subject = zone;
   return out;
 }
 

@@ -43,6 +43,7 @@ constexpr std::array code_table{
     entry(code::descriptor_limit_reached, "DESCRIPTOR_LIMIT_REACHED", severity::critical, scope::node),
     entry(code::connection_limit_reached, "CONNECTION_LIMIT_REACHED", severity::critical, scope::node),
     entry(code::handshakes_dropped, "HANDSHAKES_DROPPED", severity::warning, scope::node),
+    entry(code::time_zone_missing, "TIME_ZONE_MISSING", severity::warning, scope::node),
     entry(code::node_unreachable, "NODE_UNREACHABLE", severity::warning, scope::cluster),
     // The nodes notice a start or a crash at different times.
     entry(code::link_broken, "LINK_BROKEN", severity::warning, scope::cluster, 5),

@@ -49,6 +49,7 @@ enum class code : std::uint8_t {
   descriptor_limit_reached,
   connection_limit_reached,
   handshakes_dropped,
+  time_zone_missing,
   node_unreachable,
   link_broken,
   disk_low,

@@ -103,6 +103,7 @@ struct node_observation {
   backup_observation backups{};
   continuous_backup_observation continuous_backup{};
   std::vector<fault_observation> stalls{};
+  std::set<std::string> missing_time_zones{}; // of events
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------

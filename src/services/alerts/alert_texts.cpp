@@ -82,6 +82,9 @@ constexpr std::array alert_texts{
     alert_text{"HANDSHAKES_DROPPED",
                {"A node cannot keep up with new TLS connections", "노드가 새 TLS 연결을 제때 처리하지 못합니다"},
                {"If this lasts, add a bridge.", "이 상태가 계속되면 브리지를 추가하세요."}},
+    alert_text{"TIME_ZONE_MISSING",
+               {"A node lacks an event's time zone", "노드에 이벤트의 시간대 정보가 없습니다"},
+               {"Upgrade tzdata, and restart the node.", "tzdata를 업데이트한 뒤 노드를 다시 시작하세요."}},
     alert_text{
         "NODE_UNREACHABLE",
         {"A node is missing", "노드가 응답하지 않습니다"},

@@ -66,6 +66,8 @@ std::string order_title(const domain::event_definition& event) {
   constexpr std::size_t up_to_minutes = 16;
   auto date = ", " + json::zoned_text(event.starts_at, event.time_zone).substr(0, up_to_minutes);
   std::ranges::replace(date, 'T', ' ');
+  if (!json::is_time_zone(event.time_zone))
+    date += " UTC";
   return domain::clipped(event.name.empty() ? event.id : event.name, bytes_max - date.size()) + date;
 }
 

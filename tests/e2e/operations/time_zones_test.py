@@ -1,0 +1,36 @@
+"""A node whose system has lost some time zones, as after an upgrade of tzdata."""
+import shutil
+
+from harness import Case, definition, main, wait_for
+
+
+class LostZones(Case):
+    def test_events_keep_their_times_or_raise_a_finding(self):
+        events = {name: definition(name, startsAt="2040-07-01T19:30", timeZone=zone)
+                  for name, zone in (("alias", "US/Eastern"), ("renamed", "Asia/Calcutta"), ("lost", "Asia/Seoul"))}
+        node = self.make_node()
+        node.start()
+        for event in events.values():
+            node.put_event(event)
+        wait_for(lambda: len(node.client().get("/api/v1/events").json["events"]) == len(events), what="the catalogue lists them")
+        self.assertEqual(self.missing_zones(node), [])
+        node.stop()
+
+        for zone in ("America/New_York", "Asia/Kolkata", "Asia/Dhaka"):
+            (self.folder / "zones" / zone).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(f"/usr/share/zoneinfo/{zone}", self.folder / "zones" / zone)
+        node.prefix = ["env", f"TZDIR={self.folder / 'zones'}"]
+        node.start()
+        for name, time in (("alias", "19:30 US/Eastern"), ("renamed", "19:30 Asia/Calcutta"), ("lost", "10:30 UTC")):
+            self.assertIn(f"2040-07-01 {time}", node.client().get(f"/plain/{name}").body.decode())
+        self.assertEqual(self.missing_zones(node), ["Asia/Seoul"])
+        self.assertFalse(node.put_event(events["alias"])["changed"])
+        ambiguous = node.client(node.key).request("PUT", "/admin/v1/events/new", definition("new", timeZone="BST"))
+        self.assertEqual([error["pointer"] for error in ambiguous.json["errors"]], ["/timeZone"])
+
+    def missing_zones(self, node):
+        return [f["subject"] for f in node.admin("GET", "/cluster")["findings"] if f["code"] == "TIME_ZONE_MISSING"]
+
+
+if __name__ == "__main__":
+    main()
