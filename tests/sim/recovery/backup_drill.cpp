@@ -172,22 +172,12 @@ void backup_drill::check_reach(const backup::replay_outcome& outcome, wall_time 
                                         : " is lost, although the backup counted as up to date; " + last_error_));
 }
 
-/// A node that missed its removal never catches up, and its heartbeats say so. A real cluster deletes such a replica.
-bool backup_drill::has_former_voter() {
-  for (auto& node : home_.nodes())
-    for (partition_id p{0}; node.up() && p.value < home_.assigned().partitions(); ++p.value)
-      if (auto* r = node.find(p); r != nullptr && r->core().status().consensus.members.voters.contains(node.id()) &&
-                                  !checkers_.cluster.members(p).voters.contains(node.id()))
-        return true;
-  return false;
-}
-
 void backup_drill::check_at_end() {
   if (!run_.options.loses_cluster)
     return;
   sim_disk disk{run_};
   auto outcome = restore(files_, disk, std::nullopt);
-  if (!outcome || (!outcome->is_complete && !has_former_voter()))
+  if (!outcome || !outcome->is_complete)
     return run_.fail("backup", "long after the storm, the log cannot be restored to its end: " +
                                    (outcome && !outcome->warnings.empty() ? outcome->warnings.front() : last_error_));
   check_state(disk, *outcome);

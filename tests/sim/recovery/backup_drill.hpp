@@ -39,7 +39,6 @@ private:
   /// Everything executed before `least` is there, and nothing executed after `most`.
   void check_reach(const backup::replay_outcome& outcome, wall_time least, wall_time most);
   bool has_everything();
-  bool has_former_voter();
   void replace_cluster();
   void replace_disk(sim_node& node, log_term term);
 

@@ -199,7 +199,10 @@ void copier::send_heartbeat(const partition::reading& now, bool has_stopped) {
     heartbeat.mutable_copied()->add_indexes(is_voter ? copied : 0);
     ++partition.value;
   }
-  auto until = uploaded_until(now.wall);
+  auto by_partition = replicas_uploaded_until(now.wall);
+  for (auto time : by_partition)
+    heartbeat.add_copied_until_ms(to_ms(time.value_or(wall_time{})));
+  auto until = std::ranges::min(by_partition);
   heartbeat.mutable_copied()->set_time_ms(to_ms(until.value_or(status_.copied_until.value_or(wall_time{}))));
   heartbeat.set_time_ms(to_ms(now.wall));
   heartbeat.set_has_stopped(has_stopped);
@@ -261,15 +264,20 @@ void copier::require_base() {
   base_.reset();
 }
 
-std::optional<wall_time> copier::uploaded_until(wall_time now) {
-  current_since_ = std::min(current_since_.value_or(now), now);
+std::vector<std::optional<wall_time>> copier::replicas_uploaded_until(wall_time now) {
+  std::vector<std::optional<wall_time>> until(settings_.partitions);
   for (partition_id partition{0}; partition.value < settings_.partitions; ++partition.value)
-    if (!is_current(node_.replica_of(partition), settings_.node))
-      current_since_.reset();
+    if (is_current(node_.replica_of(partition), settings_.node))
+      current_since_.try_emplace(partition, now);
+    else
+      current_since_.erase(partition);
   auto oldest = upload_ ? upload_->first_entry : buffer_.summarise().oldest;
-  if (!current_since_ || (oldest && oldest <= current_since_)) // a replayed entry is older than its time in the buffer
-    return std::nullopt;
-  return oldest.value_or(now);
+  for (auto& [partition, since] : current_since_) {
+    since = std::min(since, now);
+    if (!oldest || oldest > since) // a replayed entry is older than its time in the buffer
+      until[partition.value] = oldest.value_or(now);
+  }
+  return until;
 }
 
 // ---- base backups and pruning ----------------------------------------------------------------------------------------

@@ -6,6 +6,8 @@
 #include "services/backup/engine/entry_buffer.hpp"
 #include "services/backup/engine/pruner.hpp"
 
+#include <algorithm>
+
 namespace sluice::backup {
 
 struct copier_settings {
@@ -92,8 +94,12 @@ private:
   void note_suspensions();
   /// The log counts as copied again only after a new base backup.
   void require_base();
+
   /// Empty while a replica may lack entries that the cluster has acknowledged.
-  std::optional<wall_time> uploaded_until(wall_time now);
+  std::optional<wall_time> uploaded_until(wall_time now) { return std::ranges::min(replicas_uploaded_until(now)); }
+
+  /// The same for each partition.
+  std::vector<std::optional<wall_time>> replicas_uploaded_until(wall_time now);
   void send_heartbeat(const partition::reading& now, bool has_stopped);
   void plan_pruning(const partition::reading& now);
   bool is_base_due(const partition::reading& now) const;
@@ -112,9 +118,9 @@ private:
   proto::BackupProgress progress_;
   std::string saved_progress_;
   bool is_sole_voter_ = false;
-  std::uint64_t gaps_ = 0;                 // that `progress_` accounts for
-  std::optional<series> series_;           // empty until the destination has answered
-  std::optional<wall_time> current_since_; // all replicas have been following their logs since
+  std::uint64_t gaps_ = 0;                          // that `progress_` accounts for
+  std::optional<series> series_;                    // empty until the destination has answered
+  std::map<partition_id, wall_time> current_since_; // the replicas that are following their logs
   std::map<partition_id, log_index> last_suspension_;
   std::optional<log_upload> upload_;
   std::optional<base_run> base_;

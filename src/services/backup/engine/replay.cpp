@@ -5,6 +5,7 @@
 #include "base/storage/snapshot_sink.hpp"
 #include "cluster/partition/wire.hpp"
 #include "formats/codec/message.hpp"
+#include "services/backup/engine/backup_end.hpp"
 #include "services/backup/engine/merged_log.hpp"
 #include "services/backup/engine/offline_replica.hpp"
 #include "services/backup/engine/restore_error.hpp"
@@ -148,25 +149,14 @@ private:
     }
   }
 
-  /// Different nodes can have copied different partitions. Only heartbeats show that an idle one is up to date.
   void judge_end(merged_log& log, const heartbeats& beats) {
-    constexpr std::chrono::seconds lag_max{5};
-    auto last_alive = std::ranges::max(reached_);
-    for (const auto& [name, beat] : beats) {
-      // The last heartbeat of a member without replicas can be a whole interval newer than those that count.
-      bool has_replicas = std::ranges::any_of(beat.copied().indexes(), [](log_index index) { return index > 0; });
-      auto allowance = has_replicas ? std::chrono::seconds{0} : heartbeat_interval;
-      last_alive = std::max(last_alive, wall_time_from_ms(beat.time_ms()) - allowance);
-      for (std::size_t p = 0; p < reached_.size() && std::cmp_less(p, beat.copied().indexes_size()); ++p)
-        if (beat.copied().indexes(static_cast<int>(p)) > 0)
-          reached_[p] = std::max(reached_[p], wall_time_from_ms(beat.copied().time_ms()));
-    }
-    auto [earliest, latest] = std::ranges::minmax(reached_);
-    outcome_.reached = is_to_end() && latest > earliest + heartbeat_interval + lag_max ? earliest : latest;
+    auto last_entry = std::ranges::max(reached_);
+    auto end = is_to_end() ? judge_backup_end(reached_, beats) : backup_end{last_entry, last_entry};
     for (partition_id partition{0}; partition.value < replicas_.size(); ++partition.value)
       if (const auto& rest = log.entries_of(partition); !rest.empty())
-        outcome_.reached = std::min(outcome_.reached, rest.begin()->second.at);
-    if (last_alive > outcome_.reached + lag_max)
+        end.reached = std::min(end.reached, rest.begin()->second.at);
+    outcome_.reached = end.reached;
+    if (end.is_behind())
       outcome_.warnings.emplace_back("the backup was behind, and the cluster ran on after the time reached");
     if (is_to_end() && source_.cluster != source_.lineage.back())
       outcome_.warnings.push_back("the backup was restored before, as cluster " + source_.lineage.back() +
