@@ -13,6 +13,7 @@
 #include "node/replicas/replica_host.hpp"
 #include "node/replicas/startup_job.hpp"
 #include "node/services/backup_scheduler.hpp"
+#include "node/services/catch_up_service.hpp"
 #include "node/services/clock_service.hpp"
 #include "node/services/cluster_admin_service.hpp"
 #include "node/services/continuous_backup.hpp"
@@ -141,6 +142,7 @@ struct node::components {
                          resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); },
                          log_backup, jobs, metrics}};
   startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, pools, routes}};
+  catch_up_service derived{{calls, reachable_others, [this] { startup.refresh_keys(); }}};
   backup_service backups{{backup_folder_of(settings), settings.backup_recipients, who, peers, routes,
                           replicas.statuses(), calls, pools, log_backup}};
   backup_scheduler scheduled_backups{
@@ -212,7 +214,8 @@ void node::components::start() {
                  .accounts = &payments.accounts(),
                  .buyers = &buyers,
                  .logins = logins.clients(),
-                 .mail = &link_mail});
+                 .mail = &link_mail,
+                 .derived = &derived});
   jobs.every(milliseconds{250}, "rate limits", [this](auto) { abuse.tick(); });
   jobs.every(std::chrono::seconds{1}, "audits and consumers", [this, has_started = false](auto) mutable {
     has_started = has_started || diagnosis::has_started(health.observe_readiness());

@@ -199,17 +199,20 @@ TEST_CASE("follower: it defers while the CPU is short, until a reader needs it",
   await_whole_turn();
   CHECK(users().empty());
   CHECK(indexes.is_current());
-  REQUIRE(indexes.catch_up_if_deferred(partition));
+  auto asked_at = std::chrono::steady_clock::now() - milliseconds{1};
+  REQUIRE(indexes.catch_up_to(asked_at, partition));
   CHECK(users() == "a");
 
   join("b");
   await_whole_turn();
   CHECK(users() == "ab");
 
-  // The deferral has ended, so a reader no longer does the work. The record is not applied yet, so no pass does it either.
+  // The record is not applied yet, so no pass indexes it. Only a reader that has asked after it does the work.
   feed.append({{{1}, domain::user_joined{{1}, "c"}}});
-  REQUIRE(indexes.catch_up_if_deferred(partition));
+  REQUIRE(indexes.catch_up_to(asked_at, partition));
   CHECK(users() == "ab");
+  REQUIRE(indexes.catch_up_to(std::chrono::steady_clock::now(), partition));
+  CHECK(users() == "abc");
 }
 
 } // namespace follower_test

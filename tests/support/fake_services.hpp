@@ -103,12 +103,28 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
   void abuse_reports(std::size_t, std::function<void(std::vector<std::string>)> done) override { done({*reply}); }
 };
 
+/// A single node never lags, unless a test sets `is_behind`.
+struct fake_derived_state final : rpc::derived_state {
+  bool is_behind = false;
+  std::function<void()> awaits_here;
+  std::function<void()> awaits_everywhere;
+
+  void catch_up(std::function<void()> done) override { wait(awaits_here, std::move(done)); }
+
+  void catch_up_everywhere(std::function<void()> done) override { wait(awaits_everywhere, std::move(done)); }
+
+  void wait(std::function<void()>& waiter, std::function<void()> done) const {
+    if (is_behind)
+      waiter = std::move(done);
+    else
+      done();
+  }
+};
+
 struct fake_buyers final : rpc::buyers {
   rpc::found_holdings reply;
 
   void find(std::vector<std::string>, const std::string&, on_found done) override { done(reply); }
-
-  void find_latest(const std::string&, on_found done) override { done(reply); }
 };
 
 struct fake_customers final : rpc::customers {
@@ -156,6 +172,7 @@ struct fake_services {
   fake_analytics analytics;
   fake_customers customers;
   fake_buyers buyers;
+  fake_derived_state derived;
   fake_health health;
   fake_cluster cluster;
   fake_documents documents;
@@ -170,6 +187,7 @@ struct fake_services {
     services.reports = &documents;
     services.customers = &customers;
     services.buyers = &buyers;
+    services.derived = &derived;
     services.erasures = &erasures;
     services.backups = &documents;
     services.inspection = &documents;

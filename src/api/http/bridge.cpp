@@ -9,6 +9,8 @@
 #include "domain/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 
+#include <boost/asio/dispatch.hpp>
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -21,6 +23,12 @@ namespace {
 std::string cause_member(error_cause cause) {
   auto code = code_of(cause);
   return code.empty() ? std::string{} : R"(,"cause":")" + std::string{code} + '"';
+}
+
+/// Staff expect a change to hold everywhere at once. Buyers, shops and doors are too many to wait for other nodes.
+bool is_for_staff(const route& r) {
+  return r.role && r.role != domain::key_role::caller && r.role != domain::key_role::door &&
+         r.pattern.starts_with("/admin/");
 }
 
 } // namespace
@@ -98,7 +106,14 @@ void bridge::handle(net::request& r, net::exchange reply) {
     return fail(c, errc::unsupported_media_type, "request bodies must not be compressed");
   if (found.role && found.method == net::method::get)
     c->read_by = &found;
-  run(c, found);
+  if (!is_for_staff(found))
+    return run(c, found);
+  services_.node.derived->catch_up([this, c] {
+    asio::dispatch(context_, [this, c] {
+      refresh_secrets();
+      run(c, *c->matched);
+    });
+  });
 }
 
 std::string bridge::admit(const call& c, const auth::claims& who) {
@@ -299,6 +314,14 @@ rpc::requester::on_reply bridge::or_repeat(const call_ptr& c, rpc::requester::on
 // ---- responses -------------------------------------------------------------------------------------------------------
 
 void bridge::answer(const call_ptr& c, net::response r) {
+  if (c->matched == nullptr || !is_for_staff(*c->matched) || c->matched->method == net::method::get || r.status >= 300)
+    return send(c, r);
+  services_.node.derived->catch_up_everywhere([this, c, held = std::make_shared<net::response>(std::move(r))] {
+    asio::dispatch(context_, [this, c, held] { send(c, *held); });
+  });
+}
+
+void bridge::send(const call_ptr& c, net::response& r) {
   if (c->matched != nullptr)
     recorder_.record(*c, r.status, clock().steady());
   if (r.status == 503)

@@ -118,6 +118,7 @@ private:
   /// Checks the route's preconditions and calls its handler.
   void run(const call_ptr& c, const route& r);
   void run_handler(const call_ptr& c, const route& r);
+  void send(const call_ptr& c, net::response& r);
   bool passes_admin_limits(const call_ptr& c, const route& r);
   /// After IDEMPOTENCY_KEY_REUSED, asks whether the request's fingerprint under an older secret matches.
   rpc::requester::on_reply or_repeat(const call_ptr& c, rpc::requester::on_reply done);

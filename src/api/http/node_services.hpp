@@ -3,6 +3,7 @@
 
 #include "platform/rpc/backups.hpp"
 #include "platform/rpc/cluster_admin.hpp"
+#include "platform/rpc/derived_state.hpp"
 #include "platform/rpc/erasures.hpp"
 #include "platform/rpc/health.hpp"
 #include "platform/rpc/inspection.hpp"
@@ -60,6 +61,7 @@ struct node_services {
   rpc::buyers* buyers = nullptr;
   std::vector<login::oidc_client*> logins = {};
   login::mail_sender* mail = nullptr;
+  rpc::derived_state* derived = nullptr;
 };
 
 } // namespace sluice::http

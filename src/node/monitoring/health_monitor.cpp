@@ -235,7 +235,11 @@ std::vector<std::string> health_monitor::not_ready() const {
 diagnosis::findings health_monitor::findings(rpc::audience readers) const {
   if (readers == rpc::audience::operators)
     return present_findings(readers);
-  return public_findings_.get(std::chrono::steady_clock::now(), [&] { return present_findings(readers); });
+  auto compute = [&] { return present_findings(readers); };
+  auto cached = public_findings_.get(std::chrono::steady_clock::now(), compute);
+  // Warnings may be a moment old, but readiness agrees with how the node answers other requests.
+  return std::ranges::none_of(cached, &diagnosis::finding::blocks_readiness) == not_ready().empty() ? std::move(cached)
+                                                                                                    : compute();
 }
 
 diagnosis::findings health_monitor::present_findings(rpc::audience readers) const {

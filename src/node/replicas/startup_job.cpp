@@ -11,7 +11,7 @@ startup_job::startup_job(const parts& p)
     : parts_{p}, key_recovery_{{p.settings.data, p.who.name, p.folder.store(), p.models, p.routes}} {
   p.jobs.add(
       "startup", [this](time_point now) { return step(now); }, &queue_);
-  p.jobs.every(milliseconds{100}, "signing keys", [this](time_point) { watch_keys(); });
+  p.jobs.every(milliseconds{100}, "signing keys", [this](time_point) { refresh_keys(); });
   p.jobs.add("moved events", [this](time_point) -> std::optional<milliseconds> {
     if (parts_.health.has_served())
       return std::nullopt;
@@ -42,10 +42,9 @@ void startup_job::locate_missing_events() {
       parts_.peers.place(event.number, [](const auto&) {});
 }
 
-/// Runs in the job's actor, so that the pool is not woken ten times a second for nothing.
-void startup_job::watch_keys() {
-  if (parts_.health.has_served() && hash_of(parts_.models.catalogue()->wrapped_keys) != installed_hash_)
-    queue_.run([this] { install_keys(); }, 4);
+void startup_job::refresh_keys() {
+  if (parts_.health.has_served())
+    install_keys();
 }
 
 std::optional<milliseconds> startup_job::step(time_point now) {
@@ -64,6 +63,7 @@ std::optional<milliseconds> startup_job::step(time_point now) {
 }
 
 void startup_job::install_keys() {
+  std::lock_guard lock{installing_};
   const auto& who = parts_.who;
   auto catalogue = parts_.models.catalogue();
   auto keys_hash = hash_of(catalogue->wrapped_keys);

@@ -8,7 +8,7 @@
 #include "node/replicas/key_recovery.hpp"
 #include "services/audit/audit_jobs.hpp"
 
-#include <atomic>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -32,6 +32,9 @@ public:
 
   explicit startup_job(const parts& p);
 
+  /// Installs the catalogue's keys if they have changed since the node became ready. Thread-safe, and does not block.
+  void refresh_keys();
+
   /// Waits for a step that is running.
   void stop() { queue_.stop(); }
 
@@ -39,7 +42,6 @@ private:
   using time_point = actors::job_scheduler::time_point;
 
   std::optional<milliseconds> step(time_point now);
-  void watch_keys();
   void locate_missing_events();
   void install_keys();
   bool awaits_comparison();
@@ -48,7 +50,8 @@ private:
   parts parts_;
   key_recovery key_recovery_;
   std::optional<time_point> began_;
-  std::atomic<std::uint64_t> installed_hash_{0};  // of the encrypted keys in use; 0: none yet
+  std::mutex installing_;
+  std::uint64_t installed_hash_ = 0;              // of the encrypted keys in use; 0: none yet
   actors::task_queue queue_{parts_.pools.system}; // a step may write to the store
 };
 

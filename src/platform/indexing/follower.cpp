@@ -59,10 +59,8 @@ void follower::schedule_pass(milliseconds delay) {
   queue_->run_after(delay, [this, is_resting = delay > milliseconds{0}] {
     bool defers = is_resting && should_defer(std::chrono::steady_clock::now());
     bool is_behind = !defers && pass();
-    if (!is_behind) {
-      is_deferred_ = defers;
+    if (!is_behind)
       caught_up_at_ = std::chrono::steady_clock::now();
-    }
     schedule_pass(is_behind ? milliseconds{0} : pass_interval);
   });
 }
@@ -107,16 +105,24 @@ std::unique_lock<std::mutex> follower::take_turn() {
 }
 
 bool follower::catch_up(partition_id partition, milliseconds budget) {
-  wanted_at_ = std::chrono::steady_clock::now();
-  auto until = wanted_at_.load() + budget;
+  auto began = std::chrono::steady_clock::now();
+  wanted_at_ = began;
   parts_.drain();
   do {
     auto turn = take_turn();
-    if (step(partition))
+    if (step(partition)) {
+      complete_at_[partition] = began;
       return true;
-  } while (!stopping_ && std::chrono::steady_clock::now() < until);
+    }
+  } while (!stopping_ && std::chrono::steady_clock::now() < began + budget);
   has_backlog_ = true;
   return false;
+}
+
+bool follower::catch_up_to(std::chrono::steady_clock::time_point asked_at, partition_id partition) {
+  if (auto turn = take_turn(); complete_at_[partition] > asked_at)
+    return true;
+  return catch_up(partition);
 }
 
 section follower::section_of(const projection& p, partition_id partition) const {
@@ -149,6 +155,7 @@ follower::cursor follower::valid_cursor(partition_id partition) {
 
 void follower::clear(partition_id partition) {
   parts_.shelf.erase(key_of(partition, {}));
+  complete_at_.erase(partition);
   for (auto* p : projections_)
     p->reset(partition);
   has_backlog_ = true;

@@ -6,6 +6,7 @@
 #include "platform/indexing/projection.hpp"
 
 #include <atomic>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <vector>
@@ -47,8 +48,8 @@ public:
   /// Whether the projections have reached the end of all feeds within the last seconds, or are only deferred. Never blocks.
   bool is_current() const;
 
-  /// Before a read that can do with `is_current`: `catch_up`, if indexing has been put off for the sale. That ends the deferral.
-  bool catch_up_if_deferred(partition_id partition) { return !is_deferred_ || catch_up(partition); }
+  /// `catch_up`, unless one that began after `asked_at` has succeeded. Readers that wait in a queue thus share one.
+  bool catch_up_to(std::chrono::steady_clock::time_point asked_at, partition_id partition);
 
   /// For reading.
   section section_of(const projection& p, partition_id partition) const;
@@ -96,7 +97,8 @@ private:
   std::atomic<bool> has_backlog_{false}; // of a partition whose last applied entry may not change
   std::atomic<std::chrono::steady_clock::time_point> caught_up_at_{};
   std::atomic<std::chrono::steady_clock::time_point> wanted_at_{}; // the last `catch_up`
-  std::atomic<bool> is_deferred_{false};                           // until a pass has reached the end again
+  std::map<partition_id, std::chrono::steady_clock::time_point>
+      complete_at_; // with the turn: when the last successful one began
   // On `queue_` only: `applied` when each partition's feed was last read to its end.
   std::vector<std::optional<log_index>> indexed_;
   std::optional<std::chrono::steady_clock::time_point> short_since_; // likewise: since when the CPU is short

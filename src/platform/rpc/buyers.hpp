@@ -23,8 +23,6 @@ public:
 
   /// Of these users, and of all who ever gave `email`, unless that is empty. An id may mean other people in other events.
   virtual void find(std::vector<std::string> users, const std::string& email, on_found done) = 0;
-  /// Also finds what was booked a moment ago. It updates the index first, so callers must be rate-limited.
-  virtual void find_latest(const std::string& email, on_found done) = 0;
 };
 
 } // namespace sluice::rpc

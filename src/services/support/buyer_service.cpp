@@ -24,7 +24,10 @@ buyer_service::buyer_service(indexing::follower& indexes, rpc::rpc_channel& call
   using call = rpc::calls::read_buyers;
   indexes.add(index_);
   calls.answer_with<call>([this](const call& asked, const rpc::rpc_channel::on_answer<call>& done) {
-    if (!reads_.run([this, asked, done] { done(call::answer{read_here(asked.body.record)}); }, waiting_reads_max))
+    auto read = [this, asked, done, at = std::chrono::steady_clock::now()] {
+      done(call::answer{read_here(asked.body.record, at)});
+    };
+    if (!reads_.run(std::move(read), waiting_reads_max))
       done(rpc::declined());
   });
 }
@@ -43,10 +46,6 @@ void buyer_service::find(std::vector<std::string> users, const std::string& emai
     ask_nodes({{}, std::move(former)}, std::move(found),
               [this, done](rpc::buyer_records all) { replay(std::move(all), done); });
   });
-}
-
-void buyer_service::find_latest(const std::string& email, on_found done) {
-  find_by_address({.partitions = {}, .email = email, .catches_up = true}, {}, std::move(done));
 }
 
 void buyer_service::find_by_address(const rpc::buyer_query& query, std::vector<std::string> users, on_found done) {
@@ -98,12 +97,11 @@ void buyer_service::replay(rpc::buyer_records found, const on_found& done) {
     done({{}, true});
 }
 
-rpc::buyer_records buyer_service::read_here(const rpc::buyer_query& query) const {
+rpc::buyer_records buyer_service::read_here(const rpc::buyer_query& query,
+                                            std::chrono::steady_clock::time_point asked_at) const {
   rpc::buyer_records found{{}, {}, !indexes_.is_current()};
   for (auto partition : query.partitions) {
-    if (!found.is_incomplete)
-      found.is_incomplete =
-          !(query.catches_up ? indexes_.catch_up({partition}) : indexes_.catch_up_if_deferred({partition}));
+    found.is_incomplete = found.is_incomplete || !indexes_.catch_up_to(asked_at, {partition});
     buyer_index::read(indexes_.section_of(index_, {partition}), query, found);
   }
   return found;

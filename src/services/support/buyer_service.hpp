@@ -17,7 +17,6 @@ public:
   void stop() { reads_.stop(); }
 
   void find(std::vector<std::string> users, const std::string& email, on_found done) override;
-  void find_latest(const std::string& email, on_found done) override;
 
 private:
   using on_records = std::function<void(rpc::buyer_records)>;
@@ -26,7 +25,7 @@ private:
   /// One call for each node, not for each partition. Adds the answers to `found`.
   void ask_nodes(const rpc::buyer_query& query, rpc::buyer_records found, on_records done);
   void replay(rpc::buyer_records found, const on_found& done);
-  rpc::buyer_records read_here(const rpc::buyer_query& query) const;
+  rpc::buyer_records read_here(const rpc::buyer_query& query, std::chrono::steady_clock::time_point asked_at) const;
 
   indexing::follower& indexes_;
   rpc::rpc_channel& calls_;

@@ -92,7 +92,7 @@ void look_up_and_mail(bridge& b, const std::string& email, bool is_korean, unsig
     b.polls().at(b.clock().steady() + std::chrono::seconds{3},
                  [&b, email, is_korean, tries] { look_up_and_mail(b, email, is_korean, tries - 1); });
   };
-  b.services().node.buyers->find_latest(email, [&b, use](rpc::found_holdings found) {
+  b.services().node.buyers->find({}, email, [&b, use](rpc::found_holdings found) {
     asio::post(b.context(), [use, found = std::move(found)] { use(found); });
   });
 }
