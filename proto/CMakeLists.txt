@@ -1,7 +1,8 @@
+file(GLOB all_schemas CONFIGURE_DEPENDS sluice/*.proto)
+
 # proto_library(name SCHEMAS schema...): the classes that protoc generates from sluice/SCHEMA.proto.
 function(proto_library name)
   cmake_parse_arguments(ARG "" "" "SCHEMAS" ${ARGN})
-  file(GLOB all_schemas "${CMAKE_CURRENT_SOURCE_DIR}/sluice/*.proto")
   foreach(schema IN LISTS ARG_SCHEMAS)
     list(APPEND inputs sluice/${schema}.proto)
     list(APPEND outputs "${CMAKE_CURRENT_BINARY_DIR}/sluice/${schema}.pb.cc" "${CMAKE_CURRENT_BINARY_DIR}/sluice/${schema}.pb.h")
@@ -22,19 +23,19 @@ function(proto_library name)
   target_include_directories(${name} SYSTEM PUBLIC "${CMAKE_CURRENT_BINARY_DIR}")
 endfunction()
 
-# Parsed while requests are served.
-proto_library(sluice_proto SCHEMAS fact log_entry peer session)
+proto_library(sluice_proto SCHEMAS backup feed log_entry peer)
 
-# Only shown as JSON, by `sluicectl inspect`. Records are written and read by base/core/wire/wire_format.hpp.
-proto_library(sluice_proto_records SCHEMAS area catalogue consumers event event_definition message privacy ranking reply seat_block)
-target_link_libraries(sluice_proto_records PUBLIC sluice_proto)
-target_compile_options(sluice_proto_records PRIVATE ${SLUICE_OPTIMISE_background})
+# All other records are written and read by base/core/wire/wire_format.hpp. `sluicectl inspect` shows them by their descriptors.
+set(descriptors "${CMAKE_CURRENT_BINARY_DIR}/sluice/descriptors.pb.h")
+set(script "${PROJECT_SOURCE_DIR}/tools/cmake/descriptors.cmake")
+add_custom_command(OUTPUT "${descriptors}" DEPENDS ${all_schemas} "${script}" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+  COMMAND "${CMAKE_COMMAND}" "-DPROTOC=$<TARGET_FILE:protobuf::protoc>" "-DOUTPUT=${descriptors}" -P "${script}")
+target_sources(sluice_proto PRIVATE "${descriptors}")
 
-proto_library(sluice_proto_backup SCHEMAS backup)
-
-# Only compared with the records by tests.
+# Tests compare those records with the generated classes.
 if(SLUICE_TESTS)
-  proto_library(sluice_proto_tests SCHEMAS local_store node_calls publication raft)
-  target_link_libraries(sluice_proto_tests PUBLIC sluice_proto_records)
-  target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_background})
+  proto_library(sluice_proto_tests SCHEMAS area catalogue consumers event event_definition fact local_store message node_calls privacy
+    publication raft ranking reply seat_block session)
+  target_link_libraries(sluice_proto_tests PUBLIC sluice_proto)
+  target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_test})
 endif()

@@ -8,7 +8,7 @@
 #include "platform/history/replay.hpp"
 #include "services/audit/archive/archive.hpp"
 #include "services/audit/archive/moment_finder.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

@@ -7,7 +7,7 @@
 #include "services/audit/archive/sale_history.hpp"
 #include "services/audit/verify/payment_entry.hpp"
 #include "services/audit/verify/verify.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>

@@ -10,7 +10,7 @@
 #include "services/privacy/feed_mentions.hpp"
 #include "services/privacy/feed_rewriter.hpp"
 #include "services/privacy/session_mentions.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "support/folder_search.hpp"
 #include "support/temp_folder.hpp"
 

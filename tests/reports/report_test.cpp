@@ -8,7 +8,7 @@
 #include "reports/box_office_group.hpp"
 #include "services/audit/archive/archive_reports.hpp"
 #include "services/reports/report_builder.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "support/property.hpp"
 #include "support/temp_folder.hpp"
 

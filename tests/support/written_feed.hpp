@@ -3,7 +3,7 @@
 
 #include "base/storage/rocks_store.hpp"
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "support/temp_folder.hpp"
 
 #include <utility>

@@ -137,6 +137,8 @@ def main() -> int:
     WORK.mkdir(exist_ok=True)
     PASSED.mkdir(parents=True, exist_ok=True)
     output_of("protoc", "--proto_path=proto", f"--cpp_out={WORK}", *map(str, pathlib.Path("proto/sluice").glob("*.proto")))
+    subprocess.run(["cmake", "-DPROTOC=protoc", f"-DOUTPUT={WORK.resolve()}/sluice/descriptors.pb.h", "-P", "../tools/cmake/descriptors.cmake"],
+                   cwd="proto", check=True)
     with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("LINT_JOBS") or os.cpu_count() or 1)) as pool:
         verdicts = list(pool.map(lambda group: passes(group, groups[group], deep), sorted(groups)))
     print(f"clang-tidy: {len(files)} files in {len(groups)} groups, {verdicts.count(False)} groups with findings")

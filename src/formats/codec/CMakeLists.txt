@@ -1,1 +1,1 @@
-sluice_library(sluice_codec LINKS sluice_domain sluice_proto_records)
+sluice_library(sluice_codec LINKS sluice_domain sluice_proto)

@@ -3,7 +3,6 @@
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/written_area.hpp"
-#include "sluice/area.pb.h"
 
 namespace sluice::codec {
 
@@ -71,7 +70,7 @@ std::string describe(const domain::area& machine) {
   for (const auto& chunk : machine.state().holds.chunks())
     if (chunk)
       all.holds.insert(chunk->begin(), chunk->end());
-  return json_of<proto::AreaRecord>(wire::write(all));
+  return json_of("AreaRecord", wire::write(all));
 }
 
 } // namespace sluice::codec

@@ -3,7 +3,6 @@
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
-#include "sluice/catalogue.pb.h"
 
 #include <algorithm>
 
@@ -24,7 +23,7 @@ domain::catalogue load(const entity_ref&, const loaded_pieces& pieces, const dom
 }
 
 std::string describe(const domain::catalogue& machine) {
-  return json_of<proto::CatalogueRecord>(wire::write(machine.state()));
+  return json_of("CatalogueRecord", wire::write(machine.state()));
 }
 
 } // namespace sluice::codec

@@ -3,7 +3,6 @@
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
-#include "sluice/reply.pb.h"
 
 namespace sluice::codec {
 
@@ -20,7 +19,7 @@ domain::consumers load(const entity_ref&, const loaded_pieces& pieces, const dom
 }
 
 std::string describe(const domain::consumers& machine) {
-  return json_of<proto::ConsumersRecord>(wire::write(machine.state()));
+  return json_of("ConsumersRecord", wire::write(machine.state()));
 }
 
 } // namespace sluice::codec

@@ -5,7 +5,6 @@
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
 #include "formats/codec/written_event.hpp"
-#include "sluice/event.pb.h"
 
 #include <map>
 
@@ -130,7 +129,7 @@ domain::event load(const entity_ref& ref, const loaded_pieces& pieces, const dom
 }
 
 std::string describe(const domain::event& machine) {
-  return json_of<proto::EventHead>(head_of(machine));
+  return json_of("EventHead", head_of(machine));
 }
 
 } // namespace sluice::codec

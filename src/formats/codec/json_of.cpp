@@ -1,5 +1,10 @@
 #include "formats/codec/json_of.hpp"
 
+#include "base/core/assert.hpp"
+#include "sluice/descriptors.pb.h"
+
+#include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/dynamic_message.h>
 #include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
@@ -21,30 +26,62 @@ constexpr std::array<std::string_view, 16> secret{"admin_key_hash", "card",     
                                                   "token_hash",     "wrapped_keys",  "replaced_keys", "sealed_secret",
                                                   "sale_seed",      "ticket_secret", "guest_name",    "email"};
 
-void leave_out_secrets(Message& m) {
+/// Parses by the schemas' descriptors, since generated classes for all records would take minutes to compile. Thread-safe.
+class record_parser {
+public:
+  record_parser() {
+    google::protobuf::FileDescriptorSet schemas;
+    bool is_valid = schemas.ParseFromArray(proto::descriptors.data(), static_cast<int>(proto::descriptors.size()));
+    for (const auto& schema : schemas.file())
+      is_valid = is_valid && pool_.BuildFile(schema) != nullptr;
+    SLUICE_ASSERT(is_valid, "the embedded schemas are damaged");
+  }
+
+  /// Null if the bytes are not of that type.
+  static std::unique_ptr<Message> parse(std::string_view type, std::string_view bytes) {
+    static record_parser parser;
+    const auto* descriptor = parser.pool_.FindMessageTypeByName("sluice.proto." + std::string{type});
+    SLUICE_ASSERT(descriptor != nullptr, "no embedded schema has this message");
+    std::unique_ptr<Message> message{parser.factory_.GetPrototype(descriptor)->New()};
+    if (!message->ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+      message.reset();
+    return message;
+  }
+
+private:
+  google::protobuf::DescriptorPool pool_;
+  google::protobuf::DynamicMessageFactory factory_;
+};
+
+void leave_out_secrets(Message& m, std::string_view omitted) {
   const auto& look = *m.GetReflection();
   std::vector<const FieldDescriptor*> fields;
   look.ListFields(m, &fields);
   for (const auto* f : fields) {
-    if (std::find(secret.begin(), secret.end(), f->name()) != secret.end()) {
+    if (std::find(secret.begin(), secret.end(), f->name()) != secret.end() || f->full_name() == omitted) {
       look.ClearField(&m, f);
       if (f->cpp_type() == FieldDescriptor::CPPTYPE_STRING && !f->is_repeated())
         look.SetString(&m, f, "(left out)");
     } else if (f->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
       if (!f->is_repeated())
-        leave_out_secrets(*look.MutableMessage(&m, f));
+        leave_out_secrets(*look.MutableMessage(&m, f), omitted);
       for (int i = 0; f->is_repeated() && i < look.FieldSize(m, f); ++i)
-        leave_out_secrets(*look.MutableRepeatedMessage(&m, f, i));
+        leave_out_secrets(*look.MutableRepeatedMessage(&m, f, i), omitted);
     }
   }
 }
 
 } // namespace
 
-std::string json_of(const Message& message) {
-  std::unique_ptr<Message> shown{message.New()};
-  shown->CopyFrom(message);
-  leave_out_secrets(*shown);
+bool is_well_formed(std::string_view type, std::string_view bytes) {
+  return record_parser::parse(type, bytes) != nullptr;
+}
+
+std::string json_of(std::string_view type, std::string_view bytes, std::string_view omitted) {
+  auto shown = record_parser::parse(type, bytes);
+  if (!shown)
+    return "{}";
+  leave_out_secrets(*shown, omitted);
   std::string json;
   google::protobuf::util::JsonPrintOptions options;
   options.always_print_primitive_fields = true;

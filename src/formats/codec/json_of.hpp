@@ -2,19 +2,16 @@
 // them: nobody's role is to see those.
 #pragma once
 
-#include <google/protobuf/message.h>
-
 #include <string>
+#include <string_view>
 
 namespace sluice::codec {
 
-std::string json_of(const google::protobuf::Message& message);
+// `type` names a message in proto/, such as "SessionRecord".
 
-/// Of bytes that are a `Proto`.
-template <class Proto>
-std::string json_of(const std::string& bytes) {
-  Proto p;
-  return p.ParseFromString(bytes) ? json_of(p) : "{}";
-}
+bool is_well_formed(std::string_view type, std::string_view bytes);
+
+/// "{}" if the bytes are not of that type. `omitted` is the full name of a further field to leave out.
+std::string json_of(std::string_view type, std::string_view bytes, std::string_view omitted = {});
 
 } // namespace sluice::codec

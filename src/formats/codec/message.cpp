@@ -2,7 +2,6 @@
 
 #include "domain/feature_level.hpp"
 #include "formats/codec/json_of.hpp"
-#include "sluice/message.pb.h"
 
 #include <google/protobuf/io/coded_stream.h>
 
@@ -60,8 +59,7 @@ bool is_from_newer_version(std::string_view bytes) {
   for (auto kind : entity_kinds)
     if (is_message_for(kind, bytes) || is_query_for(kind, bytes))
       return false;
-  proto::Message in;
-  return in.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+  return is_well_formed("Message", bytes);
 }
 
 bool is_exclusive(std::string_view bytes) {
@@ -77,12 +75,7 @@ bool is_exclusive(std::string_view bytes) {
 }
 
 std::string describe_message(std::string_view bytes) {
-  proto::Message in;
-  if (!in.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-    return "{}";
-  if (in.has_define_event())
-    in.mutable_define_event()->mutable_definition()->clear_sections();
-  return json_of(in);
+  return json_of("Message", bytes, "sluice.proto.EventDefinition.sections");
 }
 
 std::string encode(const domain::charge& c) {

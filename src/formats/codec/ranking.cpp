@@ -2,7 +2,6 @@
 
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
-#include "sluice/ranking.pb.h"
 
 namespace sluice::codec {
 
@@ -19,7 +18,7 @@ domain::ranking load(const entity_ref&, const loaded_pieces& pieces, const domai
 }
 
 std::string describe(const domain::ranking& machine) {
-  return json_of<proto::RankingRecord>(wire::write(machine.state()));
+  return json_of("RankingRecord", wire::write(machine.state()));
 }
 
 } // namespace sluice::codec

@@ -4,7 +4,6 @@
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/written_seat_block.hpp"
-#include "sluice/seat_block.pb.h"
 
 namespace sluice::codec {
 
@@ -67,7 +66,7 @@ domain::seat_block load(const entity_ref& ref, const loaded_pieces& pieces, cons
 }
 
 std::string describe(const domain::seat_block& machine) {
-  return json_of<proto::SeatBlockRecord>(bytes_of(machine));
+  return json_of("SeatBlockRecord", bytes_of(machine));
 }
 
 } // namespace sluice::codec

@@ -3,7 +3,6 @@
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
-#include "sluice/session.pb.h"
 
 namespace sluice::codec {
 
@@ -24,7 +23,7 @@ domain::session load(const entity_ref& ref, const loaded_pieces& pieces, const d
 }
 
 std::string describe(const domain::session& machine) {
-  return json_of<proto::SessionRecord>(wire::write(machine.state()));
+  return json_of("SessionRecord", wire::write(machine.state()));
 }
 
 } // namespace sluice::codec

@@ -1,7 +1,7 @@
 #include "platform/feed/expiry.hpp"
 
 #include "base/core/time/wall_correction.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "base/core/planted.hpp"
 #include "base/core/slot.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "platform/indexing/event_feed.hpp"
 
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 #include <stdexcept>
 

@@ -2,7 +2,7 @@
 
 #include "base/core/entity.hpp"
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::indexing {
 

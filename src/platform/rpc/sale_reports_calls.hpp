@@ -3,7 +3,7 @@
 
 #include "platform/rpc/calls.hpp"
 #include "platform/rpc/sale_request.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::rpc::calls {
 

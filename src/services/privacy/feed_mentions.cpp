@@ -2,7 +2,7 @@
 
 #include "domain/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::privacy {
 

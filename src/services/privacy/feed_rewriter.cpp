@@ -3,7 +3,7 @@
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 #include <algorithm>
 #include <utility>

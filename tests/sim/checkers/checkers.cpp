@@ -4,7 +4,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "formats/codec/fact.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::simulation {
 

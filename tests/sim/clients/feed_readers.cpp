@@ -1,6 +1,6 @@
 #include "sim/clients/feed_readers.hpp"
 
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::simulation {
 

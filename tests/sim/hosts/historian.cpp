@@ -1,7 +1,7 @@
 #include "sim/hosts/historian.hpp"
 
 #include "platform/history/replay.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 
 namespace sluice::simulation {
 

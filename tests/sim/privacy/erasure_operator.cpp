@@ -8,7 +8,7 @@
 #include "formats/codec/fact.hpp"
 #include "formats/codec/session.hpp"
 #include "services/privacy/feed_rewriter.hpp"
-#include "sluice/fact.pb.h"
+#include "sluice/feed.pb.h"
 #include "sluice/log_entry.pb.h"
 
 #include <algorithm>
