@@ -4,6 +4,9 @@ file(STRINGS "${PROJECT_SOURCE_DIR}/tools/releases" SLUICE_RELEASES REGEX "^[0-9
 list(TRANSFORM SLUICE_RELEASES REPLACE " .*" "")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/releases")
 
+if(Catch2_VERSION VERSION_GREATER_EQUAL 3)
+  include_directories(SYSTEM support/catch3)
+endif()
 add_library(sluice_test_main STATIC support/main.cpp)
 sluice_compile(sluice_test_main test none)
 target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)

@@ -25,10 +25,22 @@ is_installed() {
   [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]
 }
 
+# offered_package "NAME|OTHER...": the first that is installed or that apt offers, or else the last.
+offered_package() {
+  local name
+  for name in ${1//|/ }; do
+    if [[ $name == "${1##*|}" ]] || is_installed "$name" || [[ $(LC_ALL=C apt-cache policy "^$name\$") == *'Candidate: '[0-9]* ]]; then
+      break
+    fi
+  done
+  say "$name"
+}
+
 # Prints "name why" of what is not there.
 missing_packages() {
   local name why
   while read -r name why; do
+    name=$(offered_package "$name")
     is_installed "$name" || printf '%s %s\n' "$name" "$why"
   done < <(packages_for "$1")
 }
@@ -37,13 +49,13 @@ missing_packages() {
 need_packages() {
   local missing names as_root=()
   command -v dpkg-query >/dev/null && command -v apt-get >/dev/null ||
-    die "needs Debian 12 or later (apt-get and dpkg-query are not here); tools/packages lists what is used"
+    die "needs Debian 12 or 13 (apt-get and dpkg-query are not here); on other systems, see docs/how-to/operate/install.md#in-a-container"
   missing=$(missing_packages "$1")
   [[ -n $missing ]] || return 0
   mapfile -t names < <(cut -d' ' -f1 <<<"$missing")
   say "These Debian packages are missing:"
   sed -E 's/^([^ ]+) (.*)$/\1\t\2/' <<<"$missing" | while IFS=$'\t' read -r name why; do
-    printf '  %-24s%s\n' "$name" "$why"
+    printf '  %-23s %s\n' "$name" "$why"
   done
   if [[ $(id -u) -ne 0 ]]; then
     if ! command -v sudo >/dev/null || ! { sudo -n true 2>/dev/null || [[ -t 0 && -t 2 ]]; }; then
@@ -58,6 +70,7 @@ need_packages() {
   # Package lists may be absent or out of date: they are fetched once, when a first try shows it.
   if ! "${as_root[@]}" "${quiet[@]}" install --no-install-recommends "${names[@]}" >/dev/null 2>&1; then
     "${as_root[@]}" "${quiet[@]}" update >/dev/null || complain "the package lists could not be refreshed; trying all the same"
+    mapfile -t names < <(missing_packages "$1" | cut -d' ' -f1)
     "${as_root[@]}" "${quiet[@]}" install --no-install-recommends "${names[@]}" ||
       die "installing failed; the packages are: ${names[*]}"
   fi

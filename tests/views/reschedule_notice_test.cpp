@@ -6,7 +6,7 @@ namespace reschedule_notice_test {
 
 using namespace sluice;
 using namespace std::chrono_literals;
-using Catch::Matchers::Contains;
+using Catch::Contains;
 
 namespace {
 

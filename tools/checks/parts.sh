@@ -74,7 +74,7 @@ check_seeds() {
   local seed=$((RANDOM * 32768 + RANDOM + 1000000)) bin=$PWD/build/bin
   need_packages tests
   configure_build
-  build build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests control_policy_tests
+  build_strictly build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests control_policy_tests
   also new_requests 60 600 env SLUICE_SEED="$seed" SLUICE_BIN="$bin" "$PWD/tests/e2e/run" property_test
   also long_simulation 300 600 "$bin/sluice-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
   also long_control_simulation 300 900 env SLUICE_CONTROL_SEEDS="$seed..$((seed + 9999))" "$bin/control_sim_tests" "[seeds]"
@@ -98,7 +98,7 @@ check_planted() {
   local bin=$PWD/build-planted/bin bug
   need_packages tests
   configure build-planted -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON -DSLUICE_PLANTED_BUGS=ON
-  build build-planted sluice-sim raft-sim sim_tests
+  build_strictly build-planted sluice-sim raft-sim sim_tests
   # Most bugs take a few seeds, and some take thousands. Too few seeds trigger answers_too_early, which has a unit test.
   for bug in $(grep -oP '(?<!#define )SLUICE_PLANTED\(\K\w+' src/base/core/planted.hpp | grep -vx answers_too_early); do
     also "planted_$bug" 15 3600 "$bin/sluice-sim" --bugs --bug "$bug"
@@ -118,7 +118,7 @@ check_threads() {
   local programs=(link_tests net_tests payments_tests http_tests) program
   need_packages tests
   configure build-tsan -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DSLUICE_SANITIZE=thread
-  build build-tsan "${programs[@]}"
+  build_strictly build-tsan "${programs[@]}"
   for program in "${programs[@]}"; do
     also "${program}_threads" 60 900 "$PWD/build-tsan/bin/$program"
   done
@@ -128,7 +128,7 @@ check_fuzz() {
   local targets target
   need_packages "tests clang fuzz"
   configure build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DCMAKE_CXX_COMPILER=clang++ -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
-  build build-fuzz sluice-fuzz
+  build_strictly build-fuzz sluice-fuzz
   targets=$(build-fuzz/bin/sluice-fuzz --targets)
   for target in $targets; do
     also "fuzz_$target" 120 600 "$PWD/build-fuzz/bin/sluice-fuzz" "$target" "$PWD/build-fuzz/corpus/$target" \
@@ -140,7 +140,7 @@ check_clang() {
   selection=(-L '^unit$' -LE '^sim$')
   need_packages "tests clang"
   configure build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF -DCMAKE_CXX_COMPILER=clang++
-  build build-clang
+  build_strictly build-clang
   tests_of build-clang
 }
 

@@ -6,13 +6,23 @@ slots=${SLUICE_TEST_SLOTS:-$((4 * $(nproc)))}
 output=$PWD/build/test-output
 ctest_options=() # the user's
 
+# build_strictly FOLDER [TARGET...]: like `build`, but warnings are errors, also those of an earlier build.
+build_strictly() {
+  local warnings
+  build "$@"
+  warnings=$(cd "$1" && ninja -t commands "${@:2}" | sed -nE 's/.*keep-warnings.* -o ([^ ]+).*/\1.warnings/p' | xargs -r cat)
+  [[ $warnings == *warning:* ]] || return 0
+  head -n 80 <<<"$warnings" >&2
+  die "the compiler has warnings, which the checks treat as errors"
+}
+
 # tests_of FOLDER: adds the selected tests of a configured build, and builds what they need.
 tests_of() {
   local targets
   printf 'subdirs([==[%s]==])\n' "$PWD/$1" >>"$list"
   targets=$(ctest --test-dir "$1" --show-only "${selection[@]}" "${ctest_options[@]}" | sed -nE 's/^ *Test +#[0-9]+: /needs_/p')
   # shellcheck disable=SC2086 # one word for each target
-  [[ -z $targets ]] || build "$1" $targets
+  [[ -z $targets ]] || build_strictly "$1" $targets
 }
 
 # also NAME SECONDS TIMEOUT COMMAND...: adds a test that no build declares. It may keep one core busy.

@@ -133,7 +133,7 @@ struct gate::machinery {
     bool is_spare = shared.connections >= shared.how.connections_max;
     if (is_spare && shared.spare >= spare_max)
       return; // the socket closes
-    auto client = std::make_unique<stream>(std::move(socket), std::atomic_load(&certificate));
+    auto client = std::make_unique<stream>(std::move(socket), certificate.load());
     asio::co_spawn(worker.context, serve(worker.state, std::move(client), is_spare), asio::detached);
   }
 
@@ -143,7 +143,7 @@ struct gate::machinery {
   }
 
   shared_gate shared;
-  std::shared_ptr<asio::ssl::context> certificate;
+  std::atomic<std::shared_ptr<asio::ssl::context>> certificate;
   std::vector<std::unique_ptr<gate_worker>> workers;
   std::unique_ptr<asio::ip::tcp::acceptor> listener; // on the first thread
   std::latch port_freed{1};
@@ -186,7 +186,7 @@ gate::~gate() {
 
 std::string gate::reload_certificate() {
   try {
-    std::atomic_store(&machinery_->certificate, load_certificate(machinery_->shared.how));
+    machinery_->certificate.store(load_certificate(machinery_->shared.how));
     return {};
   } catch (const std::runtime_error& e) {
     return e.what();

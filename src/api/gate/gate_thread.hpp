@@ -19,9 +19,9 @@ public:
   explicit shared_gate(settings s) : how{std::move(s)} { replace_rules(how.rules); }
 
   /// The rules in force. A request keeps the ones that it began with.
-  std::shared_ptr<const rule_set> rules() const { return std::atomic_load(&rules_); }
+  std::shared_ptr<const rule_set> rules() const { return rules_.load(); }
 
-  void replace_rules(rule_set r) { std::atomic_store(&rules_, std::make_shared<const rule_set>(std::move(r))); }
+  void replace_rules(rule_set r) { rules_.store(std::make_shared<const rule_set>(std::move(r))); }
 
   const settings how;
   gate_memory memory;
@@ -32,7 +32,7 @@ public:
   std::atomic<bool> is_draining{false};
 
 private:
-  std::shared_ptr<const rule_set> rules_;
+  std::atomic<std::shared_ptr<const rule_set>> rules_;
 };
 
 class gate_thread {
