@@ -1,6 +1,5 @@
-sluice_library(sluice_config SOURCES config/config*.cpp SPEED background HEADERS none LINKS sluice_abuse sluice_backup sluice_delivery sluice_gate sluice_login)
 sluice_library(sluice_node SPEED background HEADERS asio
-  LINKS sluice_config sluice_admission sluice_alerts sluice_analytics sluice_control sluice_http sluice_privacy sluice_support
+  LINKS sluice_gate sluice_http
   PRIVATE_LINKS prometheus-cpp::core ${SLUICE_ALLOCATOR})
 
 # An object library, since a test links the daemon a second time.
@@ -11,6 +10,6 @@ if(SLUICE_PROFILE STREQUAL "generate")
   target_compile_definitions(sluiced_main PRIVATE SLUICE_WRITES_PROFILE)
 endif()
 # Of an inline function's copies, the linker keeps the first. Asio's event loop and std::string must come from hot code.
-set(hot_objects net http rpc views auth actors partition domain)
+set(hot_objects net http platform auth actors partition domain)
 list(TRANSFORM hot_objects REPLACE ".+" "$<TARGET_OBJECTS:sluice_\\0>")
 sluice_program(sluiced SOURCES ${hot_objects} LINKS sluiced_main)

@@ -6,7 +6,7 @@
 
 #include <catch2/catch.hpp>
 
-namespace history_test {
+namespace customer_history_test {
 
 using namespace sluice;
 using namespace sluice::domain;
@@ -192,4 +192,4 @@ TEST_CASE("history: is bounded", "[support]") {
   CHECK(history.entries().size() == support::customer_history::entries_max);
 }
 
-} // namespace history_test
+} // namespace customer_history_test

@@ -4,7 +4,7 @@
 
 #include <random>
 
-namespace restore_test {
+namespace reconciled_restore_test {
 
 using namespace sluice;
 using namespace sluice::test;
@@ -164,4 +164,4 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
   }
 }
 
-} // namespace restore_test
+} // namespace reconciled_restore_test

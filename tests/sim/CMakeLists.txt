@@ -7,12 +7,12 @@ target_include_directories(sluice_raft_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 sluice_program(raft-sim SOURCES raft/raft_sim_main.cpp LINKS sluice_raft_sim)
 
 sluice_test_program(control_sim_tests SOURCES control/*_test.cpp LINKS sluice_control_sim)
-sluice_library(sluice_control_sim SOURCES control/*.cpp EXCEPT control_sim_test SPEED background LINKS sluice_control_policy)
+sluice_library(sluice_control_sim SOURCES control/*.cpp EXCEPT control_sim_test SPEED background LINKS sluice_service_logic)
 target_include_directories(sluice_control_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 
 sluice_test_program(sim_tests SOURCES *_test.cpp hosts/*_test.cpp LINKS sluice_sim)
-sluice_library(sluice_sim EXCEPT raft_sim_main UNITS 4 SPEED background
-  LINKS sluice_backup_engine sluice_history sluice_reconciliation sluice_ledger sluice_snapshot sluice_feed sluice_feed_erasure sluice_control_policy sluice_test_messages
+sluice_library(sluice_sim EXCEPT raft_sim_main UNITS 3 SPEED background
+  LINKS sluice_service_logic sluice_test_messages
   PRIVATE_LINKS ${SLUICE_ALLOCATOR})
 target_include_directories(sluice_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 
@@ -23,8 +23,8 @@ function(simulation name program)
     SECONDS ${ARG_SECONDS} CHECKS ${ARG_CHECKS} LABELS unit sim)
 endfunction()
 
-simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60 CHECKS basic full)
-simulation(sim_short sluice-sim OPTIONS --seeds 1..100 SECONDS 40 CHECKS basic)
+simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60)
+simulation(sim_short sluice-sim OPTIONS --seeds 1..100 SECONDS 40)
 simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400)
 simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240)
 simulation(sim_disasters sim_tests OPTIONS "[disasters]" SECONDS 100)

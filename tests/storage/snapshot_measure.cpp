@@ -1,4 +1,4 @@
-// How fast a checkpoint moves, and what compression gives. Not part of the default run: storage_tests '[measure]' -s
+// How fast a checkpoint moves, and what compression gives. Not part of the default run: platform_tests '[measure]' -s
 #include "storage/store_fixture.hpp"
 
 #include "base/core/wire/packed_bytes.hpp"

@@ -1,4 +1,4 @@
-// Crowds behind a gate: what the waiting page tells them, and how they use their places. `views_tests "[.crowds]"` prints the
+// Crowds behind a gate: what the waiting page tells them, and how they use their places. `platform_tests "[.crowds]"` prints the
 // figures of docs/explanation/waits.md.
 #include "views/wait_simulation.hpp"
 

@@ -1,4 +1,4 @@
-// Wait estimates against the real waits of simulated sales. `views_tests "[.accuracy]"` prints the figures of docs/explanation/waits.md.
+// Wait estimates against the real waits of simulated sales. `platform_tests "[.accuracy]"` prints the figures of docs/explanation/waits.md.
 #include "views/wait_simulation.hpp"
 
 #include <algorithm>

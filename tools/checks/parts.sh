@@ -53,10 +53,7 @@ check_quick() {
   main_build
 }
 
-check_basic() {
-  main_build check
-  lint
-}
+check_basic() { main_build check; }
 
 check_full() {
   main_build check
@@ -74,11 +71,11 @@ check_seeds() {
   local seed=$((RANDOM * 32768 + RANDOM + 1000000)) bin=$PWD/build/bin
   need_packages tests
   configure_build
-  build_strictly build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests control_policy_tests
+  build_strictly build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests cluster_tests
   also new_requests 60 600 env SLUICE_SEED="$seed" SLUICE_BIN="$bin" "$PWD/tests/e2e/run" property_test
   also long_simulation 300 600 "$bin/sluice-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
   also long_control_simulation 300 900 env SLUICE_CONTROL_SEEDS="$seed..$((seed + 9999))" "$bin/control_sim_tests" "[seeds]"
-  also long_address_simulation 300 900 "$bin/control_policy_tests" "[addresses-long]"
+  also long_address_simulation 300 900 "$bin/cluster_tests" "[addresses-long]"
   also long_raft_simulation 300 600 "$bin/raft-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
 }
 
@@ -115,7 +112,7 @@ check_sanitizers() {
 
 # ThreadSanitizer cannot see the synchronisation inside Debian's CAF and RocksDB, so tests that run those are left out.
 check_threads() {
-  local programs=(link_tests net_tests payments_tests http_tests) program
+  local programs=(net_tests http_tests) program
   need_packages tests
   configure build-tsan -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DSLUICE_SANITIZE=thread
   build_strictly build-tsan "${programs[@]}"

@@ -34,14 +34,17 @@ macro(sluice_modules)
   endforeach()
 endmacro()
 
-# sluice_sources(result [SOURCES glob...] [EXCEPT regex]): by default, the source files in and below the current folder that no
-# earlier target has taken, without main.cpp.
+# sluice_sources(result [SOURCES glob...] [BELOW glob...] [EXCEPT regex]): without SOURCES, the files that match BELOW (*.cpp) in any
+# subfolder and that no earlier target has taken, without main.cpp.
 function(sluice_sources result)
-  cmake_parse_arguments(ARG "" "EXCEPT" "SOURCES" ${ARGN})
+  cmake_parse_arguments(ARG "" "EXCEPT" "SOURCES;BELOW" ${ARGN})
+  if(NOT ARG_BELOW)
+    set(ARG_BELOW *.cpp)
+  endif()
   if(ARG_SOURCES)
     file(GLOB files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${ARG_SOURCES})
   else()
-    file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" *.cpp)
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${ARG_BELOW})
     get_property(taken GLOBAL PROPERTY SLUICE_TAKEN_SOURCES)
     list(REMOVE_ITEM files ${taken})
     list(FILTER files EXCLUDE REGEX "/main[.]cpp$")

@@ -3,7 +3,7 @@ sluice_library(sluice_import SOURCES import/*.cpp import/courses/*.cpp EXCEPT "p
 target_include_directories(sluice_import PUBLIC "${PROJECT_SOURCE_DIR}/tools")
 
 # The operator's command line: a library, so that tests reach its parts, and a thin program.
-sluice_library(sluice_ctl UNITS 2 SPEED background
+sluice_library(sluice_ctl SPEED background
   LINKS sluice_import sluice_hall_map sluice_crypto sluice_diagnosis sluice_net sluice_version
   PRIVATE_LINKS Boost::json OpenSSL::SSL OpenSSL::Crypto)
 

@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-namespace cancellation_test {
+namespace event_cancellation_test {
 
 using namespace sluice;
 using namespace sluice::domain;
@@ -53,4 +53,4 @@ TEST_CASE_METHOD(component_fixture, "owner_directory: a listed reservation has i
   CHECK(std::get<owner_reply>(owners.owner_of(id, book)).user == "bob");
 }
 
-} // namespace cancellation_test
+} // namespace event_cancellation_test

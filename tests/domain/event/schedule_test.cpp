@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-namespace schedule_test {
+namespace event_schedule_test {
 
 using namespace sluice;
 using namespace sluice::domain;
@@ -60,4 +60,4 @@ TEST_CASE_METHOD(component_fixture, "schedule_announcement: a new date reaches a
   CHECK_FALSE(announcement.next_deadline());
 }
 
-} // namespace schedule_test
+} // namespace event_schedule_test

@@ -1,1 +1,0 @@
-sluice_library(sluice_diagnosis SPEED background LINKS sluice_json sluice_domain)

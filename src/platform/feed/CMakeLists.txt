@@ -1,1 +1,0 @@
-sluice_library(sluice_feed LINKS sluice_partition)

@@ -1,1 +1,0 @@
-sluice_library(sluice_history SPEED background LINKS sluice_entity)

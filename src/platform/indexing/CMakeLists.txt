@@ -1,1 +1,0 @@
-sluice_library(sluice_indexing HEADERS asio LINKS sluice_rpc sluice_logging)

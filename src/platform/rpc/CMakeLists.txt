@@ -1,1 +1,0 @@
-sluice_library(sluice_rpc HEADERS asio LINKS sluice_crypto sluice_diagnosis sluice_actors sluice_feed)

@@ -1,1 +1,0 @@
-sluice_library(sluice_admission SPEED background HEADERS asio LINKS sluice_audit)

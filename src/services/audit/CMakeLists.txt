@@ -1,1 +1,0 @@
-sluice_library(sluice_audit SPEED background HEADERS asio LINKS sluice_auth sluice_payments sluice_delivery sluice_history sluice_indexing sluice_reports)

@@ -1,1 +1,0 @@
-sluice_library(sluice_payments HEADERS asio LINKS sluice_crypto sluice_reconciliation sluice_views PRIVATE_LINKS sluice_logging)

@@ -1,5 +1,0 @@
-sluice_library(sluice_ledger SOURCES booking_history.cpp ledger.cpp payout_log.cpp SPEED background LINKS sluice_domain)
-if(NOT SLUICE_PURE_ONLY)
-  find_library(XLSXWRITER_LIBRARY xlsxwriter REQUIRED)
-  sluice_library(sluice_reports SPEED background LINKS sluice_json sluice_ledger PRIVATE_LINKS "${XLSXWRITER_LIBRARY}")
-endif()
