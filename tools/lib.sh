@@ -106,23 +106,49 @@ build_jobs() {
   printf '%s\n' "$jobs"
 }
 
-# Copies ninja's output to the file LOG, and says every 15 seconds how far it is and how long the rest will take at this rate.
+# step_weight FOLDER LINE: about how many seconds the step in this line of ninja's output takes, by the size of its source files.
+step_weight() {
+  local unit
+  if [[ $2 =~ Building\ CXX\ object\ (.*)/CMakeFiles/.*/([^/]*_[0-9]+[.]cpp)[.]o$ ]] && unit=$1/${BASH_REMATCH[1]}/${BASH_REMATCH[2]} && [[ -s $unit ]]; then
+    say $((8 + $(cut -d'"' -f2 "$unit" | xargs cat 2>/dev/null | wc -c) / 4000))
+  elif [[ $2 == *'Building CXX object'* ]]; then
+    say 10
+  else
+    say 0
+  fi
+}
+
+# build_weight FOLDER [TARGET...]: of all steps that are due.
+build_weight() {
+  local line total=0
+  # Under its own name, a dry run would end at the check whether the file is up to date.
+  ninja -C "$1" build.ninja >/dev/null 2>&1 || true # the build reports it
+  cp "$1/build.ninja" "$1/dry-run.ninja"
+  while IFS= read -r line; do
+    total=$((total + $(step_weight "$1" "$line")))
+  done < <(ninja -C "$1" -f dry-run.ninja -n "${@:2}" 2>/dev/null)
+  say "$total"
+}
+
+# show_progress FOLDER WEIGHT: copies ninja's output to FOLDER/build.log, and says how far it is and how long the rest will take.
 show_progress() {
-  local line began=$SECONDS shown=$SECONDS finished steps
-  tee "$1" | while IFS= read -r line; do
-    if [[ $line =~ ^\[([1-9][0-9]*)/([0-9]+)\] ]] && ((SECONDS - shown >= 15)); then
-      finished=${BASH_REMATCH[1]} steps=${BASH_REMATCH[2]}
-      say "  $finished of $steps steps done, about $(((SECONDS - began) * (steps - finished) / finished / 60 + 1)) min left"
-      shown=$SECONDS
-    fi
+  local line began=$SECONDS shown=$SECONDS finished=0 total=$2 left
+  tee "$1/build.log" | while IFS= read -r line; do
+    [[ $line == \[* ]] || continue
+    finished=$((finished + $(step_weight "$1" "$line")))
+    ((SECONDS - shown >= 15 && finished < total)) || continue
+    left='' shown=$SECONDS
+    ((finished * 5 < total)) || left=", about $(((SECONDS - began) * (total - finished) / finished / 60 + 1)) min left"
+    say "  $((100 * finished / total)) % done$left"
   done
 }
 
 # compile FOLDER [TARGET...]: builds and shows the progress. Call it in a subshell: ninja replaces the shell, so that a signal reaches it.
 compile() {
-  local folder=$1
+  local folder=$1 weight
+  weight=$(build_weight "$@")
   shift
-  exec > >(show_progress "$folder/build.log") 2>&1
+  exec > >(show_progress "$folder" "$weight") 2>&1
   exec ninja -C "$folder" -j "$(build_jobs)" "$@"
 }
 
