@@ -70,13 +70,4 @@ std::vector<node_id> preferred_leaders(const std::vector<raft::membership>& memb
   return leaders;
 }
 
-node_id preferred_leader(partition_id partition, std::uint32_t partitions, const std::vector<node_id>& active_members,
-                         unsigned replication) {
-  std::vector<raft::membership> members;
-  members.reserve(partitions);
-  for (std::uint32_t p = 0; p < partitions; ++p)
-    members.push_back(target_of({p}, active_members, replication));
-  return partition.value < partitions ? preferred_leaders(members, active_members)[partition.value] : node_id{};
-}
-
 } // namespace sluice

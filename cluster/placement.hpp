@@ -22,8 +22,4 @@ raft::membership target_of(partition_id partition, const std::vector<node_id>& a
 std::vector<node_id> preferred_leaders(const std::vector<raft::membership>& members,
                                        const std::vector<node_id>& may_lead);
 
-/// The same for one of `partitions` that are all where `target_of` wants them.
-node_id preferred_leader(partition_id partition, std::uint32_t partitions, const std::vector<node_id>& active_members,
-                         unsigned replication);
-
 } // namespace sluice

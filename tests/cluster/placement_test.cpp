@@ -125,7 +125,6 @@ TEST_CASE("placement: replicas and leaders are spread", "[cluster][placement]") 
     REQUIRE(leaders.size() == f.partitions);
     for (std::uint32_t p = 0; p < f.partitions; ++p) {
       CHECK(members[p].voters.contains(leaders[p]));
-      CHECK(preferred_leader({p}, f.partitions, active, 3) == leaders[p]);
       ++leads[leaders[p]];
     }
     INFO(f.partitions << " partitions over " << f.count << " nodes");
@@ -146,7 +145,6 @@ TEST_CASE("placement: a node that may not lead leads nothing, and the others sha
   }
   SECTION("without any candidate the partition is left as it is") {
     CHECK(preferred_leaders(members, nodes({9}))[5] == node_id{});
-    CHECK(preferred_leader({16}, 16, nodes({1}), 1) == node_id{});
   }
 }
 

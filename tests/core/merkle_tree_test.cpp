@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include <bit>
+#include <optional>
 #include <string>
 
 namespace merkle_tree_test {
@@ -16,6 +18,23 @@ std::string bytes(std::initializer_list<int> values) {
   for (int v : values)
     text += static_cast<char>(v);
   return text;
+}
+
+/// The root that an entry and its path lead to; empty if the path has another length.
+std::optional<sha256_digest> root_from(const std::string& entry, std::size_t index, std::size_t size,
+                                       std::vector<sha256_digest> path) {
+  if (index >= size || path.empty() != (size == 1))
+    return std::nullopt;
+  if (size == 1)
+    return sha256('\0' + entry);
+  std::string sibling(path.back().begin(), path.back().end());
+  path.pop_back();
+  auto left = std::bit_floor(size - 1);
+  auto below = index < left ? root_from(entry, index, left, path) : root_from(entry, index - left, size - left, path);
+  if (!below)
+    return std::nullopt;
+  std::string own(below->begin(), below->end());
+  return sha256('\1' + (index < left ? own + sibling : sibling + own));
 }
 
 } // namespace
@@ -48,12 +67,12 @@ TEST_CASE("merkle tree: every entry proves itself in every longer list, and no o
   for (std::size_t size = 1; size <= tree.size(); ++size)
     for (std::size_t index = 0; index < size; ++index) {
       auto path = tree.path(index, size);
-      REQUIRE(merkle_tree::root_from(std::to_string(index), index, size, path) == tree.root(size));
-      REQUIRE(merkle_tree::root_from(std::to_string(index + 1), index, size, path) != tree.root(size));
+      REQUIRE(root_from(std::to_string(index), index, size, path) == tree.root(size));
+      REQUIRE(root_from(std::to_string(index + 1), index, size, path) != tree.root(size));
       path.push_back(tree.root(size));
-      REQUIRE_FALSE(merkle_tree::root_from(std::to_string(index), index, size, path));
+      REQUIRE_FALSE(root_from(std::to_string(index), index, size, path));
     }
-  CHECK_FALSE(merkle_tree::root_from("0", 1, 1, {}));
+  CHECK_FALSE(root_from("0", 1, 1, {}));
 }
 
 } // namespace merkle_tree_test

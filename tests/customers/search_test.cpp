@@ -206,7 +206,7 @@ TEST_CASE("search: erased and expired records leave nothing in the index", "[sup
     feed.indexes.replace(partition, erased);
     CHECK(feed.find(to_text(id)) == texts{"erased-1 1 reservationId"});
     auto updated = feed.index_bytes();
-    feed.indexes.rebuild(partition);
+    feed.store.erase(std::string(1, static_cast<char>(storage::shelf_part::projections)));
     CHECK(updated == feed.index_bytes());
   }
   SECTION("a customer who has come back meanwhile is still found") {

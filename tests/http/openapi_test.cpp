@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -193,9 +194,12 @@ TEST_CASE("openapi: every reference leads somewhere", "[http][openapi]") {
 
 TEST_CASE("openapi: problem codes are those of the program, at their status", "[http][openapi]") {
   std::set<std::string> known;
+  std::map<std::string_view, unsigned> statuses;
   for (int n = 1; n < 256; ++n)
-    if (auto word = code_of(static_cast<errc>(n)); errc_from_code(word) == static_cast<errc>(n))
-      known.emplace(word);
+    if (auto code = static_cast<errc>(n); is_known(code)) {
+      known.emplace(code_of(code));
+      statuses[code_of(code)] = net::status_of(code);
+    }
   std::set<std::string> listed;
   for (const auto& code : at(at(at(at(specification(), "components"), "schemas"), "ProblemCode"), "enum").items)
     listed.insert(code.text);
@@ -212,7 +216,7 @@ TEST_CASE("openapi: problem codes are those of the program, at their status", "[
         codes.remove_prefix(std::min(codes.size(), word.size() + 2));
         INFO(word);
         CHECK(known.contains(std::string{word}));
-        CHECK(std::to_string(net::status_of(errc_from_code(word))) == answer.name);
+        CHECK(std::to_string(statuses[word]) == answer.name);
       }
     }
 }

@@ -115,10 +115,6 @@ TEST_CASE("follower: projections are rebuilt when they cannot be continued", "[i
     ++feed.joins.version;
     CHECK(feed.users() == "ab");
   }
-  SECTION("on request") {
-    feed.indexes.rebuild(partition);
-    CHECK(feed.users() == "ab");
-  }
   feed.users();
   CHECK(feed.joins.resets == 1);
 }

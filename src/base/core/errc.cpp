@@ -139,11 +139,4 @@ std::string_view code_of(errc e) {
   return "INTERNAL";
 }
 
-errc errc_from_code(std::string_view code) {
-  for (const auto& [known, word] : words)
-    if (word == code)
-      return known;
-  return errc::internal;
-}
-
 } // namespace sluice

@@ -172,7 +172,4 @@ inline bool is_known(errc e) {
   return e == errc::internal || code_of(e) != code_of(errc::internal);
 }
 
-/// The inverse of `code_of`; `errc::internal` for a word this version does not know.
-errc errc_from_code(std::string_view code);
-
 } // namespace sluice

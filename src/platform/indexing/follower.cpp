@@ -276,9 +276,4 @@ void follower::edit(const projection& p, partition_id partition, const std::func
   parts_.shelf.apply(changes);
 }
 
-void follower::rebuild(partition_id partition) {
-  auto turn = take_turn();
-  clear(partition);
-}
-
 } // namespace sluice::indexing

@@ -64,8 +64,6 @@ public:
   void retract(partition_id partition, std::span<const log_index> records);
   /// Runs `change` between two batches, and writes the result atomically.
   void edit(const projection& p, partition_id partition, const std::function<void(batch&)>& change);
-  /// Empties all projections of the partition. They are rebuilt in the background.
-  void rebuild(partition_id partition);
 
 private:
   struct cursor {

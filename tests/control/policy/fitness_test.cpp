@@ -11,9 +11,30 @@ using namespace control_fixture;
 
 namespace {
 
+fault_counts fewest_faults(const cluster_view& view) {
+  auto all = assess(view).candidates;
+  return std::ranges::min_element(all, {}, [](const auto& candidate) { return candidate.second; })->second;
+}
+
+/// The fittest candidates.
 std::set<node_id> eligible(const observation& seen) {
-  auto all = eligible_leaders(seen.cluster);
-  return {all.begin(), all.end()};
+  std::set<node_id> fittest;
+  for (const auto& [node, faults] : assess(seen.cluster).candidates)
+    if (!deciding_fault(faults, fewest_faults(seen.cluster)))
+      fittest.insert(node);
+  return fittest;
+}
+
+/// The faults that the node finds in itself, and of which the fittest candidate has fewer.
+std::vector<fault> why_unfit(cluster_view view, node_id node) {
+  auto fewest = fewest_faults(view);
+  view.self = node;
+  auto own = assess(view).own;
+  std::vector<fault> reasons;
+  for (std::size_t kind = 0; kind < fault_count; ++kind)
+    if (own[kind] > fewest[kind])
+      reasons.push_back(static_cast<fault>(kind));
+  return reasons;
 }
 
 } // namespace

@@ -40,26 +40,21 @@ struct guarded_node {
 
 } // namespace
 
-TEST_CASE("shared_settings: a conflict names the values, their nodes and the majority", "[control][settings]") {
-  CHECK(compare_settings(with_providers("aa-?").cluster).empty());
+TEST_CASE("shared_settings: only members outvote a value", "[control][settings]") {
   auto seen = with_providers("aba");
-  auto conflicts = compare_settings(seen.cluster);
-  REQUIRE(conflicts.size() == 1);
-  CHECK(conflicts[0].name == provider_setting);
-  CHECK(conflicts[0].nodes_by_value.at("b") == std::vector<node_id>{node_id{2}});
-  std::string majority = "a";
+  auto expected = agreement::outvoted;
   SECTION("a member that has stopped keeps its vote") {
     seen.cluster.nodes[{3}].report_age = 1h;
   }
   SECTION("a bridge has no vote") {
     edit_catalogue(seen.cluster, [](auto& c) { c.nodes.at(2).role = domain::node_role::bridge; });
-    majority = "tie";
+    expected = agreement::confirmed;
   }
   SECTION("nor has a removed node") {
     set_state(seen.cluster, 3, domain::node_state::removed);
-    majority = "tie";
+    expected = agreement::confirmed;
   }
-  CHECK(compare_settings(seen.cluster).at(0).majority.value_or("tie") == majority);
+  CHECK(agreement_on(seen.cluster, std::string{provider_setting}, "b") == expected);
 }
 
 TEST_CASE("provider_guard: a node pays once no other provider can have more members", "[control][settings]") {

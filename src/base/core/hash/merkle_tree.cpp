@@ -70,26 +70,4 @@ std::vector<sha256_digest> merkle_tree::path(std::size_t index, std::size_t size
   return {down.rbegin(), down.rend()};
 }
 
-std::optional<sha256_digest> merkle_tree::root_from(std::string_view entry, std::size_t index, std::size_t size,
-                                                    const std::vector<sha256_digest>& path) {
-  if (index >= size)
-    return std::nullopt;
-  std::vector<bool> goes_left; // from the root to the entry
-  std::size_t first = 0;
-  for (auto count = size; count > 1;) {
-    auto left = left_of(count);
-    goes_left.push_back(index < first + left);
-    first += goes_left.back() ? 0 : left;
-    count = goes_left.back() ? left : count - left;
-  }
-  if (path.size() != goes_left.size())
-    return std::nullopt;
-  auto digest = leaf(entry);
-  for (const auto& beside : path) {
-    digest = goes_left.back() ? node(digest, beside) : node(beside, digest);
-    goes_left.pop_back();
-  }
-  return digest;
-}
-
 } // namespace sluice

@@ -23,10 +23,6 @@ public:
   /// What else it takes to compute `root(size)` from entry number `index`, counted from 0.
   std::vector<sha256_digest> path(std::size_t index, std::size_t size) const;
 
-  /// The root that an entry and its path lead to; empty if the path has another length.
-  static std::optional<sha256_digest> root_from(std::string_view entry, std::size_t index, std::size_t size,
-                                                const std::vector<sha256_digest>& path);
-
 private:
   sha256_digest over(std::size_t first, std::size_t count) const;
 

@@ -34,14 +34,6 @@ const account_health* account_on(const node_health& health, const std::string& a
   return found == health.accounts.end() ? nullptr : &found->second;
 }
 
-std::optional<fault_counts> fewest_faults(const fitness& all) {
-  std::optional<fault_counts> fewest;
-  for (const auto& [node, faults] : all.candidates)
-    if (!fewest || faults < *fewest)
-      fewest = faults;
-  return fewest;
-}
-
 } // namespace
 
 std::string_view describe(fault kind) {
@@ -79,27 +71,6 @@ fitness assess(const cluster_view& view) {
     if (is_linked(view, node))
       all.candidates[node] = node == view.self ? all.own : faults_of(view, node, running);
   return all;
-}
-
-std::vector<node_id> eligible_leaders(const cluster_view& view) {
-  auto all = assess(view);
-  auto fewest = fewest_faults(all);
-  std::vector<node_id> nodes;
-  for (const auto& [node, faults] : all.candidates)
-    if (faults == *fewest)
-      nodes.push_back(node);
-  return nodes;
-}
-
-std::vector<fault> why_unfit(const cluster_view& view, node_id node) {
-  auto faults = faults_of(view, node, running_nodes(view));
-  auto fewest = fewest_faults(assess(view));
-  std::vector<fault> reasons;
-  if (fewest && *fewest < faults)
-    for (std::size_t kind = 0; kind < fault_count; ++kind)
-      if (faults[kind] > (*fewest)[kind])
-        reasons.push_back(static_cast<fault>(kind));
-  return reasons;
 }
 
 std::optional<fault> why_not_transfer(const cluster_view& view, node_id from, node_id to) {

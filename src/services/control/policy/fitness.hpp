@@ -46,13 +46,6 @@ struct fitness {
 
 fitness assess(const cluster_view& view);
 
-/// The nodes that should lead partitions: the fittest candidates. A fault that all of them share excludes none.
-std::vector<node_id> eligible_leaders(const cluster_view& view);
-
-/// The faults that keep a node from leading, most harmful first: those that the fittest candidate has less of. Empty
-/// if no candidate is fitter, or if the node has no fresh report.
-std::vector<fault> why_unfit(const cluster_view& view, node_id node);
-
 /// The fault for which `to` would hand a partition straight back to `from`. Broken links do not count, because a node
 /// that has just started lacks some for a moment.
 std::optional<fault> why_not_transfer(const cluster_view& view, node_id from, node_id to);

@@ -1,7 +1,7 @@
 #include "services/control/policy/shared_settings.hpp"
 
 #include <algorithm>
-#include <utility>
+#include <map>
 
 namespace sluice::control {
 
@@ -41,27 +41,6 @@ std::size_t votes_against(const setting_votes& votes, std::string_view value) {
 }
 
 } // namespace
-
-std::vector<setting_conflict> compare_settings(const cluster_view& view) {
-  std::map<std::string, std::map<std::string, std::vector<node_id>>> holders;
-  for (const auto& n : view.catalogue->nodes)
-    if (const auto* report = latest_report(view, n.id);
-        n.state != domain::node_state::removed && report != nullptr && report->health)
-      for (const auto& [name, value] : report->health->settings)
-        holders[name][value].push_back(n.id);
-  std::vector<setting_conflict> conflicts;
-  for (auto& [name, nodes_by_value] : holders) {
-    if (nodes_by_value.size() < 2)
-      continue;
-    setting_conflict conflict{name, std::move(nodes_by_value)};
-    auto votes = votes_on(view, name);
-    for (const auto& [value, count] : votes.by_value)
-      if (count > votes_against(votes, value))
-        conflict.majority = value;
-    conflicts.push_back(std::move(conflict));
-  }
-  return conflicts;
-}
 
 agreement agreement_on(const cluster_view& view, const std::string& name, const std::string& value) {
   auto votes = votes_on(view, name);

@@ -5,24 +5,12 @@
 #include "services/control/policy/observation.hpp"
 
 #include <cstdint>
-#include <map>
-#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace sluice::control {
 
 constexpr std::string_view provider_setting = "payment-provider";
-
-struct setting_conflict {
-  std::string name{};
-  std::map<std::string, std::vector<node_id>> nodes_by_value{}; // at least two values
-  std::optional<std::string> majority{};                        // more members have it than any other; empty: a tie
-};
-
-/// The settings on which the nodes disagree, by name. Nodes that do not report a setting are left out.
-std::vector<setting_conflict> compare_settings(const cluster_view& view);
 
 /// From the most support to the least.
 enum class agreement : std::uint8_t {
