@@ -1,3 +1,4 @@
+#include "formats/codec/event.hpp"
 #include "support/group.hpp"
 
 namespace gate_test {
@@ -140,6 +141,22 @@ TEST_CASE("gate: seats can be held for as long as the visit is renewed", "[domai
   CHECK(again.expires == visit.expires + 50s);
   g.get<hold_reply>(entity_ref::of_session(group::number, "alice"),
                     request_hold{{"key", {1, 1}}, visit.id, group::hold_named(1), {group::seats(1, {0})}});
+}
+
+TEST_CASE("gate: one that is switched on knows who entered before the event was passivated", "[domain][event]") {
+  group g;
+  auto d = group::two_blocks_and_a_floor();
+  g.define(d);
+  auto alice = enter(g, "alice");
+  loaded_pieces stored;
+  for (auto& piece : codec::save_all(g.the_event()))
+    if (piece.bytes)
+      stored.emplace_back(piece.number, piece.bytes());
+  g.the_event() = codec::load(the_event, stored, static_cast<const event*>(nullptr));
+  REQUIRE(inside(g).empty());
+  d.gate = gate_mode::fixed;
+  g.define(d);
+  CHECK(inside(g) == std::set{alice});
 }
 
 } // namespace gate_test

@@ -61,6 +61,8 @@ void event::apply_definition(event_context& ctx, const define_event& c, const ta
   else
     queue_.reset(c.index_seed);
   queue_.configure(ctx);
+  if (before && before->definition.gate == gate_mode::off && definition().gate != gate_mode::off)
+    queue_.announce_visits();
   blocks_.send_placement(ctx, before.get(), sale_flags());
   const auto& d = definition();
   auto conflicts = taken ? describe_conflicts(ctx.placed()) : std::string{};

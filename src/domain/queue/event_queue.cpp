@@ -22,6 +22,13 @@ void event_queue::configure(event_context& ctx) {
     ctx.record(presence_changed{{}, std::move(back)});
 }
 
+void event_queue::announce_visits() {
+  entered_.clear();
+  for (const auto& [t, v] : room_.visits())
+    if (v.claimed)
+      entered_.push_back(t);
+}
+
 // ---- joining --------------------------------------------------------------------------------------------------------
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const join& c) {
@@ -423,9 +430,8 @@ void event_queue::take_snapshot(board_update& board) {
     board.in_lanes.push_back(t);
     board.lanes.push_back(place.lane);
   }
-  for (const auto& [t, v] : room_.visits())
-    if (v.claimed)
-      board.entered.push_back(t);
+  announce_visits();
+  board.entered = std::exchange(entered_, {});
   board_update superseded;
   take_changes(superseded);
 }

@@ -44,6 +44,9 @@ public:
   void reset(std::uint64_t index_seed);
   /// Applies the definition's admission settings and lanes.
   void configure(event_context& ctx);
+  /// The next board lists all visits. Without a gate a claim waits for another change to be published, and is lost if the event
+  /// is passivated first.
+  void announce_visits();
 
   // Commands of users
 
