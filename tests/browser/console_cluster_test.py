@@ -28,9 +28,9 @@ class OnThreeNodes(ConsoleTest, ClusterCase):
 
         def statuses():
             return {node.client().request("GET", "/admin/v1/alerts", headers=session).status for node in self.cluster.nodes}
-        wait_for(lambda: statuses() == {200}, 30, "all nodes know the key")
+        self.assertEqual(statuses(), {200})
         self.cluster[2].admin("DELETE", "/keys/night")
-        wait_for(lambda: statuses() == {401}, 30, "all nodes know that it is deleted")
+        self.assertEqual(statuses(), {401})
 
     def test_2_actions_on_leaders_and_nodes(self):
         self.url = url_of(self.cluster[1])

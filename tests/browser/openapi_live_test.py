@@ -486,7 +486,7 @@ class Walk(Running):
         token = self.send_example("/api/v1/events/members/buyer-token", 200, key)["token"]
         self.ask("PUT", "/api/v1/events/members/selection", 204, self.example("put", "/api/v1/events/members/selection"), token)
         tokens = [token, *(queued for _, queued in self.stack.inside)]
-        wait_for(lambda: any("selection" in own for own in self.ask("POST", "/api/v1/me/bookings", 200, {"tokens": tokens})["events"]), 10, "it is listed")
+        self.assertTrue(any("selection" in own for own in self.ask("POST", "/api/v1/me/bookings", 200, {"tokens": tokens})["events"]))
         self.ask("POST", "/api/v1/me/sign-out", 204, {"tokens": [token]})
         self.ask("GET", "/api/v1/reservations", 401, token=token)
         for path in ("/api/v1/me", "/api/v1/logins", "/admin/v1/logins", "/admin/v1/staff"):

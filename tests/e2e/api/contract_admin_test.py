@@ -145,7 +145,7 @@ class Operator(ContractCase):
         c.buy("A-1-1")
         keys = {role: node.admin("POST", "/keys", {"name": f"see-{role}", "role": role})["key"]
                 for role in ("caller", "viewer", "operator")}
-        wait_for(lambda: node.client(keys["operator"]).get("/admin/v1/cluster").status == 200, 5, "the keys are known")
+        self.assertEqual(node.client(keys["operator"]).get("/admin/v1/cluster").status, 200)
         entities = lambda role: node.client(keys[role]).get("/admin/v1/inspect/entities").json["entities"]
         wait_for(lambda: any("somebody@example.org" in e for e in entities("operator")), 5, "the session is seen")
         self.assertTrue(any(e.startswith("session/") for e in entities("viewer")))
@@ -169,7 +169,7 @@ class Operator(ContractCase):
         node.admin("POST", "/blocklist", {"client": "user:tout@example.org", "reason": "Mr Tout resells", "seconds": 600})
         node.admin("DELETE", "/blocklist/user:tout@example.org")
         viewer = node.client(node.admin("POST", "/keys", {"name": "sweeper", "role": "viewer"})["key"])
-        wait_for(lambda: viewer.get("/admin/v1/cluster").status == 200, 5, "the key is known")
+        self.assertEqual(viewer.get("/admin/v1/cluster").status, 200)
         paths = [path.replace("{event}", "coded") for path, item in viewer.get("/openapi.json").json["paths"].items()
                  if "get" in item and {"adminKey": []} in item["get"].get("security", [])]
         read = {path: str(told.body) for path in paths if (told := viewer.get(re.sub(r"{\w+}", "none", path))).status != 403}
@@ -248,7 +248,7 @@ class Operator(ContractCase):
         self.assertIn(("box-office", "viewer"), [(key["name"], key["role"]) for key in listed["keys"]])
         self.assertNotIn(made["key"], str(listed))
         self.node.admin("DELETE", "/keys/box-office")
-        wait_for(lambda: self.node.client(made["key"]).get("/admin/v1/cluster").status == 401, 5, "the key is gone")
+        self.assertEqual(self.node.client(made["key"]).get("/admin/v1/cluster").status, 401)
 
 
 CLUSTER = {"clusterId": contract.is_text, "epoch": contract.is_count, "version": contract.is_text,
@@ -338,7 +338,7 @@ class Cluster(ContractCase):
 
     def test_only_admins(self):
         made = self.node.admin("POST", "/keys", {"name": "cluster-operator", "role": "operator"})
-        wait_for(lambda: self.node.client(made["key"]).get("/admin/v1/cluster").status == 200, 5, "the key is known")
+        self.assertEqual(self.node.client(made["key"]).get("/admin/v1/cluster").status, 200)
         for action in ("join", "replace", "drain", "activate", "remove", "replication", "activate-feature", "transfer",
                        "rebalance", "move", "release"):
             self.assert_problem(self.act(action, {"node": "a"}, made["key"]), 403, "FORBIDDEN")

@@ -224,7 +224,7 @@ class Identity(ContractCase):
         caller = node.admin("POST", "/keys", {"name": "shop-server", "role": "caller"})["key"]
         self.assertEqual(node.client().get("/api/v1/events/shop").json["identity"], "keyed")
         http = node.client()
-        wait_for(lambda: http.post(path, {"userId": "x"}, caller).status != 401, 5, "the key is known")
+        self.assertNotEqual(http.post(path, {"userId": "x"}, caller).status, 401)
         joined = http.post(path, {"userId": "ann@example.org"}, caller).json
         self.assertEqual(http.post(path, {"userId": "ann@example.org"}, caller).json["ticketNumber"], joined["ticketNumber"])
         stranger = http.post(path, {"userId": "bob@example.org"}, caller).json["token"]
@@ -232,7 +232,7 @@ class Identity(ContractCase):
             self.assert_problem(http.post(path, {"userId": "ann@example.org"}, token), 401, "UNAUTHENTICATED")
         self.assertEqual(http.post(path, {"userId": "ann@example.org"}, node.key).status, 200)  # higher roles may as well
         viewer = node.admin("POST", "/keys", {"name": "scraper", "role": "viewer"})["key"]
-        wait_for(lambda: node.client(viewer).get("/admin/v1/events/shop").status == 200, 5, "the key is known")
+        self.assertEqual(node.client(viewer).get("/admin/v1/events/shop").status, 200)
         self.assert_problem(http.post(path, {"userId": "ann@example.org"}, viewer), 403, "FORBIDDEN")
         self.assert_problem(http.post(path, {}, caller), 422, "MISSING_FIELD")
         self.assertEqual(http.get(path, joined["token"]).status, 200)

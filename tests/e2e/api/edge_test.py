@@ -141,7 +141,7 @@ class Limits(EdgeCase):
         Customer(self.node, event).enter()
         ann = Customer(self.node, event)
         ann.join()
-        wait_for(lambda: self.node.stats(event)["waitingUsers"] == 1, 10, "the board has the ticket")
+        self.assertEqual(self.node.stats(event)["waitingUsers"], 1)
         return ann
 
     def test_early_claims_and_plain_pages_are_polls(self):
@@ -183,7 +183,7 @@ class Blocked(EdgeCase):
         ann = Customer(self.node, "blocked", "ann")
         ann.join()
         self.assertIn("is blocked until", self.ctl("edge", "block", "user:ann", "--for", "2h", "--reason", "resells"))
-        wait_for(lambda: ann.http.post(base + "/queue/admission", {}, ann.token).status == 403, 5, "it is known")
+        self.assertEqual(ann.http.post(base + "/queue/admission", {}, ann.token).status, 403)
         refused = self.assert_problem(ann.http.post(base + "/queue/admission", {}, ann.token), 403, "CLIENT_BLOCKED")
         self.assertNotIn("resells", refused["detail"])
         self.assertEqual(ann.http.get(base + "/queue", ann.token).status, 200)
@@ -197,13 +197,13 @@ class Blocked(EdgeCase):
     def test_a_gate_without_a_line_keeps_the_block_list(self):
         base = self.put("no-line", gate="fixed", admission={"mode": "off"})
         self.ctl("edge", "block", "198.51.100.9")
-        wait_for(lambda: self.node.client().get(base + "/gate", X_Forwarded_For="198.51.100.9").code == "CLIENT_BLOCKED", 5, "it is known")
+        self.assertEqual(self.node.client().get(base + "/gate", X_Forwarded_For="198.51.100.9").code, "CLIENT_BLOCKED")
         self.assertEqual(self.node.client().get(base + "/gate", X_Forwarded_For="198.51.100.10").status, 204)
 
     def test_a_network_and_never_a_carrier_by_mistake(self):
         base = self.put("network")
         self.ctl("edge", "block", "203.0.113.0/24")
-        wait_for(lambda: self.join(base, "203.0.113.200").status == 403, 5, "it is known")
+        self.assertEqual(self.join(base, "203.0.113.200").status, 403)
         self.assertEqual(self.join(base, "203.0.114.1").status, 200)
         admin = self.node.client(self.node.key)
         self.assert_problem(admin.post("/admin/v1/blocklist", {"client": "10.0.0.0/8"}), 422, "BAD_VALUE")

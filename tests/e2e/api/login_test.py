@@ -75,7 +75,7 @@ class OnThreeNodes(ClusterCase):
 
         def commands():
             return [[entry["commands"] for entry in self.node.log_entries(p) if entry.get("commands")] for p in range(4)]
-        wait_for(lambda: "quiet" in self.signed_in("dee").holdings(), 10, "it is indexed")
+        self.assertIn("quiet", self.signed_in("dee").holdings())
         before = str(commands()).count("session")
         for _ in range(5):
             self.assertIn("quiet", self.signed_in("dee").holdings())

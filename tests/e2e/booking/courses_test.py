@@ -80,7 +80,7 @@ class Courses(Campus):
         def found(text):
             customers = self.node.admin("POST", "/customers/search", {"query": text, "partial": True})["customers"]
             return [(customer["userId"], match["name"]) for customer in customers for match in customer["matches"]]
-        wait_for(lambda: found("yeon le") == [("seoyeon", "seoyeon Lee")], 10, "part of the name finds her")
+        self.assertEqual(found("yeon le"), [("seoyeon", "seoyeon Lee")])
         self.assertEqual(found("kim@"), [("minjun", "minjun Lee")])
         exported = self.node.admin("POST", "/customers/export", {"userId": "minjun"})["events"][0]
         claims = {"name": "minjun Lee", "groups": "students", "email": "minjun@example.edu"}

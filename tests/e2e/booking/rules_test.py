@@ -4,7 +4,7 @@ import json
 import subprocess
 import time
 
-from harness import Case, Customer, definition, main, wait_for
+from harness import Case, Customer, definition, main
 from readers import facts
 
 
@@ -84,7 +84,7 @@ class Rules(Case):
         viewer = self.node.client(self.node.admin("POST", "/keys", {"name": "looker", "role": "viewer"})["key"])
         records = viewer.get("/admin/v1/events/term/audit").json["records"]
         self.assertEqual([r["detail"] for r in records if r["what"].startswith("group ")], ["overload"] * 3)
-        wait_for(lambda: "was removed from the buyer group overload" in self.node.ctl("customer", "history", "bob").stdout, 10, "the history has it")
+        self.assertIn("was removed from the buyer group overload", self.node.ctl("customer", "history", "bob").stdout)
         self.assertEqual([f["data"]["userId"] for f in facts(self.node, type="group.granted")], ["ann", "bob"])
 
 

@@ -22,7 +22,7 @@ class Sale(Case):
         self.node.put_event(definition("tiers", sections=[
             {"id": tier, "name": tier, "blocks": [{"id": tier + "-left", "name": "Left", "category": "seat", "rows": 1, "seatsPerRow": 2}]}
             for tier in ("circle", "stalls")]))
-        moment = wait_for(lambda: facts(self.node, event="tiers"), 20, "its first facts")[-1]["timestamp"]
+        moment = facts(self.node, event="tiers")[-1]["timestamp"]
         self.assertIn("ids: circle-left, stalls-left", self.node.ctl("replay", "tiers", "--at", moment, "--block", "Left").stderr)
         self.assertEqual(self.node.ctl("replay", "tiers", "--at", moment, "--block", "circle-left").returncode, 0)
 
@@ -69,7 +69,7 @@ class Sale(Case):
                             f"sections: [{{id: s, blocks: [{{name: {name}, category: r, rows: 1, seatsPerRow: 3}}]}}]\n")
             return self.node.ctl("event", "apply", "-f", str(file), *more)
         self.assertEqual(apply("가구역").returncode, 0)
-        named = wait_for(lambda: facts(self.node, event="gala", type="stock.named"), 20, "the seats' names")
+        named = facts(self.node, event="gala", type="stock.named")
         Customer(self.node, "gala", "ann").enter().buy(named[0]["data"]["names"][0]["id"])
         self.assertRegex(self.node.ctl("reservations", "gala", "--seat", "가구역-1-1").stdout, "ann .* 가구역-1-1")
         self.assertIn("only renamed", apply("나구역").stderr)

@@ -347,7 +347,7 @@ class Bridges(ClusterCase):
         stream.until(lambda e: {"id": "A-1-1", "status": "HELD"} in e["data"]["seats"])
         c.await_state(c.pay(hold), "CONFIRMED")
         self.assertEqual(self.bridge.client().get("/api/v1/concerts/ranking").status, 200)
-        wait_for(lambda: self.bridge.stats("show")["confirmed"] == 1, 5, "its figures follow")
+        self.assertEqual(self.bridge.stats("show")["confirmed"], 1)
         self.bridge.act("show", "message", {"message": "from a bridge"})
         self.assertTrue(self.bridge.verify("show")["ok"])
         told = self.bridge.describe()

@@ -84,7 +84,7 @@ class Moves(MoveCase):
         buyer.await_state(bought["reservationId"], "REFUNDED")
         waiter.buy("A-1-1")
         for node in self.cluster.nodes:
-            wait_for(lambda: node.stats(self.event)["confirmed"] == 3, 5, f"{node.title} counts what is sold")
+            self.assertEqual(node.stats(self.event)["confirmed"], 3)
             told = node.verify(self.event)
             self.assertTrue(told["ok"], told)
             self.assertGreater(told["facts"], before["facts"])

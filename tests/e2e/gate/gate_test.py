@@ -472,7 +472,8 @@ class Gate(Case):
         told = self.node.ctl("--json", "cluster", "renew-keys")
         self.assertEqual(told.returncode, 0, told)
         self.assertIn("new keys", json.loads(told.stdout)["result"])
-        after = wait_for(lambda: len(k := self.node.client().get("/.well-known/jwks.json").json["keys"]) == 3 and k, 10, "a new key")
+        after = self.node.client().get("/.well-known/jwks.json").json["keys"]
+        self.assertEqual(len(after), 3)
         self.assertEqual(after[:2], before[::-1], "the announced key signs now")
         self.assertEqual(status(customer.admission), 200, "what was signed before stays good")
         late = Customer(self.node, "elsewhere").enter()

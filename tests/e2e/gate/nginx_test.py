@@ -291,8 +291,6 @@ class FrontCase(Case):
         cls.node = cls.sample[1]
         cls.node.put_event(definition("show", rows=40, seats=50, area=5000, price=1000, keepActiveAfterBooking=True,
                                       admission={"maxActiveUsers": cls.ACTIVE_MAX}))
-        for node in cls.sample.nodes:
-            wait_for(lambda: node.client().get("/api/v1/events/show").status == 200, 10, f"{node.title} knows of it")
 
 
 class Nobody(HistoryChecks, FrontCase):

@@ -222,9 +222,6 @@ class Cluster:
         """Its number; from then on `home` knows where it lives."""
         number = self.any().put_event(event)["number"]
         self.homes[event["id"]] = partition_of(number)
-        for node in self.live():
-            wait_for(lambda: node.client().get(f"/api/v1/events/{event['id']}").status == 200, 10,
-                     f"{node.title} knows of {event['id']}")
         return number
 
     def leader_of_event(self, event, by=None):

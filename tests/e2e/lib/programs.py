@@ -263,12 +263,7 @@ class Node(Program):
         return self.admin("PUT", f"/events/{event['id']}", event)
 
     def renew_keys(self):
-        """Returns when this node signs with the new keys, which it installs in the background."""
-        def published():
-            return self.client().get("/.well-known/jwks.json").json["keys"]
-        before = published()
         self.admin("POST", "/cluster/actions/renew-keys", {})
-        wait_for(lambda: published() != before, 10, "the node has new keys")
 
     def act(self, event, action, body=None):
         return self.admin("POST", f"/events/{event}/actions/{action}", body if body is not None else {})

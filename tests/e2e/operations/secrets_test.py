@@ -184,7 +184,7 @@ class TakenAway(ClusterCase):
             answer = node.client(key).get("/admin/v1/keys")
             return answer.status == 403 and answer.json["code"] == "NODE_REMOVED"
         wait_for(refused, 5, "it refuses admin calls")
-        wait_for(lambda: not node.is_ready(), 5, "it is not ready")
+        self.assertFalse(node.is_ready())
         self.assertIn("removed from its cluster", str(node.not_ready()))
         wait_for(lambda: "cluster.removed" in node.log_text(), 10, "it has stored its removal")
         node.kill()

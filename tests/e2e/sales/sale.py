@@ -27,10 +27,7 @@ class Sale:
         (folder / "imported").mkdir()
 
     def make_key(self, role):
-        key = self.cluster.any().admin("POST", "/keys", {"name": f"{type(self).__name__}-{role}".lower(), "role": role})["key"]
-        for node in self.cluster.live():
-            wait_for(lambda: node.client(key).get("/admin/v1/keys").status == 403, 10, f"{node.title} knows the key")
-        return key
+        return self.cluster.any().admin("POST", "/keys", {"name": f"{type(self).__name__}-{role}".lower(), "role": role})["key"]
 
     def scaled(self, number):
         return max(1, round(number * self.scale))
@@ -51,8 +48,6 @@ class Sale:
         self.ctl("event", "apply", "-f", file)
         for event in events:
             self.cluster.homes[event] = self.cluster.any().admin("GET", f"/events/{event}/place")["partition"]
-            for node in self.cluster.live():
-                wait_for(lambda: node.client().get(f"/api/v1/events/{event}").status == 200, 10, f"{node.title} knows {event}")
 
     def kill_leader(self, event):
         self.killed = self.cluster.leader_of_event(event)
