@@ -152,7 +152,7 @@ public:
     print_counts(deed_names, counts_.deeds);
     std::fputs(",\"faults\":", stdout);
     print_counts(fault_names, counts_.faults);
-    std::puts("}");
+    std::printf(",\"fingerprint\":\"%016llx\"}\n", whole(fingerprint_));
     return violations_ > 0 ? 1 : 0;
   }
 
@@ -163,6 +163,7 @@ public:
       traced.trace = [](const std::string& line) { std::puts(line.c_str()); };
     auto report = arguments_.bug == planted::none ? run(traced) : run_with_bug(traced);
     ++seeds_;
+    fingerprint_ += report.fingerprint;
     counts_ += report.counts;
     virtual_time_ += static_cast<double>(report.virtual_time);
     steps_ += report.step;
@@ -233,6 +234,7 @@ public:
 private:
   void take(const session& range) {
     counts_ += range.counts_;
+    fingerprint_ += range.fingerprint_;
     virtual_time_ += range.virtual_time_;
     seeds_ += range.seeds_;
     violations_ += range.violations_;
@@ -276,6 +278,7 @@ private:
   const arguments& arguments_;
   std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
   tally counts_;
+  std::uint64_t fingerprint_ = 0; // of all runs, with their state hashes: equal in every build
   double virtual_time_ = 0;
   std::uint64_t seeds_ = 0, violations_ = 0, thin_ = 0, steps_ = 0;
 };
