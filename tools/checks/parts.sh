@@ -10,6 +10,7 @@ seeds       long simulations and generated requests, with new seeds
 engines     a purchase in WebKit and in Firefox
 releases    upgrades from earlier releases, which are built from git history
 procedures  the manual's procedures on test hosts; needs root
+platforms   the README, the package and the image on fresh Debian 12 and 13; needs root
 planted     the simulators must find each planted bug
 sanitizers  the modules without I/O, with every check of the sanitizers
 threads     ThreadSanitizer
@@ -89,6 +90,18 @@ check_releases() {
 check_procedures() {
   build_releases 0.2
   main_build check namespaces procedures
+}
+
+check_platforms() {
+  local run=$PWD/tests/platforms/run release
+  slots=1 # each step uses all cores, and they share the systems
+  need_packages tests
+  for release in bookworm trixie; do
+    also "readme_$release" 1800 7200 "$run" readme "$release"
+    also "package_$release" 1500 7200 "$run" package "$release"
+  done
+  also mixed_systems 600 7200 "$run" mixed bookworm trixie
+  also image 400 7200 "$run" image trixie
 }
 
 check_planted() {

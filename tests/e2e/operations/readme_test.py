@@ -24,6 +24,10 @@ class BesideToolsRun(unittest.TestCase):
         cls.port = free_port(beside=[10])
         cls.data = cls.folder / "data"
         cls.log = cls.folder / "run.log"
+        cls.start()
+
+    @classmethod
+    def start(cls):
         with open(cls.log, "wb") as log:
             # It ends with this test, however that ends.
             cls.running = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", REPOSITORY / "tools/run", "--port", str(cls.port),
@@ -63,6 +67,16 @@ class Readme(BesideToolsRun):
         page = self.open_page("README.md")
         self.assertTrue(page.waiting, "the README has no commands")
         page.finish()
+
+    def test_2_the_purchase_survives_kill_9(self):
+        def ctl(*arguments):
+            return subprocess.run([PROGRAMS / "sluicectl", "--url", f"http://127.0.0.1:{self.port}", "--key-file", self.data / "admin.key", *arguments],
+                                  capture_output=True, text=True, check=True, timeout=60).stdout
+        subprocess.run(["pkill", "-KILL", "--parent", str(self.running.pid), "sluiced"], check=True)
+        self.assertEqual(self.running.wait(30), 1)
+        self.start()
+        self.assertRegex(ctl("reservations", "concert"), "CONFIRMED.*B-A-1.*B-A-2")
+        self.assertIn("concert: ok", ctl("verify", "concert"))
 
     def test_2_a_demo_event_pays_by_redirect(self):
         buyer = Customer(types.SimpleNamespace(client=lambda: Client(self.port)), "festival").enter()
