@@ -29,7 +29,6 @@ endif()
 # Messages are allocated on one thread and freed on another: glibc's caches overflow, and a hold costs half as much again. The
 # simulation, on one thread, is a third faster with it. Sanitizers bring an allocator of their own.
 if(NOT SLUICE_SANITIZE)
-  find_library(JEMALLOC_LIBRARY jemalloc REQUIRED)
   set(SLUICE_ALLOCATOR "${JEMALLOC_LIBRARY}")
 endif()
 if(SLUICE_TESTS)

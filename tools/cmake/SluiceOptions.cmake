@@ -23,8 +23,9 @@ if(SLUICE_SANITIZE)
   set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1") # reports need lines, not variables; a third less to compile
 endif()
 
-# The compiler spends much of its time in page faults and garbage collection: use huge pages, and collect only above 1 GB.
-set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/keep-warnings" env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
+# The compiler spends much of its time managing memory: give it jemalloc with huge pages, and collect garbage only above 1 GB.
+find_library(JEMALLOC_LIBRARY jemalloc REQUIRED)
+set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/keep-warnings" env "LD_PRELOAD=${JEMALLOC_LIBRARY}" MALLOC_CONF=thp:always)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(--param=ggc-min-heapsize=1000000)
 endif()
@@ -32,7 +33,8 @@ endif()
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   # Paths relative to the source tree and no time stamps: build folders share results, precompiled headers included.
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1
+  # In depend mode, a miss does not run the preprocessor twice.
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE_PROGRAM})
 endif()
 
