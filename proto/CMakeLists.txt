@@ -24,6 +24,7 @@ function(proto_library name)
 endfunction()
 
 proto_library(sluice_proto SCHEMAS backup feed log_entry peer)
+target_compile_options(sluice_proto PRIVATE ${SLUICE_OPTIMISE_hot})
 
 # All other records are written and read by base/core/wire/wire_format.hpp. `sluicectl inspect` shows them by their descriptors.
 set(descriptors "${CMAKE_CURRENT_BINARY_DIR}/sluice/descriptors.pb.h")

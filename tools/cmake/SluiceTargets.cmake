@@ -1,18 +1,19 @@
 # How libraries, programs and their translation units are declared. docs/development/contributing.md explains the choices.
 
-# Only code that serves buyers' requests is fully optimised. Each further level would need its own precompiled headers.
-set(SLUICE_OPTIMISE_hot "")
+# -O2 takes a third longer to compile and gains little, so only tools/package uses it, for the code that serves buyers' requests.
+set(SLUICE_OPTIMISE_hot -O1)
 set(SLUICE_OPTIMISE_background -O1)
 set(SLUICE_OPTIMISE_test -O0 -U_FORTIFY_SOURCE)
 if(CMAKE_BUILD_TYPE STREQUAL "Debug")
+  set(SLUICE_OPTIMISE_hot "")
   set(SLUICE_OPTIMISE_background "")
 endif()
 if(SLUICE_PROFILE STREQUAL "generate")
-  set(SLUICE_OPTIMISE_hot -fprofile-generate)
+  set(SLUICE_OPTIMISE_hot -O2 -fprofile-generate)
   add_link_options(-fprofile-generate)
 elseif(SLUICE_PROFILE STREQUAL "use")
   # Threads race on the counters, and code that the training did not reach must stay fast. Warnings depend on the profile.
-  set(SLUICE_OPTIMISE_hot -fprofile-use -fprofile-correction -fprofile-partial-training -w)
+  set(SLUICE_OPTIMISE_hot -O2 -fprofile-use -fprofile-correction -fprofile-partial-training -w)
 elseif(SLUICE_PROFILE)
   message(FATAL_ERROR "SLUICE_PROFILE is generate or use, not ${SLUICE_PROFILE}")
 endif()
