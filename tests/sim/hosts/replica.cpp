@@ -188,8 +188,12 @@ void replica::tell_entities(partition::outputs& out) {
         if (!wake(*e))
           return;
         if (node_.all_checkers().follows({node_.id(), node_.incarnation()}, id_))
-          for (const auto& published : e->shell->publish_all(now))
-            node_.all_checkers().publish(actors::unbox(published));
+          for (const auto& published : e->shell->publish_all(now)) {
+            const auto& body = actors::unbox(published);
+            node_.all_checkers().publish(body);
+            if (const auto* board = std::get_if<domain::board_update>(&body))
+              node_.all_checkers().lines.tell_gates(*board, core_->status().consensus.term);
+          }
         handle(partition::published{e->ref});
       });
   for (auto& a : out.asks)
