@@ -1,6 +1,7 @@
 // Reconciliation after a restore from an older backup.
 #include "domain/payment/restores.hpp"
 #include "reconciliation/sale_world.hpp"
+#include "services/reconciliation/repair_stock.hpp"
 
 #include <random>
 
@@ -162,6 +163,37 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
     CHECK(w.cluster.the_event().head().sales.sold == paid.size());
     CHECK(w.cluster.charges.size() == 6 - paid.size());
   }
+}
+
+TEST_CASE("restore: a second payment does not get a cancelled seat that the event no longer has", "[reconciliation]") {
+  sale_world w;
+  auto first = w.buy("ann", 9);
+  w.change(first).state = payment_state::refunded;
+  auto second = w.lose(9);
+  auto other = w.lose(3);
+  auto whole = w.placed().definition;
+  auto smaller = whole;
+  smaller.sections[0].blocks[0].rows[0].seats.pop_back();
+  w.cluster.get<event_reply>(entity_ref::of_event(group::number), define_event{smaller, 42, "test", {}, true});
+  w.restore();
+  CHECK(w.listed(true) == ids{id_of("LOST_SALE", second)});
+  CHECK(w.booking_of(first).last.state == reservation_state::refunded);
+  CHECK(w.booking_of(other).last.state == reservation_state::confirmed);
+  w.cluster.define(whole);
+  CHECK(w.listed(true).empty());
+  CHECK(w.booking_of(second).last.state == reservation_state::confirmed);
+}
+
+TEST_CASE("restore: cancelled places beyond an area's capacity go to no other payment", "[reconciliation]") {
+  sale_world w;
+  sale_snapshot sale;
+  sale.placed = std::make_shared<placed_event>(w.placed());
+  sale.stock[{3}].taken = w.placed().blocks.at(2).capacity + 2;
+  repair_stock stock{sale};
+  stock.release({group::places(3, 3)});
+  CHECK_FALSE(stock.is_resold({group::places(3, 3)}));
+  CHECK_FALSE(stock.claim({group::places(3, 2)}));
+  CHECK(stock.claim({group::places(3, 1)}));
 }
 
 } // namespace reconciled_restore_test

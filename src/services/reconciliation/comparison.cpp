@@ -297,7 +297,8 @@ private:
       m.lost_sale = std::move(lost);
     } else {
       m.remedy =
-          "its seats are taken. If they are only held, repair once that hold has ended. If the booking that has them returned "
+          "its seats are taken. If they were removed or are kept off sale, put them on sale again, and repair. "
+          "If they are only held, repair once that hold has ended. If the booking that has them returned "
           "them after the backup, return them again with `sluicectl refund create ID --seat SEAT --amount 0 --reason TEXT`, and repair. If "
           "their buyer exchanged them, repeat that with `sluicectl reservation exchange`, and repair. If "
           "they are sold twice, refund one of the two payments at the provider";

@@ -1,6 +1,7 @@
 #include "services/reconciliation/repair_stock.hpp"
 
 #include "domain/definition/lookups.hpp"
+#include "domain/exchange/exchange_rules.hpp"
 #include "domain/session/reservation.hpp"
 
 #include <algorithm>
@@ -8,10 +9,8 @@
 namespace sluice::reconciliation {
 
 void repair_stock::release(const wanted_parts& parts) {
-  for (const auto& part : parts) {
-    make_available(part);
-    released_places_[part.block] += part.quantity;
-  }
+  for (const auto& part : parts)
+    released_places_[part.block] += make_available(part);
 }
 
 bool repair_stock::is_resold(const wanted_parts& released) {
@@ -48,6 +47,7 @@ bool repair_stock::claim(const wanted_parts& parts) {
   for (const auto& part : parts) {
     auto& left = stock_of(part.block);
     left.available -= part.quantity;
+    left.taken += part.quantity;
     for (auto seat : part.seats)
       left.seats[seat] = domain::seat_status::confirmed;
   }
@@ -96,12 +96,20 @@ block_stock& repair_stock::stock_of(block_number block) {
   return left->second;
 }
 
-void repair_stock::make_available(const domain::wanted_part& part) {
+std::uint32_t repair_stock::make_available(const domain::wanted_part& part) {
+  if (part.block.value > sale_.placed->blocks.size()) // the records can be newer than the plan
+    return 0;
+  const auto& block = sale_.placed->blocks.at(part.block.value - 1);
   auto& left = stock_of(part.block);
-  left.available += part.quantity;
   for (auto seat : part.seats)
-    if (seat < left.seats.size())
+    if (seat < std::min(left.seats.size(), block.seats.size()) && block.seats[seat].on_sale())
       left.seats[seat] = domain::seat_status::available;
+  left.taken -= std::min(left.taken, part.quantity);
+  if (!part.area || std::ranges::binary_search(domain::cancelled_areas(*sale_.placed), part.block))
+    return 0;
+  auto freed = std::min(part.quantity, block.capacity - std::min(block.capacity, block.off_sale + left.taken));
+  left.available += freed;
+  return freed;
 }
 
 std::int64_t repair_stock::place_price(block_number area, std::int64_t average) const {

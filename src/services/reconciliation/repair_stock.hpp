@@ -38,7 +38,8 @@ private:
   using seat_set = std::set<std::pair<block_number, seat_index>>;
 
   block_stock& stock_of(block_number block);
-  void make_available(const domain::wanted_part& part);
+  /// What was taken off sale while it had an owner does not come back. Returns how many places of an area do.
+  std::uint32_t make_available(const domain::wanted_part& part);
   /// The category's price, or the payment's average if ticket types make that lower or the area is free.
   std::int64_t place_price(block_number area, std::int64_t average) const;
 

@@ -37,6 +37,7 @@ private:
 struct block_stock {
   std::uint32_t available = 0;
   std::vector<domain::seat_status> seats = {};
+  std::uint32_t taken = 0; // held or sold places of an area, which can exceed its capacity
 };
 
 struct sale_snapshot {

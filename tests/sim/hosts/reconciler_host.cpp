@@ -172,6 +172,7 @@ std::shared_ptr<const reconciliation::sale_snapshot> reconciler_host::snapshot_o
     const auto& counted = model.blocks[block.number];
     auto& stock = sale->stock[block.number];
     stock.available = static_cast<std::uint32_t>(std::max<std::int64_t>(0, counted.on_sale - counted.places_taken));
+    stock.taken = static_cast<std::uint32_t>(counted.places_taken);
     for (seat_index s = 0; s < block.seats.size(); ++s)
       stock.seats.push_back(block.seats[s].on_sale() && !counted.seats_taken.contains(s)
                                 ? domain::seat_status::available

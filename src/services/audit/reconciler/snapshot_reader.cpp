@@ -64,7 +64,7 @@ void snapshot_reader::read(indexing::event_feed feed, const views::event_view& e
   to.seal = recount.seal;
   for (const auto& block : plan.placed().blocks)
     event.with_block(block.number, [&](const views::block_view& b) {
-      to.stock[block.number] = {b.counts.available, b.seats};
+      to.stock[block.number] = {b.counts.available, b.seats, b.counts.held + b.counts.confirmed};
     });
   std::lock_guard lock{lock_};
   if (first_records_.insert_or_assign(feed.event, first).second)
