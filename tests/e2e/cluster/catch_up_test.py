@@ -12,9 +12,9 @@ class Confirmed(ClusterCase):
     def test_api_keys(self):
         for number, (writer, reader) in self.pairs():
             client = reader.client(writer.admin("POST", "/keys", {"name": f"key-{number}", "role": "viewer"})["key"])
-            self.assertEqual(client.get("/admin/v1/events").status, 200)
+            self.assertEqual(client.get("/admin/v1/cluster").status, 200)
             writer.admin("DELETE", f"/keys/key-{number}")
-            self.assertEqual(client.get("/admin/v1/events").status, 401)
+            self.assertEqual(client.get("/admin/v1/cluster").status, 401)
 
     def test_signing_keys(self):
         for _, (writer, reader) in self.pairs():
