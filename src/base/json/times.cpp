@@ -2,8 +2,11 @@
 
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>
-#include <unicode/timezone.h>
 
+#include <cstdlib>
+#include <fstream>
+#include <map>
+#include <sstream>
 #include <utility>
 
 namespace sluice::json {
@@ -14,19 +17,28 @@ absl::Time absl_time(wall_time t) {
   return absl::FromUnixMillis(to_ms(t));
 }
 
-/// Some systems lack the files of older names, such as US/Eastern. ICU knows the other names of such a zone.
+/// The zone of each alias, from the lines "L ZONE ALIAS" of the time zone database.
+std::map<std::string, std::string> read_zone_aliases() {
+  const char* folder = std::getenv("TZDIR");
+  std::ifstream database{std::string{folder != nullptr && *folder != '\0' ? folder : "/usr/share/zoneinfo"} +
+                         "/tzdata.zi"};
+  std::map<std::string, std::string> aliases;
+  std::string zone;
+  std::string alias;
+  for (std::string line; std::getline(database, line);)
+    if (line.starts_with("L ") && std::istringstream{line.substr(2)} >> zone >> alias)
+      aliases.emplace(alias, zone);
+  return aliases;
+}
+
+/// Some systems have no file for older aliases, such as US/Eastern.
 std::optional<absl::TimeZone> load_zone(const std::string& name) {
   absl::TimeZone zone;
   if (absl::LoadTimeZone(name, &zone))
     return zone;
-  // ICU also has Java's abbreviations, in which BST is Bangladesh.
-  constexpr std::string_view short_names = "CET EET EST GMT HST MET MST PRC ROC ROK UCT WET";
-  if ((name.size() == 3 && short_names.find(name) == std::string_view::npos) || name.starts_with("SystemV/"))
-    return std::nullopt;
-  auto id = icu::UnicodeString::fromUTF8(name);
-  for (std::int32_t i = 0, count = icu::TimeZone::countEquivalentIDs(id); i < count; ++i)
-    if (std::string other; absl::LoadTimeZone(icu::TimeZone::getEquivalentID(id, i).toUTF8String(other), &zone))
-      return zone;
+  static const auto aliases = read_zone_aliases();
+  if (auto alias = aliases.find(name); alias != aliases.end() && absl::LoadTimeZone(alias->second, &zone))
+    return zone;
   return std::nullopt;
 }
 

@@ -16,7 +16,7 @@ class LostZones(Case):
         self.assertEqual(self.missing_zones(node), [])
         node.stop()
 
-        for zone in ("America/New_York", "Asia/Kolkata", "Asia/Dhaka"):
+        for zone in ("America/New_York", "Asia/Kolkata", "tzdata.zi"):
             (self.folder / "zones" / zone).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(f"/usr/share/zoneinfo/{zone}", self.folder / "zones" / zone)
         node.prefix = ["env", f"TZDIR={self.folder / 'zones'}"]
@@ -25,8 +25,6 @@ class LostZones(Case):
             self.assertIn(f"2040-07-01 {time}", node.client().get(f"/plain/{name}").body.decode())
         self.assertEqual(self.missing_zones(node), ["Asia/Seoul"])
         self.assertFalse(node.put_event(events["alias"])["changed"])
-        ambiguous = node.client(node.key).request("PUT", "/admin/v1/events/new", definition("new", timeZone="BST"))
-        self.assertEqual([error["pointer"] for error in ambiguous.json["errors"]], ["/timeZone"])
 
     def missing_zones(self, node):
         return [f["subject"] for f in node.admin("GET", "/cluster")["findings"] if f["code"] == "TIME_ZONE_MISSING"]
