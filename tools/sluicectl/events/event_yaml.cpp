@@ -23,6 +23,9 @@ std::string scalar(const std::string& text) {
   if (!text.empty() && is_letter(text.front()) && text.back() != ' ' && !is_word &&
       std::all_of(text.begin(), text.end(), is_plain))
     return text;
+  if (auto unit = text.find_first_not_of("0123456789");
+      text.size() > 1 && unit == text.size() - 1 && text.find_first_of("smhd") == unit)
+    return text; // a duration
   std::string quoted;
   json::append_json(quoted, text);
   return quoted;
