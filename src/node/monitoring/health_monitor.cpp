@@ -238,8 +238,11 @@ diagnosis::findings health_monitor::findings(rpc::audience readers) const {
   auto compute = [&] { return present_findings(readers); };
   auto cached = public_findings_.get(std::chrono::steady_clock::now(), compute);
   // Warnings may be a moment old, but readiness agrees with how the node answers other requests.
-  return std::ranges::none_of(cached, &diagnosis::finding::blocks_readiness) == not_ready().empty() ? std::move(cached)
-                                                                                                    : compute();
+  std::vector<std::string> reasons;
+  for (const auto& f : cached)
+    if (f.blocks_readiness)
+      reasons.push_back(f.message);
+  return std::ranges::is_permutation(reasons, not_ready()) ? std::move(cached) : compute();
 }
 
 diagnosis::findings health_monitor::present_findings(rpc::audience readers) const {
