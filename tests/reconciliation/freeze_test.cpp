@@ -187,6 +187,7 @@ TEST_CASE_METHOD(restored_world, "freeze: a refunded booking is cancelled unaske
 
 TEST_CASE("freeze: released places count as sold again once the free ones are gone", "[reconciliation]") {
   sale_snapshot sale;
+  sale.placed = std::make_shared<placed_event>(sale_world{}.placed());
   sale.stock[{3}].available = 2;
   repair_stock stock{sale};
   std::vector one{group::places(3, 1)};
