@@ -52,106 +52,106 @@ sections:
         rows:
           - id: Box 1
             seats:
-              - {number: "1", id: box-l-1-1}
-              - {number: "2", id: box-l-1-2}
-              - {number: "3", id: box-l-1-3}
-              - {number: "4", id: box-l-1-4}
-              - {number: "5", id: box-l-1-5}
-              - {number: "6", id: box-l-1-6}
-              - {number: "7", id: box-l-1-7}
-              - {number: "8", id: box-l-1-8}
-              - {number: "9", id: box-l-1-9}
+              - {id: box-l-1-1, number: "1"}
+              - {id: box-l-1-2, number: "2"}
+              - {id: box-l-1-3, number: "3"}
+              - {id: box-l-1-4, number: "4"}
+              - {id: box-l-1-5, number: "5"}
+              - {id: box-l-1-6, number: "6"}
+              - {id: box-l-1-7, number: "7"}
+              - {id: box-l-1-8, number: "8"}
+              - {id: box-l-1-9, number: "9"}
             from: [304, 200]
             to: [496, 200]
           - id: Box 2
             seats:
-              - {number: "1", id: box-l-2-1}
-              - {number: "2", id: box-l-2-2}
-              - {number: "3", id: box-l-2-3}
-              - {number: "4", id: box-l-2-4}
-              - {number: "5", id: box-l-2-5}
-              - {number: "6", id: box-l-2-6}
-              - {number: "7", id: box-l-2-7}
-              - {number: "8", id: box-l-2-8}
-              - {number: "9", id: box-l-2-9}
+              - {id: box-l-2-1, number: "1"}
+              - {id: box-l-2-2, number: "2"}
+              - {id: box-l-2-3, number: "3"}
+              - {id: box-l-2-4, number: "4"}
+              - {id: box-l-2-5, number: "5"}
+              - {id: box-l-2-6, number: "6"}
+              - {id: box-l-2-7, number: "7"}
+              - {id: box-l-2-8, number: "8"}
+              - {id: box-l-2-9, number: "9"}
             from: [304, 228]
             to: [496, 228]
           - id: Box 3
             seats:
-              - {number: "1", id: box-l-3-1}
-              - {number: "2", id: box-l-3-2}
-              - {number: "3", id: box-l-3-3}
-              - {number: "4", id: box-l-3-4}
-              - {number: "5", id: box-l-3-5}
-              - {number: "6", id: box-l-3-6}
-              - {number: "7", id: box-l-3-7}
-              - {number: "8", id: box-l-3-8}
-              - {number: "9", id: box-l-3-9}
+              - {id: box-l-3-1, number: "1"}
+              - {id: box-l-3-2, number: "2"}
+              - {id: box-l-3-3, number: "3"}
+              - {id: box-l-3-4, number: "4"}
+              - {id: box-l-3-5, number: "5"}
+              - {id: box-l-3-6, number: "6"}
+              - {id: box-l-3-7, number: "7"}
+              - {id: box-l-3-8, number: "8"}
+              - {id: box-l-3-9, number: "9"}
             from: [304, 256]
             to: [496, 256]
           - id: Box 4
             seats:
-              - {number: "1", id: box-l-4-1}
-              - {number: "2", id: box-l-4-2}
-              - {number: "3", id: box-l-4-3}
-              - {number: "4", id: box-l-4-4}
-              - {number: "5", id: box-l-4-5}
-              - {number: "6", id: box-l-4-6}
-              - {number: "7", id: box-l-4-7}
-              - {number: "8", id: box-l-4-8}
-              - {number: "9", id: box-l-4-9}
+              - {id: box-l-4-1, number: "1"}
+              - {id: box-l-4-2, number: "2"}
+              - {id: box-l-4-3, number: "3"}
+              - {id: box-l-4-4, number: "4"}
+              - {id: box-l-4-5, number: "5"}
+              - {id: box-l-4-6, number: "6"}
+              - {id: box-l-4-7, number: "7"}
+              - {id: box-l-4-8, number: "8"}
+              - {id: box-l-4-9, number: "9"}
             from: [304, 284]
             to: [496, 284]
           - id: Box 5
             seats:
-              - {number: "1", id: box-l-5-1}
-              - {number: "2", id: box-l-5-2}
-              - {number: "3", id: box-l-5-3}
-              - {number: "4", id: box-l-5-4}
-              - {number: "5", id: box-l-5-5}
-              - {number: "6", id: box-l-5-6}
-              - {number: "7", id: box-l-5-7}
-              - {number: "8", id: box-l-5-8}
-              - {number: "9", id: box-l-5-9}
+              - {id: box-l-5-1, number: "1"}
+              - {id: box-l-5-2, number: "2"}
+              - {id: box-l-5-3, number: "3"}
+              - {id: box-l-5-4, number: "4"}
+              - {id: box-l-5-5, number: "5"}
+              - {id: box-l-5-6, number: "6"}
+              - {id: box-l-5-7, number: "7"}
+              - {id: box-l-5-8, number: "8"}
+              - {id: box-l-5-9, number: "9"}
             from: [304, 312]
             to: [496, 312]
           - id: Box 6
             seats:
-              - {number: "1", id: box-l-6-1}
-              - {number: "2", id: box-l-6-2}
-              - {number: "3", id: box-l-6-3}
-              - {number: "4", id: box-l-6-4}
-              - {number: "5", id: box-l-6-5}
-              - {number: "6", id: box-l-6-6}
-              - {number: "7", id: box-l-6-7}
-              - {number: "8", id: box-l-6-8}
-              - {number: "9", id: box-l-6-9}
+              - {id: box-l-6-1, number: "1"}
+              - {id: box-l-6-2, number: "2"}
+              - {id: box-l-6-3, number: "3"}
+              - {id: box-l-6-4, number: "4"}
+              - {id: box-l-6-5, number: "5"}
+              - {id: box-l-6-6, number: "6"}
+              - {id: box-l-6-7, number: "7"}
+              - {id: box-l-6-8, number: "8"}
+              - {id: box-l-6-9, number: "9"}
             from: [304, 340]
             to: [496, 340]
           - id: Box 7
             seats:
-              - {number: "1", id: box-l-7-1}
-              - {number: "2", id: box-l-7-2}
-              - {number: "3", id: box-l-7-3}
-              - {number: "4", id: box-l-7-4}
-              - {number: "5", id: box-l-7-5}
-              - {number: "6", id: box-l-7-6}
-              - {number: "7", id: box-l-7-7}
-              - {number: "8", id: box-l-7-8}
-              - {number: "9", id: box-l-7-9}
+              - {id: box-l-7-1, number: "1"}
+              - {id: box-l-7-2, number: "2"}
+              - {id: box-l-7-3, number: "3"}
+              - {id: box-l-7-4, number: "4"}
+              - {id: box-l-7-5, number: "5"}
+              - {id: box-l-7-6, number: "6"}
+              - {id: box-l-7-7, number: "7"}
+              - {id: box-l-7-8, number: "8"}
+              - {id: box-l-7-9, number: "9"}
             from: [304, 368]
             to: [496, 368]
           - id: Box 8
             seats:
-              - {number: "1", id: box-l-8-1}
-              - {number: "2", id: box-l-8-2}
-              - {number: "3", id: box-l-8-3}
-              - {number: "4", id: box-l-8-4}
-              - {number: "5", id: box-l-8-5}
-              - {number: "6", id: box-l-8-6}
-              - {number: "7", id: box-l-8-7}
-              - {number: "8", id: box-l-8-8}
-              - {number: "9", id: box-l-8-9}
+              - {id: box-l-8-1, number: "1"}
+              - {id: box-l-8-2, number: "2"}
+              - {id: box-l-8-3, number: "3"}
+              - {id: box-l-8-4, number: "4"}
+              - {id: box-l-8-5, number: "5"}
+              - {id: box-l-8-6, number: "6"}
+              - {id: box-l-8-7, number: "7"}
+              - {id: box-l-8-8, number: "8"}
+              - {id: box-l-8-9, number: "9"}
             from: [304, 396]
             to: [496, 396]
   - id: box-r
@@ -163,106 +163,106 @@ sections:
         rows:
           - id: Box 1
             seats:
-              - {number: "1", id: box-r-1-1}
-              - {number: "2", id: box-r-1-2}
-              - {number: "3", id: box-r-1-3}
-              - {number: "4", id: box-r-1-4}
-              - {number: "5", id: box-r-1-5}
-              - {number: "6", id: box-r-1-6}
-              - {number: "7", id: box-r-1-7}
-              - {number: "8", id: box-r-1-8}
-              - {number: "9", id: box-r-1-9}
+              - {id: box-r-1-1, number: "1"}
+              - {id: box-r-1-2, number: "2"}
+              - {id: box-r-1-3, number: "3"}
+              - {id: box-r-1-4, number: "4"}
+              - {id: box-r-1-5, number: "5"}
+              - {id: box-r-1-6, number: "6"}
+              - {id: box-r-1-7, number: "7"}
+              - {id: box-r-1-8, number: "8"}
+              - {id: box-r-1-9, number: "9"}
             from: [1504, 200]
             to: [1696, 200]
           - id: Box 2
             seats:
-              - {number: "1", id: box-r-2-1}
-              - {number: "2", id: box-r-2-2}
-              - {number: "3", id: box-r-2-3}
-              - {number: "4", id: box-r-2-4}
-              - {number: "5", id: box-r-2-5}
-              - {number: "6", id: box-r-2-6}
-              - {number: "7", id: box-r-2-7}
-              - {number: "8", id: box-r-2-8}
-              - {number: "9", id: box-r-2-9}
+              - {id: box-r-2-1, number: "1"}
+              - {id: box-r-2-2, number: "2"}
+              - {id: box-r-2-3, number: "3"}
+              - {id: box-r-2-4, number: "4"}
+              - {id: box-r-2-5, number: "5"}
+              - {id: box-r-2-6, number: "6"}
+              - {id: box-r-2-7, number: "7"}
+              - {id: box-r-2-8, number: "8"}
+              - {id: box-r-2-9, number: "9"}
             from: [1504, 228]
             to: [1696, 228]
           - id: Box 3
             seats:
-              - {number: "1", id: box-r-3-1}
-              - {number: "2", id: box-r-3-2}
-              - {number: "3", id: box-r-3-3}
-              - {number: "4", id: box-r-3-4}
-              - {number: "5", id: box-r-3-5}
-              - {number: "6", id: box-r-3-6}
-              - {number: "7", id: box-r-3-7}
-              - {number: "8", id: box-r-3-8}
-              - {number: "9", id: box-r-3-9}
+              - {id: box-r-3-1, number: "1"}
+              - {id: box-r-3-2, number: "2"}
+              - {id: box-r-3-3, number: "3"}
+              - {id: box-r-3-4, number: "4"}
+              - {id: box-r-3-5, number: "5"}
+              - {id: box-r-3-6, number: "6"}
+              - {id: box-r-3-7, number: "7"}
+              - {id: box-r-3-8, number: "8"}
+              - {id: box-r-3-9, number: "9"}
             from: [1504, 256]
             to: [1696, 256]
           - id: Box 4
             seats:
-              - {number: "1", id: box-r-4-1}
-              - {number: "2", id: box-r-4-2}
-              - {number: "3", id: box-r-4-3}
-              - {number: "4", id: box-r-4-4}
-              - {number: "5", id: box-r-4-5}
-              - {number: "6", id: box-r-4-6}
-              - {number: "7", id: box-r-4-7}
-              - {number: "8", id: box-r-4-8}
-              - {number: "9", id: box-r-4-9}
+              - {id: box-r-4-1, number: "1"}
+              - {id: box-r-4-2, number: "2"}
+              - {id: box-r-4-3, number: "3"}
+              - {id: box-r-4-4, number: "4"}
+              - {id: box-r-4-5, number: "5"}
+              - {id: box-r-4-6, number: "6"}
+              - {id: box-r-4-7, number: "7"}
+              - {id: box-r-4-8, number: "8"}
+              - {id: box-r-4-9, number: "9"}
             from: [1504, 284]
             to: [1696, 284]
           - id: Box 5
             seats:
-              - {number: "1", id: box-r-5-1}
-              - {number: "2", id: box-r-5-2}
-              - {number: "3", id: box-r-5-3}
-              - {number: "4", id: box-r-5-4}
-              - {number: "5", id: box-r-5-5}
-              - {number: "6", id: box-r-5-6}
-              - {number: "7", id: box-r-5-7}
-              - {number: "8", id: box-r-5-8}
-              - {number: "9", id: box-r-5-9}
+              - {id: box-r-5-1, number: "1"}
+              - {id: box-r-5-2, number: "2"}
+              - {id: box-r-5-3, number: "3"}
+              - {id: box-r-5-4, number: "4"}
+              - {id: box-r-5-5, number: "5"}
+              - {id: box-r-5-6, number: "6"}
+              - {id: box-r-5-7, number: "7"}
+              - {id: box-r-5-8, number: "8"}
+              - {id: box-r-5-9, number: "9"}
             from: [1504, 312]
             to: [1696, 312]
           - id: Box 6
             seats:
-              - {number: "1", id: box-r-6-1}
-              - {number: "2", id: box-r-6-2}
-              - {number: "3", id: box-r-6-3}
-              - {number: "4", id: box-r-6-4}
-              - {number: "5", id: box-r-6-5}
-              - {number: "6", id: box-r-6-6}
-              - {number: "7", id: box-r-6-7}
-              - {number: "8", id: box-r-6-8}
-              - {number: "9", id: box-r-6-9}
+              - {id: box-r-6-1, number: "1"}
+              - {id: box-r-6-2, number: "2"}
+              - {id: box-r-6-3, number: "3"}
+              - {id: box-r-6-4, number: "4"}
+              - {id: box-r-6-5, number: "5"}
+              - {id: box-r-6-6, number: "6"}
+              - {id: box-r-6-7, number: "7"}
+              - {id: box-r-6-8, number: "8"}
+              - {id: box-r-6-9, number: "9"}
             from: [1504, 340]
             to: [1696, 340]
           - id: Box 7
             seats:
-              - {number: "1", id: box-r-7-1}
-              - {number: "2", id: box-r-7-2}
-              - {number: "3", id: box-r-7-3}
-              - {number: "4", id: box-r-7-4}
-              - {number: "5", id: box-r-7-5}
-              - {number: "6", id: box-r-7-6}
-              - {number: "7", id: box-r-7-7}
-              - {number: "8", id: box-r-7-8}
-              - {number: "9", id: box-r-7-9}
+              - {id: box-r-7-1, number: "1"}
+              - {id: box-r-7-2, number: "2"}
+              - {id: box-r-7-3, number: "3"}
+              - {id: box-r-7-4, number: "4"}
+              - {id: box-r-7-5, number: "5"}
+              - {id: box-r-7-6, number: "6"}
+              - {id: box-r-7-7, number: "7"}
+              - {id: box-r-7-8, number: "8"}
+              - {id: box-r-7-9, number: "9"}
             from: [1504, 368]
             to: [1696, 368]
           - id: Box 8
             seats:
-              - {number: "1", id: box-r-8-1}
-              - {number: "2", id: box-r-8-2}
-              - {number: "3", id: box-r-8-3}
-              - {number: "4", id: box-r-8-4}
-              - {number: "5", id: box-r-8-5}
-              - {number: "6", id: box-r-8-6}
-              - {number: "7", id: box-r-8-7}
-              - {number: "8", id: box-r-8-8}
-              - {number: "9", id: box-r-8-9}
+              - {id: box-r-8-1, number: "1"}
+              - {id: box-r-8-2, number: "2"}
+              - {id: box-r-8-3, number: "3"}
+              - {id: box-r-8-4, number: "4"}
+              - {id: box-r-8-5, number: "5"}
+              - {id: box-r-8-6, number: "6"}
+              - {id: box-r-8-7, number: "7"}
+              - {id: box-r-8-8, number: "8"}
+              - {id: box-r-8-9, number: "9"}
             from: [1504, 396]
             to: [1696, 396]
   - id: tier-1
@@ -325,8 +325,8 @@ preQueueSeconds: 0
 receipts: false
 raffle: false
 partySize: 0
-gate: off
+gate: "off"
 gateWhenDown: closed
 challenge: never
 warmUp: warn
-history: off
+history: "off"
