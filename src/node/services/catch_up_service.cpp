@@ -10,14 +10,11 @@ namespace {
 
 template <class Call>
 void await_nodes(rpc::rpc_channel& calls, const std::vector<node_id>& nodes, const std::function<void()>& done) {
-  if (nodes.empty())
-    return done();
-  auto open = std::make_shared<std::atomic<std::size_t>>(nodes.size());
+  std::vector<std::pair<node_id, Call>> requests;
+  requests.reserve(nodes.size());
   for (auto to : nodes)
-    calls.ask(to, Call{}, [open, done](const auto&) {
-      if (--*open == 0)
-        done();
-    });
+    requests.emplace_back(to, Call{});
+  calls.gather(requests, [done](const auto&) { done(); });
 }
 
 } // namespace

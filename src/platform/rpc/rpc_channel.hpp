@@ -71,10 +71,10 @@ public:
     ask(*to, call, std::move(done));
   }
 
-  /// Sends all calls at once, each to its partition's leader. `done` gets the results in the order of the calls, on the
-  /// thread of the last reply.
-  template <class Call>
-  void gather(const std::vector<std::pair<partition_id, Call>>& requests,
+  /// Sends all calls at once, each to a node or to a partition's leader. `done` gets the results in the order of the calls,
+  /// on the thread of the last reply.
+  template <class Call, class Target = partition_id>
+  void gather(const std::vector<std::pair<Target, Call>>& requests,
               std::function<void(std::vector<answer_to<Call>>)> done) {
     struct gathering {
       std::atomic<std::size_t> open{0};
@@ -88,12 +88,17 @@ public:
     all->open = requests.size();
     all->answers.assign(requests.size(), no_reply());
     all->done = std::move(done);
-    for (std::size_t i = 0; i < requests.size(); ++i)
-      ask_leader(requests[i].first, requests[i].second, [all, i](answer_to<Call> reply) {
+    for (std::size_t i = 0; i < requests.size(); ++i) {
+      auto keep = [all, i](answer_to<Call> reply) {
         all->answers[i] = std::move(reply);
         if (--all->open == 0)
           all->done(std::move(all->answers));
-      });
+      };
+      if constexpr (std::is_same_v<Target, node_id>)
+        ask(requests[i].first, requests[i].second, std::move(keep));
+      else
+        ask_leader(requests[i].first, requests[i].second, std::move(keep));
+    }
   }
 
   /// Like `ask_leader`, but blocks. Never call it on a thread that serves other nodes. Returns early when the node stops.

@@ -3,7 +3,6 @@
 #include "services/support/holdings.hpp"
 
 #include <map>
-#include <mutex>
 
 namespace sluice::support {
 
@@ -34,7 +33,12 @@ buyer_service::buyer_service(indexing::follower& indexes, rpc::rpc_channel& call
 
 void buyer_service::find(std::vector<std::string> users, const std::string& email, on_found done) {
   if (!email.empty())
-    return find_by_address({{}, {}, email}, std::move(users), std::move(done));
+    return ask_nodes({{}, {}, email}, {{}, std::move(users)}, [this, done = std::move(done)](rpc::buyer_records found) {
+      find(std::move(found.users), {}, [done, is_incomplete = found.is_incomplete](rpc::found_holdings holdings) {
+        holdings.is_incomplete = holdings.is_incomplete || is_incomplete;
+        done(std::move(holdings));
+      });
+    });
   if (users.empty())
     return done({});
   std::ranges::sort(users);
@@ -48,44 +52,20 @@ void buyer_service::find(std::vector<std::string> users, const std::string& emai
   });
 }
 
-void buyer_service::find_by_address(const rpc::buyer_query& query, std::vector<std::string> users, on_found done) {
-  ask_nodes(query, {{}, std::move(users)}, [this, done = std::move(done)](rpc::buyer_records found) {
-    find(std::move(found.users), {}, [done, is_incomplete = found.is_incomplete](rpc::found_holdings holdings) {
-      holdings.is_incomplete = holdings.is_incomplete || is_incomplete;
-      done(std::move(holdings));
-    });
-  });
-}
-
 void buyer_service::ask_nodes(const rpc::buyer_query& query, rpc::buyer_records found, on_records done) {
-  struct gathering {
-    std::mutex lock;
-    std::size_t open = 0;
-    rpc::buyer_records found;
-    on_records done;
-  };
-
-  std::map<node_id, rpc::buyer_query> by_node;
+  using call = rpc::calls::read_buyers;
+  std::map<node_id, call> by_node;
   for (std::uint32_t partition = 0; partition < calls_.partitions(); ++partition)
     if (auto node = calls_.destination_for({partition}))
-      by_node.try_emplace(*node, query).first->second.partitions.push_back(partition);
+      by_node.try_emplace(*node, call{{query}}).first->second.body.record.partitions.push_back(partition);
     else
       found.is_incomplete = true;
-  if (by_node.empty())
-    return done(std::move(found));
-  auto all = std::make_shared<gathering>();
-  all->open = by_node.size();
-  all->found = std::move(found);
-  all->done = std::move(done);
-  for (auto& [node, part] : by_node)
-    calls_.ask(node, rpc::calls::read_buyers{{std::move(part)}}, [all](auto answer) {
-      std::unique_lock lock{all->lock};
-      merge_into(all->found, answer ? std::move(answer->record) : rpc::buyer_records{{}, {}, true});
-      if (--all->open > 0)
-        return;
-      lock.unlock();
-      all->done(std::move(all->found));
-    });
+  auto merge = [found = std::move(found), done = std::move(done)](auto answers) mutable {
+    for (auto& answer : answers)
+      merge_into(found, answer ? std::move(answer->record) : rpc::buyer_records{{}, {}, true});
+    done(std::move(found));
+  };
+  calls_.gather<call, node_id>({by_node.begin(), by_node.end()}, std::move(merge));
 }
 
 /// The answer of another node arrives on the thread of all connections.

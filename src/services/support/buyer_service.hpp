@@ -21,7 +21,6 @@ public:
 private:
   using on_records = std::function<void(rpc::buyer_records)>;
 
-  void find_by_address(const rpc::buyer_query& query, std::vector<std::string> users, on_found done);
   /// One call for each node, not for each partition. Adds the answers to `found`.
   void ask_nodes(const rpc::buyer_query& query, rpc::buyer_records found, on_records done);
   void replay(rpc::buyer_records found, const on_found& done);
