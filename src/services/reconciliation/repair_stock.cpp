@@ -8,6 +8,9 @@
 
 namespace sluice::reconciliation {
 
+repair_stock::repair_stock(const sale_snapshot& sale)
+    : sale_{sale}, cancelled_areas_{domain::cancelled_areas(*sale.placed)} {}
+
 void repair_stock::release(const wanted_parts& parts) {
   for (const auto& part : parts)
     released_places_[part.block] += make_available(part);
@@ -105,7 +108,7 @@ std::uint32_t repair_stock::make_available(const domain::wanted_part& part) {
     if (seat < std::min(left.seats.size(), block.seats.size()) && block.seats[seat].on_sale())
       left.seats[seat] = domain::seat_status::available;
   left.taken -= std::min(left.taken, part.quantity);
-  if (!part.area || std::ranges::binary_search(domain::cancelled_areas(*sale_.placed), part.block))
+  if (!part.area || std::ranges::binary_search(cancelled_areas_, part.block))
     return 0;
   auto freed = std::min(part.quantity, block.capacity - std::min(block.capacity, block.off_sale + left.taken));
   left.available += freed;

@@ -15,7 +15,7 @@ class repair_stock {
 public:
   using wanted_parts = std::vector<domain::wanted_part>;
 
-  explicit repair_stock(const sale_snapshot& sale) : sale_{sale} {}
+  explicit repair_stock(const sale_snapshot& sale);
 
   /// A repair cancels before it books, so a lost sale can have these seats.
   void release(const wanted_parts& parts);
@@ -44,6 +44,7 @@ private:
   std::int64_t place_price(block_number area, std::int64_t average) const;
 
   const sale_snapshot& sale_;
+  const std::vector<block_number> cancelled_areas_; // sorted
   std::map<block_number, block_stock> left_;
   std::map<block_number, std::uint32_t> released_places_;
   seat_set resold_;
