@@ -79,15 +79,6 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
   });
 }
 
-std::set<std::string> missing_time_zones(const domain::catalogue_update& catalogue) {
-  std::set<std::string> zones;
-  for (const auto& event : catalogue.events)
-    if (event.defined)
-      zones.insert(event.time_zone);
-  std::erase_if(zones, json::is_time_zone);
-  return zones;
-}
-
 /// The keys that identify a finding in the log.
 std::string finding_keys(const diagnosis::finding& f) {
   return "code=" + f.code + (f.node.empty() ? "" : " node=" + f.node) +
@@ -149,6 +140,22 @@ diagnosis::readiness_observation health_monitor::observe_readiness() const {
   return o;
 }
 
+std::set<std::string> health_monitor::missing_time_zones() const {
+  auto catalogue = parts_.models.catalogue();
+  std::unique_lock lock{lock_};
+  if (zones_listed_from_.lock() != catalogue) {
+    zones_listed_from_ = catalogue;
+    time_zones_.clear();
+    for (const auto& event : catalogue->events)
+      if (event.defined)
+        time_zones_.insert(event.time_zone);
+  }
+  auto missing = time_zones_;
+  lock.unlock();
+  std::erase_if(missing, json::is_time_zone);
+  return missing;
+}
+
 diagnosis::node_observation health_monitor::observe_node() const {
   auto time = parts_.clocks.status();
   diagnosis::node_observation o;
@@ -162,7 +169,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.connections = parts_.server.observe_connections();
   o.backups = parts_.backups();
   o.continuous_backup = parts_.log_backup.observe();
-  o.missing_time_zones = missing_time_zones(*parts_.models.catalogue());
+  o.missing_time_zones = missing_time_zones();
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {

@@ -78,6 +78,7 @@ public:
   void mark_stopping() { is_stopping_ = true; }
 
 private:
+  std::set<std::string> missing_time_zones() const;
   diagnosis::node_observation observe_node() const;
   diagnosis::cluster_observation observe_peers() const;
   /// Without the durations of stalls, which `progress_` and `queues_` add.
@@ -101,6 +102,8 @@ private:
 
   mutable burst_cache<diagnosis::findings> public_findings_; // every open buyer page polls /readyz
   mutable std::mutex lock_;
+  mutable std::set<std::string> time_zones_; // of all events
+  mutable std::weak_ptr<const domain::catalogue_update> zones_listed_from_;
   std::vector<std::uint32_t> behind_broken_links_; // partitions
   diagnosis::progress_watch progress_;
   diagnosis::queue_watch queues_;
