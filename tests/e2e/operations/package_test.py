@@ -142,8 +142,9 @@ class Contents(PackageCase):
                                                                text=True).stdout.strip())
         self.assertRegex(field("Maintainer"), r"^.+ <\S+@\S+>$")
         needed = {d.split()[0] for d in field("Depends").split(", ")}
-        self.assertLessEqual({"adduser", "tzdata", "libc6", "libssl3"}, needed)
-        self.assertTrue(any(n.startswith("librocksdb") for n in needed), needed)
+        self.assertLessEqual({"adduser", "tzdata", "libc6"}, needed)
+        for library in ("libssl3", "librocksdb"):
+            self.assertTrue(any(n.startswith(library) for n in needed), needed)
 
     def test_its_own_scripts(self):
         scripts = self.folder / "control"
