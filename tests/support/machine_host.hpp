@@ -26,6 +26,8 @@ public:
   bool provider_answers = true;
   /// The answer to an open charge; empty: none yet. It must be set before the first tick.
   std::function<std::optional<domain::charge_settled>(const domain::charge&)> provider;
+  /// Gets each feed record as it is written.
+  std::function<void(log_index, event_number, const std::string& fact)> feed = [](auto, auto, const auto&) {};
 
   /// Executes a command, and then the notes that it causes.
   void execute(const entity_ref& to, const std::string& body, const partition::origin& from = {}) {
@@ -130,6 +132,8 @@ private:
           answers.push_back({from, index_, std::move(a.body)});
         for (auto& p : done.publications)
           publications.push_back({index_, std::move(p)});
+        for (const auto& fact : done.facts)
+          feed(index_, ref.event, fact);
         if (done.forget_group)
           removed = ref.event;
       }

@@ -274,9 +274,9 @@ http_response test_node::send(std::string_view method, const std::string& path, 
   return *response;
 }
 
-void test_node::pass(milliseconds time) {
-  for (; time > milliseconds{0}; time -= bridge_tick)
-    host_->step(std::min(time, bridge_tick));
+void test_node::pass(milliseconds time, milliseconds step) {
+  for (; time > milliseconds{0}; time -= step)
+    host_->step(std::min(time, step));
 }
 
 bool test_node::within(milliseconds longest, const std::function<bool()>& holds) {
@@ -338,6 +338,10 @@ std::string test_node::seat_status(const std::string& event, const std::string& 
 
 http::bridge_services& test_node::services() {
   return host_->services;
+}
+
+machine_host& test_node::machines() {
+  return host_->machines;
 }
 
 // ---- customers -------------------------------------------------------------------------------------------------------

@@ -21,6 +21,7 @@ namespace sluice::test {
 
 struct fake_provider;
 struct fake_services;
+class machine_host;
 
 using header_fields = std::vector<std::pair<std::string, std::string>>;
 
@@ -84,8 +85,8 @@ public:
     return send("POST", path, body, token, fields);
   }
 
-  /// Advances both clocks, in steps of at most 20 ms, and runs whatever becomes due.
-  void pass(std::chrono::milliseconds time);
+  /// Advances both clocks, and runs whatever is due after each step. The default is the tick of a real bridge.
+  void pass(std::chrono::milliseconds time, std::chrono::milliseconds step = std::chrono::milliseconds{20});
   /// Lets time pass until `holds` returns true. False if it does not within `longest`.
   bool within(std::chrono::milliseconds longest, const std::function<bool()>& holds);
   /// Wall time, as milliseconds since 1970.
@@ -117,6 +118,8 @@ public:
 
   /// For tests of a bridge's parts.
   http::bridge_services& services();
+  /// For tests that stand in for a background job.
+  machine_host& machines();
 
 private:
   class host;
