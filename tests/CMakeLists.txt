@@ -67,6 +67,7 @@ endblock()
 if(NOT SLUICE_PURE_ONLY)
   set(unit_checks full) # only that check builds the load client
   sluice_test(bench_tests MODULE tools SOURCES tools/bench_*.cpp LINKS sluice_bench)
+  sluice_test(model_tests MODULE model LINKS sluice_services sluice_test_node)
 
   set(unit_checks basic full)
   sluice_fixture(test_node support/test_node.cpp SPEED test HEADERS none LINKS sluice_http)

@@ -1,0 +1,31 @@
+// What a node derives from its feed, for the in-process node: reports, searches, My bookings, `verify` and notices. It runs the
+// production code on a feed in memory, without threads.
+#pragma once
+
+#include "domain/payment/payment_types.hpp"
+#include "support/test_node.hpp"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace sluice::model {
+
+class back_office {
+public:
+  /// Replaces the node's fakes of these services.
+  explicit back_office(test::test_node& node);
+  ~back_office();
+
+  /// The texts of the notices about a reservation, oldest first.
+  const std::vector<std::string>& notices(const std::string& reservation);
+
+  /// Does what reconciliation does with the provider's record of one payment.
+  void reconcile(const std::string& reservation, const domain::payment_report& report);
+
+private:
+  class services;
+  std::unique_ptr<services> services_;
+};
+
+} // namespace sluice::model

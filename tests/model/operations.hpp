@@ -1,0 +1,59 @@
+// What people do. Each operation sends requests, and changes the model as the manual and the responses say. Sluice may refuse a request,
+// unless it has promised otherwise.
+#pragma once
+
+#include "model/sale.hpp"
+
+namespace sluice::model {
+
+struct operation {
+  const char* name;
+  int weight; // how often it is chosen
+  void (*run)(sale&, dice&);
+};
+
+using operation_list = std::vector<operation>;
+
+operation_list purchase_operations();
+operation_list change_operations();
+operation_list money_operations();
+operation_list event_operations();
+
+inline booking* live_booking(sale& s, dice& d) {
+  return d.pick(s.bookings, [](const booking& b) { return !b.tickets.empty(); });
+}
+
+/// One whose buyer has a token.
+inline booking* own_booking(sale& s, dice& d) {
+  return d.pick(s.bookings,
+                [&](const booking& b) { return !b.tickets.empty() && s.on[b.date].tokens.contains(b.user); });
+}
+
+/// At least one.
+inline ticket_list some_of(ticket_list tickets, dice& d) {
+  while (tickets.size() > 1 && d.chance(55))
+    tickets.erase(tickets.begin() + d.below(std::ssize(tickets)));
+  return tickets;
+}
+
+/// Up to so many seats that nobody has, or else any tickets.
+inline ticket_list free_seats(const sale& s, dice& d, const std::string& date, std::size_t wanted) {
+  auto taken = s.booked_or_held(date);
+  ticket_list seats;
+  for (int number = 1; number <= 8 && seats.size() < wanted; ++number)
+    if (auto seat = "A-1-" + std::to_string(number); count(taken, seat) == 0)
+      seats.push_back({seat, "adult"});
+  return seats.empty() ? s.show.random_tickets(d) : seats;
+}
+
+/// As many free seats, any other tickets, or the same places with another ticket type.
+inline ticket_list instead_of(ticket_list tickets, const sale& s, dice& d, const std::string& date) {
+  if (d.chance(s.show.percent_careful))
+    return free_seats(s, d, date, tickets.size());
+  if (!d.chance(10))
+    return s.show.random_tickets(d);
+  tickets.front().type = tickets.front().type == "child" ? "adult" : "child";
+  return tickets;
+}
+
+} // namespace sluice::model

@@ -1,0 +1,43 @@
+// SLUICE_MODEL_SEEDS=FIRST..LAST chooses the seeds.
+#include "model/story.hpp"
+#include "support/property.hpp"
+
+namespace model_promises_test {
+
+using namespace sluice;
+using namespace sluice::model;
+
+/// The seeds that break each promise.
+std::map<std::string, std::vector<std::uint64_t>> search() {
+  const char* chosen = std::getenv("SLUICE_MODEL_SEEDS");
+  std::string range = chosen != nullptr ? chosen : "1..200";
+  std::map<std::string, std::vector<std::uint64_t>> failures;
+  for (auto seed = std::stoull(range); seed <= std::stoull(range.substr(range.rfind('.') + 1)); ++seed) {
+    sale s{dice{seed}};
+    if (auto broken = play(s, steps_of(seed)))
+      failures[broken->promise].push_back(seed);
+  }
+  return failures;
+}
+
+void fail_with_shortest_story(std::uint64_t seed, const std::string& promise) {
+  auto run = [&](const std::vector<step>& steps) -> std::optional<std::string> {
+    sale s{dice{seed}};
+    auto broken = play(s, steps);
+    return broken && broken->promise == promise ? std::optional{broken->what() + s.api.transcript()} : std::nullopt;
+  };
+  test::check_sequences<step>(
+      seed, 1, [seed](test::rng&) { return steps_of(seed); }, run, [](const step& one) { return one.what->name; });
+  FAIL("seed " << seed << " passed when it was repeated");
+}
+
+TEST_CASE("model: Sluice keeps its promises", "[.][promises]") {
+  static const auto failures = search();
+  for (const auto& [promise, seeds] : failures)
+    DYNAMIC_SECTION(promise) {
+      CAPTURE(seeds);
+      fail_with_shortest_story(seeds.front(), promise);
+    }
+}
+
+} // namespace model_promises_test

@@ -1,0 +1,124 @@
+#include "model/sale.hpp"
+
+#include "model/rules.hpp"
+
+#include <utility>
+
+namespace sluice::model {
+
+sale::sale(dice d) : show{d, node.now()} {
+  for (const auto* date : dates)
+    on[date] = {};
+  expect(api.send({"PUT", "/admin/v1/series/play", show.file()}).is_ok(), "the series file is accepted");
+}
+
+void sale::settle() {
+  node.pass(std::chrono::milliseconds{1'200}, std::chrono::milliseconds{100});
+  holds.remove_if([this](hold& h) { return !h.reservation.empty() && follow_payment(h); });
+  for (auto& h : holds)
+    if (h.reservation.empty())
+      h.tickets = without(h.tickets, on[h.date].cancelled_among(h.tickets));
+  for (const auto* date : dates)
+    follow_waiting_list(date);
+}
+
+bool sale::follow_payment(hold& h) {
+  auto shown = api.get("/admin/v1/reservations/" + h.reservation);
+  auto state = shown["state"].text();
+  if (state == "PAYING")
+    return false;
+  auto cancelled = on[h.date].cancelled_among(h.tickets);
+  if (state == "FAILED") {
+    expect(!is_before(h.pay_before) || !cancelled.empty(), "a checkout lasts until its deadline", h.reservation);
+    expect_equal(provider.payments[h.reservation].balance(), 0, "a failed purchase costs nothing", h.reservation);
+    h.reservation.clear();
+    return false;
+  }
+  auto& made = bookings.emplace_back(booking{h.reservation, h.date, h.user, h.party, show.payment, h.tickets});
+  if (!cancelled.empty()) {
+    made.give_back(cancelled);
+  } else if (auto* old = h.replaces) {
+    auto done = old->give_back(without(h.replaced, on[old->date].cancelled_among(h.replaced)));
+    expect(std::ranges::none_of(done.gave, &ticket::is_used), "a buyer cannot rebook a used ticket", old->id);
+    made.replaced_refund = done.refund;
+    if (old->date == h.date)
+      made.party.insert(old->party.begin(), old->party.end());
+  }
+  return true;
+}
+
+void sale::follow_waiting_list(const std::string& date) {
+  auto& list = on[date].waiting_list;
+  std::vector<const waiting_entry*> served;
+  for (auto& entry : list) {
+    if (entry.state != "WAITING")
+      continue;
+    const auto& token = on[date].tokens[entry.user];
+    json_value shown;
+    for (const auto& own : api.read({"GET", "/api/v1/events/" + date + "/waiting-list", {}, token})["entries"].items())
+      if (own["entryId"].json() == entry.id)
+        shown = own;
+    if (shown["state"].text() != "CLOSED") // it goes on if the sale opens again
+      entry.state = shown["state"].text();
+    if (entry.state == "OFFERED") {
+      entry.offer = shown["offer"]["holdId"].text();
+      auto& offer = holds.emplace_back(
+          hold{entry.offer, date, entry.user, {entry.user}, token, {}, shown["offer"]["expiresAt"].time()});
+      offer.tickets = tickets_in(api.read({"GET", offer.path(), {}, token})["items"]);
+      check_prices(offer.tickets);
+    } else if (entry.state == "EXCHANGED" && entry.exchanges != nullptr) {
+      auto done = entry.exchanges->exchange(
+          entry.gives, tickets_in(api.get("/admin/v1/reservations/" + entry.exchanges->id)["items"]));
+      check_prices(done.took, done.gave);
+    } else {
+      expect_equal(entry.state, "WAITING", "people stay on a waiting list until they leave it", entry.user);
+      continue;
+    }
+    api.note("the entry of " + entry.user + " is " + entry.state);
+    served.push_back(&entry);
+  }
+  for (const auto* entry : served)
+    for (const auto* earlier = list.data(); earlier != entry; ++earlier)
+      expect(!can_use(*this, date, *earlier, entry->quantity - count(entry->gives, "floor")),
+             "a waiting list is served in order", earlier->user);
+}
+
+ticket_list sale::booked(const std::string& date, const std::string& user) const {
+  ticket_list all;
+  for (const auto& b : bookings)
+    if (b.date == date && (user.empty() || b.user == user))
+      append(all, b.tickets);
+  return all;
+}
+
+ticket_list sale::booked_or_held(const std::string& date, const std::string& user) const {
+  auto all = booked(date, user);
+  for (const auto& h : holds)
+    if (h.date == date && (user.empty() || h.user == user) && may_be_live(h))
+      append(all, h.tickets);
+  return all;
+}
+
+std::int64_t sale::free_floor_places(const std::string& date) const {
+  auto off_sale = on.at(date).floor_off_sale;
+  for (const auto& b : bookings)
+    off_sale -= b.date == date ? std::min(b.house_places, off_sale) : 0;
+  return show.capacities.at("floor") - off_sale - count(booked_or_held(date), "floor");
+}
+
+void sale::check_prices(const ticket_list& took, ticket_list gave) const {
+  auto is_like = [](const ticket& a, const ticket& b) { return a.category() == b.category() && a.type == b.type; };
+  ticket_list bought;
+  for (const auto& t : took) {
+    auto same = std::ranges::find_if(gave, [&](const ticket& old) { return is_like(old, t) && old.price == t.price; });
+    if (same != gave.end())
+      gave.erase(same);
+    else
+      bought.push_back(t);
+  }
+  for (const auto& t : bought)
+    expect_equal(t.price, show.price_of(t), "a ticket costs its price", t.place);
+  expect(std::ranges::find_first_of(bought, gave, is_like) == bought.end(), "a move within a category keeps its price");
+}
+
+} // namespace sluice::model

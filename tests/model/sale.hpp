@@ -1,0 +1,60 @@
+// One run: the node, the world around it, and the model.
+#pragma once
+
+#include "model/back_office.hpp"
+#include "model/provider.hpp"
+#include "model/series.hpp"
+#include "model/state.hpp"
+#include "model/violation.hpp"
+
+namespace sluice::model {
+
+struct sale {
+  /// A step takes less than this many milliseconds, unless it waits on purpose.
+  static constexpr std::int64_t step_time = 2'000;
+
+  explicit sale(dice d);
+
+  /// Lets the node finish its work, and adds to the model what happened without a request: payments that ended, and offers.
+  void settle();
+
+  bool is_before(std::int64_t deadline) const { return node.now() + step_time < deadline; }
+
+  bool is_after(std::int64_t deadline) const { return node.now() - step_time > deadline; }
+
+  bool may_be_live(const hold& h) const { return !is_after(h.expires) || !h.reservation.empty(); }
+
+  /// With an empty `user`, those of everybody.
+  ticket_list booked(const std::string& date, const std::string& user = {}) const;
+  ticket_list booked_or_held(const std::string& date, const std::string& user = {}) const;
+  /// At least so many are on sale.
+  std::int64_t free_floor_places(const std::string& date) const;
+
+  /// Each of `took` costs its present price, or what was paid for one of `gave` with the same category and type.
+  void check_prices(const ticket_list& took, ticket_list gave = {}) const;
+
+  test::test_node node;
+  back_office office{node};
+  payment_provider provider{node};
+  api_client api{node};
+  series show;
+  std::int64_t highest_limit = show.limit; // a lower limit takes nothing away
+
+  std::map<std::string, date_state> on;
+  std::list<booking> bookings;
+  std::list<hold> holds;
+
+  // What people keep, and use later.
+  std::list<std::function<void()>> open_previews; // each commits one
+  std::vector<request> commits;
+  std::vector<std::pair<booking*, json_value>> printed_tickets;
+  std::vector<json_value> ledger_lines;
+  std::vector<json_value> receipts;
+
+private:
+  /// True: the hold has become a booking.
+  bool follow_payment(hold& h);
+  void follow_waiting_list(const std::string& date);
+};
+
+} // namespace sluice::model

@@ -1,0 +1,100 @@
+// The model: what people were told that they have, have paid and are owed.
+#pragma once
+
+#include "model/tickets.hpp"
+
+#include <list>
+
+namespace sluice::model {
+
+/// What one change did to one booking.
+struct outcome {
+  ticket_list gave = {};
+  ticket_list took = {};
+  std::int64_t charge = 0;
+  std::int64_t refund = 0;
+};
+
+struct booking {
+  std::string id;
+  std::string date;
+  std::string user;
+  people party;        // with the user; its tickets count against the limits of any of them
+  std::string payment; // as reports name it
+  ticket_list tickets;
+  std::int64_t amount = total(tickets);
+  std::int64_t refunded = 0;     // whether it was paid out or is owed
+  std::int64_t paid_by_hand = 0; // the part of that which a clerk or the shop has paid out
+  std::int64_t withheld = 0;     // not refunded, since a lost dispute has returned it already
+  std::string dispute = {};
+  bool has_chosen_refund = false; // somebody has named an amount: a fee that was kept, or goodwill
+  std::optional<std::int64_t> replaced_refund = std::nullopt; // what the booking that it replaced has got back
+  std::int64_t house_places = 0;                              // of the floor; they were off sale
+
+  bool has_provider() const { return payment == "card" || payment == "redirect"; }
+
+  bool is_disputed() const { return dispute == "OPEN" || dispute == "LOST"; }
+
+  /// Nobody has recorded the payment of an invoice.
+  bool is_paid() const { return payment != "invoice"; }
+
+  /// Refunds this much, or what is left if that is less. Returns the amount.
+  std::int64_t refund(std::int64_t due, bool is_paid_out = false);
+  /// Without `chosen`, the refund is the tickets' price.
+  outcome give_back(const ticket_list& named, std::optional<std::int64_t> chosen = std::nullopt,
+                    bool is_paid_out = false);
+  /// `after`: all that it has afterwards.
+  outcome exchange(const ticket_list& named, const ticket_list& after, bool is_paid_out = false);
+  void set_dispute(const std::string& state);
+
+private:
+  ticket_list remove(const ticket_list& named);
+};
+
+/// A hold or an offer. It stays in the model when it has ended, since tabs stay open too.
+struct hold {
+  std::string id;
+  std::string date;
+  std::string user;
+  people party;
+  std::string token;
+  ticket_list tickets;
+  std::int64_t expires = 0;
+  std::int64_t visit = 0; // the number of its queue entry; an offer has none
+  booking* replaces = nullptr;
+  ticket_list replaced = {};
+  std::string reservation = {}; // while it is being paid for
+  std::int64_t pay_before = 0;
+  int attempts = 0;
+
+  std::string path() const { return "/api/v1/events/" + date + "/holds/" + id; }
+};
+
+/// On the floor's waiting list.
+struct waiting_entry {
+  std::string id;
+  std::string user;
+  std::int64_t quantity = 0;
+  booking* exchanges = nullptr;
+  ticket_list gives = {};
+  std::string state = "WAITING";
+  std::string offer = {}; // the hold's id
+};
+
+struct date_state {
+  bool is_cancelled = false;
+  bool is_stopped = false; // paused or closed
+  std::set<std::string> cancelled_areas;
+  std::set<std::string> seats_off_sale;
+  std::int64_t floor_off_sale = 0;
+  std::map<std::string, std::string> tokens;    // the latest of each user
+  std::map<std::int64_t, people> queue_entries; // by number
+  std::vector<waiting_entry> waiting_list;
+  /// How far overrides have raised a limit, by rule and user. Those of the stock have no user.
+  std::map<std::pair<std::string, std::string>, std::int64_t> overridden;
+
+  void keep_off_sale(const ticket_list& tickets);
+  ticket_list cancelled_among(const ticket_list& tickets) const;
+};
+
+} // namespace sluice::model

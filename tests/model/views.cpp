@@ -1,0 +1,214 @@
+#include "model/views.hpp"
+
+#include <utility>
+
+namespace sluice::model {
+
+namespace {
+
+using rows = std::vector<json_value>;
+
+rows where(const rows& all, std::string_view column, std::string_view value) {
+  rows found;
+  for (const auto& row : all)
+    if (row[column].text() == value)
+      found.push_back(row);
+  return found;
+}
+
+std::int64_t sum(const rows& all, std::string_view column) {
+  std::int64_t amount = 0;
+  for (const auto& row : all)
+    amount += row[column].number();
+  return amount;
+}
+
+std::int64_t paid_back(sale& s, const booking& b) {
+  return b.paid_by_hand + s.provider.payments[b.id].refunded();
+}
+
+std::int64_t owed(sale& s, const booking& b) {
+  return b.is_paid() && b.dispute != "LOST" ? b.refunded - paid_back(s, b) : 0;
+}
+
+void check_booking(sale& s, const booking& b, const json_value& shown, const char* promise) {
+  auto tickets = shown["state"].text() == "CONFIRMED" ? tickets_in(shown["items"]) : ticket_list{};
+  expect_equal(priced_names_of(tickets), priced_names_of(b.tickets), promise, b.id + ", tickets");
+  expect_equal(shown["amount"].number(), b.amount, promise, b.id + ", amount");
+  expect_equal(shown["refundedAmount"].number(), b.is_paid() ? b.refunded - owed(s, b) : 0, promise,
+               b.id + ", refunded");
+  expect_equal(shown["dispute"].text(), b.dispute, promise, b.id + ", dispute");
+}
+
+void check_listed(sale& s, const booking& b, const rows& list, const char* promise) {
+  auto own = where(list, "reservationId", b.id);
+  expect_equal(own.size(), 1, promise, b.id);
+  check_booking(s, b, own.front(), promise);
+}
+
+/// `known`: those that were read before. A ledger gains columns with a new tax rate.
+void check_only_added(rows& known, const rows& all, const char* promise) {
+  for (const auto& old : std::exchange(known, all))
+    expect(std::ranges::any_of(all, [&](const json_value& row) { return row.has_members_of(old); }), promise,
+           old.json());
+}
+
+void check_ledger(sale& s, const booking& b, const rows& lines) {
+  const auto& payment = s.provider.payments[b.id];
+  if (!b.is_paid())
+    return expect(lines.empty(), "an unpaid invoice is not in the ledger", b.id);
+  expect_equal(sum(lines, "amount"), b.amount - paid_back(s, b) - payment.record.lost_to_disputes,
+               "the ledger has the money that moved", b.id);
+  if (b.has_provider())
+    expect_equal(sum(where(lines, "payment", b.payment), "amount"), payment.balance(),
+                 "the ledger agrees with the provider", b.id);
+  if (b.has_chosen_refund || sum(lines, "amount") != total(b.tickets) || b.dispute == "LOST")
+    return; // the money is not only for tickets
+  for (const auto* column : {"bookingFee", "amountAt19"})
+    expect_equal(sum(lines, column), total(b.tickets, &ticket::fee), "fees and tax are those of the tickets", b.id);
+}
+
+void check_receipts(const booking& b, const rows& receipts, const rows& lines) {
+  constexpr const char* promise = "receipts agree with the ledger";
+  for (const auto& receipt : receipts) {
+    auto own = where(lines, "receipt", receipt["number"].text());
+    expect(!own.empty(), promise, receipt.json());
+    for (const auto* column : {"amount", "bookingFee"})
+      expect_equal(receipt[column].number(), std::abs(own.front()[column].number()), promise, b.id);
+    expect_equal(sum(receipt["taxes"].items(), "tax"), std::abs(own.front()["tax"].number()), promise, b.id);
+  }
+  for (const auto& line : lines)
+    expect(!line["receipt"] || !where(receipts, "number", line["receipt"].text()).empty(), promise, line.json());
+}
+
+void check_places(const booking& b, const rows& listed, const char* promise) {
+  ticket_list tickets;
+  for (const auto& row : listed)
+    tickets.push_back({row[row["seat"] ? "seat" : "area"].text(), row["ticketTypeName"].text()});
+  expect_equal(names_of(tickets), names_of(b.tickets), promise, b.id);
+}
+
+void check_notices(sale& s, const booking& b, const rows& refunds) {
+  auto is_told = [&](std::int64_t amount) {
+    auto figure = ": " + std::to_string(amount / 100) + '.' + std::to_string(100 + amount % 100).substr(1);
+    return std::ranges::count_if(s.office.notices(b.id),
+                                 [&](const auto& text) { return text.find(figure) != text.npos; });
+  };
+  expect(b.amount == 0 ? !s.office.notices(b.id).empty() : is_told(b.amount) > 0, "a booking has a notice", b.id);
+  if (!b.is_paid() || refunds.empty())
+    return expect(std::ranges::none_of(s.office.notices(b.id),
+                                       [](const auto& text) { return text.find("Refund: ") != text.npos; }),
+                  "a notice promises only a refund that is due", b.id);
+  for (const auto& refund : where(refunds, "state", "SUCCEEDED"))
+    if (auto amount = refund["amount"].number(); amount > 0 && refund["source"].text() != "provider")
+      expect(is_told(amount) > (amount == b.amount ? 1 : 0), "a refund has a notice", refund["refundId"].text());
+}
+
+void check_date(sale& s, const std::string& date) {
+  auto event = "/admin/v1/events/" + date;
+  auto listed = s.api.get(event + "/reservations?limit=1000")["reservations"].items();
+  auto debts = s.api.get(event + "/refunds?state=owed")["refunds"].items();
+  std::int64_t revenue = 0;
+  for (const auto& b : s.bookings) {
+    if (b.date != date)
+      continue;
+    revenue += b.amount - b.refunded;
+    check_listed(s, b, listed, "the list of reservations agrees");
+    std::int64_t debt = 0;
+    for (const auto& row : where(debts, "reservationId", b.id))
+      debt += row["refund"]["amount"].number();
+    expect_equal(debt, owed(s, b), "the list of money owed agrees", b.id);
+  }
+  auto sold = s.booked(date);
+  auto stats = s.api.get(event + "/stats");
+  expect_equal(stats["revenue"].number(), revenue, "the statistics agree", date + ", revenue");
+  expect_equal(stats["sold"].number(), std::ssize(sold), "the statistics agree", date + ", sold");
+  auto sales = s.api.get(event + "/reports/sales?by=category")["rows"].items();
+  expect_equal(sum(sales, "revenue"), revenue, "the sales report agrees", date);
+  for (const auto& [category, price] : s.show.prices)
+    expect_equal(sum(where(sales, "category", category), "tickets"), count(sold, category), "the sales report agrees",
+                 category);
+  auto verdict = s.api.get(event + "/verify");
+  expect(verdict["ok"].is_true(), "verify accepts a correct sale", verdict.json());
+}
+
+void check_customer(sale& s, const std::string& user) {
+  std::vector<std::string> tokens;
+  for (auto& [date, state] : s.on)
+    if (state.tokens.contains(user))
+      tokens.push_back(json_string(state.tokens[user]));
+  rows own;
+  for (const auto& event :
+       s.api.read({"POST", "/api/v1/me/bookings", {{"tokens", json_array(tokens)}}, {}})["events"].items())
+    std::ranges::copy(event["reservations"].items(), std::back_inserter(own));
+  for (const auto& b : s.bookings) {
+    if (b.user != user)
+      continue;
+    if (s.on[b.date].tokens.contains(user))
+      check_listed(s, b, own, "My bookings agrees");
+    auto found = s.api.read({"POST", "/admin/v1/customers/search", {{"query", json_string(b.id)}}});
+    expect_equal(where(found["customers"].items(), "userId", user).size(), 1, "a search finds the buyer", b.id);
+  }
+}
+
+} // namespace
+
+void check_holds_and_bookings(sale& s) {
+  for (const auto& h : s.holds) {
+    if (!h.reservation.empty() || h.tickets.empty() || !s.is_before(h.expires))
+      continue;
+    auto listed = s.api.read({"GET", "/api/v1/events/" + h.date + "/holds", {}, h.token})["holds"].items();
+    auto own = where(listed, "holdId", h.id);
+    expect(!own.empty(), "a hold lasts until its deadline", h.id);
+    expect_equal(priced_names_of(tickets_in(own.front()["items"])), priced_names_of(h.tickets),
+                 "a hold keeps its tickets and prices", h.id);
+  }
+  for (const auto& b : s.bookings) {
+    auto shown = s.api.get("/admin/v1/reservations/" + b.id);
+    auto refunds = shown["refunds"].items();
+    std::erase_if(refunds, [](const json_value& refund) { return static_cast<bool>(refund["replacedBy"]); });
+    expect(sum(refunds, "amount") <= b.refunded, "no more is refunded than is due", b.id);
+    expect_equal(sum(refunds, "amount"), b.refunded, "all that is due is refunded", b.id);
+    expect_equal(sum(where(refunds, "state", "OWED"), "amount") + sum(where(refunds, "state", "FAILED"), "amount"),
+                 owed(s, b), b.is_paid() ? "a refund is paid out or owed" : "nothing is owed for an unpaid invoice",
+                 b.id);
+    check_booking(s, b, shown, "a booking has what people were told");
+    expect_equal(s.provider.payments[b.id].captured, b.has_provider() ? b.amount : 0, "the provider takes the price",
+                 b.id);
+    if (b.replaced_refund)
+      expect_equal(shown["replaces"]["refund"].number(), *b.replaced_refund,
+                   "a rebooking shows the refund that it made", b.id);
+  }
+}
+
+void check_views(sale& s) {
+  auto report = [&](const std::string& name) {
+    return s.api.get("/admin/v1/series/play/reports/" + name)["rows"].items();
+  };
+  auto ledger = report("ledger");
+  auto attendees = report("attendees");
+  auto refunds = report("refunds");
+  rows receipts;
+  for (const auto& b : s.bookings) {
+    auto lines = where(ledger, "reservationId", b.id);
+    auto page = s.api.get("/admin/v1/reservations/" + b.id + "/tickets");
+    auto valid = where(page["tickets"].items(), "status", "VALID");
+    std::ranges::copy(where(page["tickets"].items(), "status", "CHECKED_IN"), std::back_inserter(valid));
+    check_places(b, valid, "the valid tickets agree");
+    check_places(b, where(attendees, "reservationId", b.id), "the attendee list agrees");
+    auto own_refunds = where(refunds, "reservationId", b.id);
+    expect_equal(sum(own_refunds, "amount"), b.refunded, "the refund report agrees", b.id);
+    check_ledger(s, b, lines);
+    check_receipts(b, page["salesReceipts"].items(), lines);
+    std::ranges::copy(page["salesReceipts"].items(), std::back_inserter(receipts));
+    check_notices(s, b, own_refunds);
+  }
+  check_only_added(s.ledger_lines, ledger, "a ledger line never changes");
+  check_only_added(s.receipts, receipts, "a receipt never changes");
+  for (const auto* date : dates)
+    check_date(s, date);
+  for (const auto* user : users)
+    check_customer(s, user);
+}
+
+} // namespace sluice::model
