@@ -9,10 +9,10 @@
 namespace sluice::analytics {
 
 timeline_writer::timeline_writer(event_number event, const indexing::section& stored)
-    : event_{event}, stored_{stored}, head_{stored_head(stored, event)}, counted_{head_.version} {}
+    : event_{event}, stored_{std::make_unique<indexing::section>(stored)}, head_{stored_head(stored, event)},
+      counted_{head_.version} {}
 
-// If it is inlined, g++ 14 takes the empty `stored_` for uninitialised.
-[[gnu::noinline]] timeline_writer::timeline_writer(event_number event, log_index stay) : event_{event} {
+timeline_writer::timeline_writer(event_number event, log_index stay) : event_{event} {
   head_.stay = stay;
 }
 

@@ -5,6 +5,7 @@
 #include "services/analytics/timeline_records.hpp"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -45,7 +46,7 @@ private:
   void count(const domain::items_exchanged& r);
 
   event_number event_;
-  std::optional<indexing::section> stored_; // empty: what is stored is removed
+  std::unique_ptr<indexing::section> stored_; // null: what is stored is removed
   timeline_head head_;
   log_index counted_ = 0;                                // the stored version
   std::map<std::string, std::optional<bucket>> buckets_; // changed ones by key; empty: removed

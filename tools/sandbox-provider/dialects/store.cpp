@@ -9,11 +9,14 @@ namespace {
 
 /// Replaces the record with the same number, or appends a new one.
 template <class Record>
-const Record& upsert(std::deque<Record>& all, Record record) {
-  if (record.number != 0 && record.number <= all.size())
-    return all[record.number - 1] = std::move(record);
+const Record* upsert(std::deque<Record>& all, Record record) {
+  if (record.number != 0 && record.number <= all.size()) {
+    auto& known = all[record.number - 1];
+    known = std::move(record);
+    return &known;
+  }
   record.number = all.size() + 1;
-  return all.emplace_back(std::move(record));
+  return &all.emplace_back(std::move(record));
 }
 
 } // namespace
@@ -47,7 +50,7 @@ const checkout* store::next_overdue(wall_time now) const {
 
 const checkout& store::put(checkout c) {
   auto count_before = checkouts_.size();
-  const auto& stored = upsert(checkouts_, std::move(c));
+  const auto& stored = *upsert(checkouts_, std::move(c));
   if (checkouts_.size() > count_before)
     by_reference_.emplace(stored.reference, stored.number);
   for (const auto* id : {&stored.id, &stored.payment_id, &stored.charge_id, &stored.dispute_id})
@@ -64,13 +67,13 @@ const checkout& store::put(checkout c) {
 }
 
 const event& store::put(event e) {
-  const auto& stored = upsert(events_, std::move(e));
+  const auto& stored = *upsert(events_, std::move(e));
   changes_.events.push_back(stored);
   return stored;
 }
 
 void store::put(delivery d) {
-  const auto& stored = upsert(deliveries_, std::move(d));
+  const auto& stored = *upsert(deliveries_, std::move(d));
   if (stored.is_pending())
     pending_deliveries_.insert(stored.number);
   else
