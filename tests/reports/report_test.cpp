@@ -419,7 +419,8 @@ TEST_CASE("ledger: whatever happens, it equals the provider's records, and its p
     REQUIRE(by_card == seller.provider_balance());
     REQUIRE(sum(ledger, "net") + sum(ledger, "tax") == sum(ledger, "amount"));
     auto now = shown(ledger, {"reservationId", "at", "kind", "amount", "tax"});
-    REQUIRE_THAT(now, Catch::Contains(exported));
+    for (const auto& known : exported)
+      REQUIRE_THAT(now, Catch::Matchers::VectorContains(known));
     exported = now;
     g.pass(7h);
     g.file.tax.rate += 1'000;
