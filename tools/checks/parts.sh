@@ -57,7 +57,7 @@ check_quick() {
 check_basic() { main_build check; }
 
 check_full() {
-  main_build check
+  main_build check e2e lint
   need_s3_server
   # The checks of every pointer access double the time of code generation and mostly repeat AddressSanitizer's.
   sanitized_build build-asan null,alignment,pointer-overflow,vptr,object-size
@@ -66,7 +66,7 @@ check_full() {
 
 check_optimised() { main_build; }
 
-check_long() { main_build check namespaces long; }
+check_long() { main_build check e2e namespaces long; }
 
 check_seeds() {
   local seed=$((RANDOM * 32768 + RANDOM + 1000000)) bin=$PWD/build/bin
@@ -84,12 +84,12 @@ check_engines() { main_build engines; }
 
 check_releases() {
   build_releases
-  main_build check
+  main_build check e2e
 }
 
 check_procedures() {
   build_releases 0.2
-  main_build check namespaces procedures
+  main_build check e2e namespaces procedures
 }
 
 check_platforms() {
@@ -155,6 +155,6 @@ check_clang() {
 }
 
 check_tidy() {
-  need_packages "tests tidy"
+  need_packages "tests lint"
   also clang_tidy_all 3600 14400 "$PWD/tools/lint" cpp-all
 }
