@@ -95,7 +95,8 @@ TEST_CASE("model: it uses every route that changes a booking, with success") {
     for (const auto& call : s.api.accepted())
       std::erase_if(unused, [&](const auto& route) { return is_call_of(route, call); });
   }
-  CHECK(unused == std::set<std::string>{});
+  CAPTURE(unused);
+  CHECK(unused.empty());
 }
 
 } // namespace model_routes_test
