@@ -145,6 +145,19 @@ constexpr std::uint32_t catalogue_level = 6;
 /// Phases of a sale, places reserved for groups, the wording for courses, claims in reports, and notices of moved areas.
 constexpr std::uint32_t registration_level = 6;
 
+// Level 7.
+
+/// A hold outlasts a visit that its buyer did not end.
+constexpr std::uint32_t lasting_hold_level = 7;
+/// An override covers one change and the rules that its preview named; an area counts the off-sale places that it has given out.
+constexpr std::uint32_t override_scope_level = 7;
+/// A cancellation refunds only its tickets; withheld and moved amounts, and the payment of an invoice, are recorded.
+constexpr std::uint32_t payment_split_level = 7;
+/// A rebooking pins its old items, and can take over their stock.
+constexpr std::uint32_t pin_level = 7;
+/// The feed has what is needed to recount phases and reserved places.
+constexpr std::uint32_t access_record_level = 7;
+
 /// The level that a program needs to execute this command.
 template <class Command>
 std::uint32_t level_of(const Command& c) {

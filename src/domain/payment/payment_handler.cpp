@@ -45,7 +45,7 @@ std::optional<refusal> payment_handler::why_not_pay(const pay_hold& c) const {
   const auto* h = holds_.find(c.hold);
   if (h == nullptr)
     return buyer_.unknown_hold(c.hold);
-  if (!buyer_.visit.admits(ctx_.now.log, c.admission) && !buyer_.offers.contains(c.hold))
+  if (!buyer_.visit.admits(ctx_.now.log, c.admission) && buyer_.needs_visit(c.hold))
     return not_admitted_refusal();
   if (pins_.contains(c.hold))
     return payment_running_refusal();

@@ -20,6 +20,8 @@ bool is_unavailable(const charge_settled& c) {
 milliseconds payment_saga::payment_window() const {
   if (visit_)
     return visit_->terms.payment_window;
+  if (!holds_.detached().empty())
+    return holds_.detached().begin()->second.payment_window;
   return buyer_.offers.empty() ? milliseconds{120'000} : buyer_.offers.begin()->second.payment_window;
 }
 
@@ -106,7 +108,7 @@ void payment_saga::confirm(reservation_handle r) const {
   r.move_to(reservation_state::confirmed);
   auto people = visit_ && ctx_.now.level >= queue_rules_level ? 1 + visit_->terms.others : 1;
   ctx_.tell_event(sale_settled{std::int64_t{r->count()}, r->amount, ctx_.user, people});
-  if (visit_ && !buyer_.offers.contains(r->hold))
+  if (visit_ && buyer_.needs_visit(r->hold))
     visit_.mark_booked();
   end_visit_if_done(ctx_, buyer_);
 }
@@ -122,7 +124,7 @@ void payment_saga::fail(reservation_handle r, std::string reason) const {
 
 bool payment_saga::can_restore_hold(const reservation& r) const {
   const auto& kept = r.pay.hold;
-  return kept && (visit_ || buyer_.offers.contains(r.hold)) && kept->declined < declines_max &&
+  return kept && (visit_ || !buyer_.needs_visit(r.hold)) && kept->declined < declines_max &&
          ctx_.now.log < kept->deadline;
 }
 
@@ -133,7 +135,7 @@ void payment_saga::forfeit_hold(reservation& r) const {
 
 bool payment_saga::restore_hold(reservation& r) const {
   auto kept = std::exchange(r.pay.hold, std::nullopt);
-  bool may_hold = visit_ || buyer_.offers.contains(r.hold);
+  bool may_hold = visit_ || !buyer_.needs_visit(r.hold);
   if (!kept || !may_hold || kept->declined >= declines_max || is_planted(planted::decline_lets_go))
     return false;
   if (kept->deadline <= ctx_.now.log) {

@@ -382,7 +382,8 @@ void event_queue::report_end(event_context& ctx, const ended_ticket& ended, even
   waitlists.reconsider_skipped(errc::in_a_party);
   if (!is_planted(planted::gate_stays_open))
     exited_.push_back(ended.ticket);
-  ctx.send_to_session(std::string{book().user_of(ended.ticket)}, close_visit{ended.ticket});
+  bool keeps_holds = ended.state == ticket_state::expired && ctx.is_active(lasting_hold_level);
+  ctx.send_to_session(std::string{book().user_of(ended.ticket)}, close_visit{ended.ticket, keeps_holds});
 }
 
 // ---- the serving board ----------------------------------------------------------------------------------------------

@@ -32,6 +32,9 @@ struct buyer_view {
   /// Whether the id belongs to a hold, or to a reservation that has not failed.
   bool is_in_use(const hold_id& id) const { return holds.contains(id) || reservations.of_hold(id) != nullptr; }
 
+  /// Whether the hold ends with the visit, and can be paid for only within it.
+  bool needs_visit(const hold_id& id) const { return !offers.contains(id) && !holds.detached().contains(id); }
+
   /// Whether the hold has a reservation whose payment is undecided.
   bool is_being_paid(const hold_id& id) const;
 

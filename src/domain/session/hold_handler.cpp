@@ -82,7 +82,9 @@ void hold_handler::on(const extend_hold& c) {
     if (h->extended_by.size() >= terms.hold_extensions_max)
       return ctx_.refuse(errc::extension_limit, "the hold cannot be extended again");
     auto from = ctx_.now.level >= hold_terms_level ? h->deadline : ctx_.now.log;
-    holds_.extend(ctx_, c.hold, std::min(from + terms.hold_ttl, buyer_.visit->expires), c.request_id);
+    auto deadline = std::min(from + terms.hold_ttl, buyer_.visit->expires);
+    holds_.extend(ctx_, c.hold, ctx_.now.level >= lasting_hold_level ? std::max(deadline, from) : deadline,
+                  c.request_id);
   }
   ctx_.respond(buyer_.describe(c.hold, *h, ctx_.now));
 }
@@ -92,7 +94,7 @@ void hold_handler::on(const release_hold& c) {
     return ctx_.respond(done{});
   if (!holds_.contains(c.hold))
     return ctx_.respond(buyer_.unknown_hold(c.hold));
-  if (!buyer_.visit.admits(ctx_.now.log, c.admission) && !buyer_.offers.contains(c.hold))
+  if (!buyer_.visit.admits(ctx_.now.log, c.admission) && buyer_.needs_visit(c.hold))
     return ctx_.respond(not_admitted_refusal());
   if (buyer_.pins.contains(c.hold))
     return ctx_.respond(payment_running_refusal());
@@ -116,9 +118,18 @@ void hold_handler::lapse_due() {
     end_visit_if_done(ctx_, buyer_);
 }
 
+void hold_handler::detach_from_visit() {
+  ended_visit visit{buyer_.visit->terms.payment_window};
+  for (const auto& [id, h] : holds_)
+    holds_.detach(id, visit);
+  for (const auto& [id, r] : buyer_.reservations)
+    if (r.is_being_paid())
+      holds_.detach(r.hold, visit);
+}
+
 void hold_handler::drop_after_visit() {
   for (auto next = holds_.begin(); next != holds_.end();)
-    if (auto id = (next++)->first; !buyer_.pins.contains(id) && !buyer_.offers.contains(id))
+    if (auto id = (next++)->first; !buyer_.pins.contains(id) && buyer_.needs_visit(id))
       holds_.drop(ctx_, id);
 }
 

@@ -22,6 +22,8 @@ public:
   [[nodiscard]] keyed_refusal settle(settled_hold&& settled);
 
   void lapse_due();
+  /// Lets all holds last until their deadlines. Needs an open visit.
+  void detach_from_visit();
   /// Ends the holds that need a visit. A payment that began in this entry goes on.
   void drop_after_visit();
   /// Ends all holds but those being pinned, since the blocks of a cancelled event refuse the pin.

@@ -72,6 +72,7 @@ public:
     state_.cancelled_areas.advance(for_areas());
     offer_handler::report_ended(for_offers());
     state_.standing.report(for_standing());
+    state_.holds.prune_detached([this](const hold_id& id) { return buyer_.is_being_paid(id); });
     state_.exchanges.prune(buyer_);
     state_.contact.add_claims_to(ctx_, state_.reservations);
     state_.limit.report(ctx_, buyer_);
@@ -179,6 +180,8 @@ private:
   // ---- coordination ----
 
   void on(const close_visit& t) {
+    if (t.keeps_holds && state_.visit && state_.visit->ticket == t.ticket)
+      holds().detach_from_visit();
     if (state_.visit.close(t.ticket))
       holds().drop_after_visit();
   }

@@ -106,7 +106,8 @@ void session_holds::forget_ended() {
 }
 
 bool session_holds::operator==(const session_holds& other) const {
-  return holds_ == other.holds_ && lapsed_ == other.lapsed_ && released_ == other.released_;
+  return holds_ == other.holds_ && detached_ == other.detached_ && lapsed_ == other.lapsed_ &&
+         released_ == other.released_;
 }
 
 } // namespace sluice::domain

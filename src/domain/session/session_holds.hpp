@@ -37,6 +37,15 @@ struct session_hold {
   friend bool operator==(const session_hold&, const session_hold&) = default;
 };
 
+/// What a hold keeps of the visit that it has outlasted.
+struct ended_visit {
+  milliseconds payment_window{};
+
+  static void fields(auto& m, auto& f) { f(2, m.payment_window); }
+
+  friend bool operator==(const ended_visit&, const ended_visit&) = default;
+};
+
 /// Between log entries, a hold is held by all of its blocks or by none.
 class session_holds {
 public:
@@ -75,6 +84,16 @@ public:
   /// False: no deadline has passed.
   bool lapse_due(const session_context& ctx);
 
+  /// The hold, which may be being paid for, needs no visit from here on.
+  void detach(const hold_id& id, ended_visit visit) { detached_.emplace(id, visit); }
+
+  const std::map<hold_id, ended_visit>& detached() const { return detached_; }
+
+  template <class Predicate>
+  void prune_detached(const Predicate& is_being_paid) {
+    std::erase_if(detached_, [&](const auto& entry) { return !contains(entry.first) && !is_being_paid(entry.first); });
+  }
+
   /// For a hold that ended while it was being paid for.
   void remember_lapsed(const hold_id& id);
   bool has_lapsed(const hold_id& id) const;
@@ -90,10 +109,13 @@ public:
 
   static void ended_fields(auto& m, auto& f) { f(5, m.lapsed_)(6, m.released_); }
 
+  static void detached_fields(auto& m, auto& f) { f(250, m.detached_); }
+
   bool operator==(const session_holds& other) const;
 
 private:
   std::map<hold_id, session_hold> holds_;
+  std::map<hold_id, ended_visit> detached_;
   std::vector<hold_id> lapsed_;   // the last few, so that their owner hears "lapsed", not "unknown"
   std::vector<hold_id> released_; // by their owner, the last few, so that a repeated release gets the same answer
   log_time no_lapse_before_ = log_time::min(); // a bound, not state: saves a scan before every message

@@ -66,9 +66,10 @@ struct open_visit {
   std::vector<std::string> members = {}; // of the party, when the visit begins; feature level 5
 };
 
-/// Tell of the event: the visit ended. No new holds; those not being paid for are released.
+/// Tell of the event: the visit ended. No new holds.
 struct close_visit {
   ticket_number ticket;
+  bool keeps_holds = false; // otherwise those that are not being paid for are released
 };
 
 // ---- limits, from feature level 5; see party_shares.hpp -------------------------------------------------------------------

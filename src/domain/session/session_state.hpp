@@ -63,6 +63,7 @@ struct session_state {
     f.unless(selection_limit{}, 243, m.selections);
     group_membership::grant_fields(m.groups, f);
     contact_store::claim_fields(m.contact, f);
+    session_holds::detached_fields(m.holds, f);
   }
 
   bool operator==(const session_state&) const = default;
