@@ -51,6 +51,8 @@ void box_office_handler::on(const dependencies& d, const book_at_box_office& c) 
   spec.terms = terms_for_operator(c.sale);
   spec.terms.allowed = c.change.allowed();
   spec.terms.allowed.off_sale = spec.terms.allowed.off_sale || c.takes_off_sale;
+  if (ctx.now.level >= override_scope_level && std::exchange(spec.terms.ignores_limits, false))
+    spec.terms.allowed.limits = true;
   spec.terms.is_trial = c.change.is_preview;
   spec.booking = booking_terms{c.reservation, c.amount, c.is_after_restore};
   if (c.replaces && d.reservations.contains(c.replaces->reservation)) {

@@ -23,7 +23,7 @@ std::optional<tender> tender_from(std::string_view word);
 
 struct box_office_sale {
   tender paid_by{};
-  bool ignores_limits = false; // the rules per buyer did not apply; nor do they to exchanges that name no overrides
+  bool ignores_limits = false; // the rules per buyer did not apply
   std::string by = {};         // name of the admin key
   std::string reason = {};
   override_set overrides = {}; // that it needed; since feature level 6

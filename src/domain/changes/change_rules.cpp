@@ -10,7 +10,7 @@ namespace sluice::domain {
 
 std::uint64_t change_preview::fingerprint() const {
   auto outcome = *this;
-  outcome.needs = {.waived = needs.waived};
+  outcome.needs = {.rule = needs.names_all_rules ? needs.rule : "", .waived = needs.waived};
   outcome.email.clear();
   return hash_of(wire::write(outcome));
 }

@@ -48,7 +48,7 @@ struct change_preview {
   payment_method method{};
   std::uint32_t refunds_before = 0;
   bool voids_check_in = false; // of a ticket that is given
-  // Of these two, the fingerprint has only the amount that is waived.
+  // Of these two, the fingerprint has only the broken rules and the amount that is waived.
   needed_overrides needs = {};
   std::string email = {}; // of the booking
 

@@ -43,10 +43,15 @@ std::string text_of(const override_set& overrides);
 /// The overrides without which a change would have been refused.
 struct needed_overrides {
   override_set which = {};
-  std::string rule = {};   // with `limits`: the first that it breaks, for people
-  std::int64_t waived = 0; // with `price`
+  std::string rule = {};        // with `limits`: those that it breaks, for people
+  std::int64_t waived = 0;      // with `price`
+  bool names_all_rules = false; // otherwise only the first; since feature level 7
 
-  static void fields(auto& m, auto& f) { f.unless(override_set{}, 1, m.which)(2, m.rule)(3, m.waived); }
+  void add_rule(const std::string& text);
+
+  static void fields(auto& m, auto& f) {
+    f.unless(override_set{}, 1, m.which)(2, m.rule)(3, m.waived)(4, m.names_all_rules);
+  }
 
   friend bool operator==(const needed_overrides&, const needed_overrides&) = default;
 };

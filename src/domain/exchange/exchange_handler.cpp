@@ -67,7 +67,8 @@ void exchange_handler::on(const dependencies& d, const exchange_items& c) {
   if (const auto& sale = c.reservation ? buyer.reservations.at(*c.reservation).box_office : std::nullopt) {
     spec.terms = terms_for_operator(*sale);
     spec.terms.is_booking = true;
-    spec.terms.ignores_limits = sale->ignores_limits && !c.change.overrides && !c.change.is_preview;
+    spec.terms.ignores_limits =
+        sale->ignores_limits && ctx.now.level < override_scope_level && !c.change.overrides && !c.change.is_preview;
   }
   spec.terms.allowed = c.source == refund_source::admin ? c.change.allowed() : override_set{};
   spec.terms.is_trial = c.change.is_preview;

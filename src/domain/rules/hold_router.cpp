@@ -122,6 +122,15 @@ std::optional<refusal> hold_router::decide(const buyer_position& buyer, const ty
   return prices_.assign(rules_, buyer, taken, items);
 }
 
+void hold_router::name_broken_rules(const route_hold& t, const std::vector<line_item>& items,
+                                    needed_overrides& needs) const {
+  for (const auto& broken : all_broken_rules(rules_, position_of(t), items))
+    needs.add_rule(broken.detail);
+  for (const auto& item : items)
+    if (const auto* type = rules_.type(item.type); type != nullptr && !is_eligible(type->eligible, t.groups))
+      needs.add_rule("the ticket type " + type->name + " is not open to this buyer");
+}
+
 std::variant<std::vector<bool>, refusal> hold_router::categories_for(const best_wish& best, const buyer_position& buyer,
                                                                      const type_counts& taken,
                                                                      const std::vector<line_item>& beside) const {

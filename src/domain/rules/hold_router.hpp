@@ -40,6 +40,9 @@ public:
   std::optional<refusal> decide(const buyer_position& buyer, const type_counts& taken,
                                 std::vector<line_item>& items) const;
 
+  /// Adds every rule per buyer that these items break, except the event's own limit. They must have their ticket types.
+  void name_broken_rules(const route_hold& t, const std::vector<line_item>& items, needed_overrides& needs) const;
+
   /// By number: the categories in which the buyer may have all of the seats of `best`, together with `beside`. If rules
   /// exclude all that the wish allows, the first refusal.
   std::variant<std::vector<bool>, refusal> categories_for(const best_wish& best, const buyer_position& buyer,

@@ -155,7 +155,7 @@ void hold_routing::route(event_context& ctx, const sources& from, const route_ho
     routed.currency = ctx.definition().currency;
     routed.is_frozen = changes_frozen_booking(ctx, from, t.wish);
     routed.asked = net.size();
-    grant(ctx, from, t, routed.parts, wanted_of(net));
+    grant(ctx, from, t, routed, wanted_of(net));
   }
   ctx.send_to_session(t.user, std::move(routed));
 }
@@ -165,6 +165,7 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
   const auto& wish = t.wish;
   const auto& allowed = wish.terms.allowed;
   auto& needed = routed.needs.which;
+  routed.needs.names_all_rules = allowed.limits && ctx.is_active(override_scope_level);
   if (wish.booking)
     if (auto why = why_id_is_unusable(from.owners, wish, router_.has_granted(wish.booking->reservation)))
       return why;
@@ -176,9 +177,11 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
       return why;
     auto exempt = t;
     exempt.wish.terms.ignores_limits = true;
-    routed.needs = {{.limits = true}, std::move(why->detail)};
+    routed.needs = {.names_all_rules = routed.needs.names_all_rules};
+    routed.needs.add_rule(why->detail);
     if (auto still = price(ctx, from, exempt, routed))
       return still;
+    router_.name_broken_rules(t, items_of(routed.parts), routed.needs);
   }
   auto net = net_parts(routed.parts, wish.gives);
   bool may_be_off_sale = wish.booking || allowed.off_sale;
@@ -191,8 +194,7 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
   if (auto why = why_reserved(ctx, from.stock, t, net)) {
     if (!allowed.limits)
       return why;
-    if (!std::exchange(needed.limits, true))
-      routed.needs.rule = std::move(why->detail);
+    routed.needs.add_rule(why->detail);
   }
   if (needs_seats(ctx, t))
     if (auto why = why_taken(ctx, from, may_be_off_sale ? without_off_sale(ctx.placed(), net) : net))
@@ -299,12 +301,14 @@ std::optional<refusal> hold_routing::why_taken(const event_context& ctx, const s
   return taken.seats.empty() ? std::nullopt : std::optional{std::move(taken)};
 }
 
-void hold_routing::grant(event_context& ctx, const sources& from, const route_hold& t,
-                         const std::vector<priced_part>& priced, const std::vector<wanted_part>& net) {
+void hold_routing::grant(event_context& ctx, const sources& from, const route_hold& t, const hold_routed& routed,
+                         const std::vector<wanted_part>& net) {
   const auto& wish = t.wish;
   bool pins = wish.booking.has_value();
   bool by_box_office = is_box_office(from, wish);
   const auto& terms = wish.terms;
+  bool takes_reserved =
+      terms.ignores_limits || (routed.needs.names_all_rules ? routed.needs.which : terms.allowed).limits;
   for (const auto& part : net) {
     if (!part.area) {
       ctx.send(entity_ref::of_seat_block(ctx.number(), part.block),
@@ -317,14 +321,14 @@ void hold_routing::grant(event_context& ctx, const sources& from, const route_ho
     ctx.send(entity_ref::of_area(ctx.number(), part.block),
              hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins,
                          allowed, terms.is_trial, router_.has_shares() ? t.groups : std::vector<std::string>{},
-                         terms.ignores_limits || terms.allowed.limits});
+                         takes_reserved});
   }
   if (terms.is_trial)
     return;
   from.seats.claim(ctx, from.guard, seats_among(net));
-  router_.note_granted(t, items_of(priced));
+  router_.note_granted(t, items_of(routed.parts));
   types_changed taken;
-  add_tickets(taken.by, priced);
+  add_tickets(taken.by, routed.parts);
   count_types(ctx, taken, from.waitlists);
 }
 

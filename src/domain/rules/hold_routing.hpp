@@ -74,7 +74,7 @@ private:
                                         const buyer_position& buyer, std::vector<line_item>& items) const;
   std::optional<refusal> why_taken(const event_context& ctx, const sources& from,
                                    const std::vector<priced_part>& parts) const;
-  void grant(event_context& ctx, const sources& from, const route_hold& t, const std::vector<priced_part>& priced,
+  void grant(event_context& ctx, const sources& from, const route_hold& t, const hold_routed& routed,
              const std::vector<wanted_part>& net);
 
   stored types_taken_;

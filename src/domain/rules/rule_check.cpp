@@ -40,8 +40,9 @@ refusal refused_by(errc why, std::string detail, broken_rule rule) {
 
 class rule_checker {
 public:
-  rule_checker(const rule_set& rules, const buyer_position& buyer, const std::vector<line_item>& wants)
-      : rules_{rules}, groups_{buyer.groups},
+  rule_checker(const rule_set& rules, const buyer_position& buyer, const std::vector<line_item>& wants,
+               std::size_t most)
+      : rules_{rules}, groups_{buyer.groups}, most_{most},
         is_exempt_{buyer.is_exempt}, kept_{with_rules(rules, buyer.has)}, wanted_{with_rules(rules, wants)} {
     std::erase_if(kept_, [](const ruled_item& item) { return item.area != nullptr && item.area->cancelled; });
     for (const auto* leaving : {&buyer.gives, &buyer.replaces})
@@ -51,21 +52,24 @@ public:
   }
 
   /// A refusal that no other choice of the buyer would avoid comes before one that it would.
-  std::optional<refusal> run() {
+  std::vector<refusal> run() && {
     for (const auto& item : wanted_)
-      if (auto why = check_access(item))
-        return why;
+      check_access(item);
     if (is_exempt_)
-      return std::nullopt;
+      return std::move(found_);
     for (const auto& item : wanted_)
-      if (auto why = check_limits(item))
-        return why;
-    if (auto why = check_slots())
-      return why;
-    return check_credits();
+      check_limits(item);
+    check_slots();
+    add(check_credits());
+    return std::move(found_);
   }
 
 private:
+  void add(std::optional<refusal> why) {
+    if (why && found_.size() < most_ && std::ranges::count(found_, why->detail, &refusal::detail) == 0)
+      found_.push_back(std::move(*why));
+  }
+
   void give_up(ruled_item given) {
     auto left = given.count;
     for (auto& kept : kept_)
@@ -78,35 +82,30 @@ private:
     given_.push_back(given);
   }
 
-  std::optional<refusal> check_access(const ruled_item& item) const {
-    auto not_eligible = [&](rule_kind kind, const scope_rules& scope) {
-      return refused_by(errc::not_eligible, scope.name + " is not open to this buyer",
-                        {kind, scope.id, scope.name, std::nullopt, item.ref});
+  void check_access(const ruled_item& item) {
+    auto check_eligible = [&](rule_kind kind, const scope_rules& scope) {
+      if (!is_exempt_ && !is_eligible(scope.eligible, groups_))
+        add(refused_by(errc::not_eligible, scope.name + " is not open to this buyer",
+                       {kind, scope.id, scope.name, std::nullopt, item.ref}));
     };
     if (item.area != nullptr && item.area->cancelled)
-      return refused_by(errc::event_closed, item.area->own.name + " is cancelled",
-                        {rule_kind::area, item.area->own.id, item.area->own.name, std::nullopt, item.ref});
-    if (is_exempt_)
-      return std::nullopt;
-    if (item.area != nullptr && !is_eligible(item.area->own.eligible, groups_))
-      return not_eligible(rule_kind::area, item.area->own);
-    if (item.category != nullptr && !is_eligible(item.category->eligible, groups_))
-      return not_eligible(rule_kind::category, *item.category);
-    return std::nullopt;
+      add(refused_by(errc::event_closed, item.area->own.name + " is cancelled",
+                     {rule_kind::area, item.area->own.id, item.area->own.name, std::nullopt, item.ref}));
+    if (item.area != nullptr)
+      check_eligible(rule_kind::area, item.area->own);
+    if (item.category != nullptr)
+      check_eligible(rule_kind::category, *item.category);
   }
 
-  std::optional<refusal> check_limits(const ruled_item& item) {
+  void check_limits(const ruled_item& item) {
     if (item.area != nullptr) {
-      if (auto why = check_limit(rule_kind::area, item.area->own, [&](const auto& i) { return i.area == item.area; }))
-        return why;
+      add(check_limit(rule_kind::area, item.area->own, [&](const auto& i) { return i.area == item.area; }));
       for (const auto& id : item.area->groups)
         if (const auto* group = rules_.group(id))
-          if (auto why = check_limit(rule_kind::group, *group, [&](const auto& i) { return i.is_in(*group); }))
-            return why;
+          add(check_limit(rule_kind::group, *group, [&](const auto& i) { return i.is_in(*group); }));
     }
-    if (item.category == nullptr)
-      return std::nullopt;
-    return check_limit(rule_kind::category, *item.category, [&](const auto& i) { return i.category == item.category; });
+    if (item.category != nullptr)
+      add(check_limit(rule_kind::category, *item.category, [&](const auto& i) { return i.category == item.category; }));
   }
 
   template <class Covers>
@@ -165,18 +164,15 @@ private:
     return false;
   }
 
-  std::optional<refusal> check_slots() const {
-    for (auto item = wanted_.begin(); item != wanted_.end(); ++item) {
+  void check_slots() {
+    for (auto item = wanted_.begin(); item != wanted_.end() && found_.size() < most_; ++item) {
       if (item->area == nullptr || item->area->slots.empty())
         continue;
       for (const auto& other : kept_)
-        if (auto why = check_clash(*item, other))
-          return why;
+        add(check_clash(*item, other));
       for (auto other = wanted_.begin(); other != item; ++other)
-        if (auto why = check_clash(*item, *other))
-          return why;
+        add(check_clash(*item, *other));
     }
-    return std::nullopt;
   }
 
   /// Several places of one area do not clash: its `limitPerUser` decides about them.
@@ -193,11 +189,13 @@ private:
 
   const rule_set& rules_;
   const std::vector<std::string>& groups_;
+  std::size_t most_;
   bool is_exempt_;
   std::vector<ruled_item> kept_;
   std::vector<ruled_item> wanted_;
   std::vector<ruled_item> given_;
   std::set<const scope_rules*> checked_; // looked up only
+  std::vector<refusal> found_;
 };
 
 } // namespace
@@ -221,7 +219,14 @@ std::uint64_t live_count(const rule_set& rules, const std::vector<line_item>& it
 
 std::optional<refusal> check_rules(const rule_set& rules, const buyer_position& buyer,
                                    const std::vector<line_item>& wants) {
-  return rule_checker{rules, buyer, wants}.run();
+  auto found = rule_checker{rules, buyer, wants, 1}.run();
+  return found.empty() ? std::nullopt : std::optional{std::move(found.front())};
+}
+
+std::vector<refusal> all_broken_rules(const rule_set& rules, const buyer_position& buyer,
+                                      const std::vector<line_item>& wants) {
+  constexpr std::size_t listed_max = 100;
+  return rule_checker{rules, buyer, wants, listed_max}.run();
 }
 
 } // namespace sluice::domain

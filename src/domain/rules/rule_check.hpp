@@ -32,4 +32,8 @@ std::uint64_t live_count(const rule_set& rules, const std::vector<line_item>& it
 std::optional<refusal> check_rules(const rule_set& rules, const buyer_position& buyer,
                                    const std::vector<line_item>& wants);
 
+/// The same for an operator who may override them: all that it breaks.
+std::vector<refusal> all_broken_rules(const rule_set& rules, const buyer_position& buyer,
+                                      const std::vector<line_item>& wants);
+
 } // namespace sluice::domain
