@@ -36,10 +36,8 @@ void seat_block::on(const moment& at, const replace_part& t, effects& out) {
 void area::on(const moment&, const replace_part& t, effects& out) {
   bool is_booked = t.fence != 0;
   auto taken = state_.held + state_.confirmed;
-  if (t.from) {
-    release(*t.from, 0, out);
-    state_.shares.transfer(*t.from, t.hold);
-  }
+  if (t.from)
+    state_.shares.transfer(*t.from, t.hold, release(*t.from, 0, out));
   if (!t.before.empty() && is_booked)
     return_places(t.hold, t.before.quantity, out);
   else if (!t.before.empty())

@@ -69,7 +69,7 @@ void area::on(const moment&, const define_area& t, effects&) {
   state_.category = t.category;
   state_.price = t.price;
   state_.off_sale = std::min(t.off_sale, t.capacity);
-  state_.shares.define(t.reserved);
+  state_.shares.define(t.reserved, state_.off_sale);
   changed_ = stock_changed_ = true;
 }
 
@@ -143,10 +143,13 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     out.push_back(tell{holder, std::move(held)});
     return;
   }
+  bool counts_off_sale = held.needed.off_sale && at.now.level >= override_scope_level;
+  auto off_sale = counts_off_sale ? std::min(t.quantity, untaken()) - places : 0;
   state_.held += t.quantity;
   bool fresh = state_.holds.add(t.hold, {t.user, t.quantity, t.deadline, t.pins ? at.index : 0});
   SLUICE_ASSERT(fresh, "a hold id was used twice");
-  state_.shares.take(t.hold, t.groups, t.quantity, at.now.wall);
+  state_.shares.take_off_sale(t.hold, off_sale);
+  state_.shares.take(t.hold, t.groups, t.quantity - off_sale, at.now.wall);
   new_holders_.push_back(t.user);
   record(t.hold, stock_move::held, t.quantity, out);
   if (t.pins)
@@ -271,7 +274,7 @@ std::uint32_t area::untaken() const {
 }
 
 std::uint32_t area::available() const {
-  return untaken() - std::min(untaken(), state_.off_sale);
+  return untaken() - std::min(untaken(), state_.off_sale - state_.shares.off_sale_taken());
 }
 
 } // namespace sluice::domain
