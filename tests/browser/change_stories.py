@@ -1,8 +1,8 @@
 """A buyer sees a change before it is made, and rebooks to dearer seats or another date."""
 import re
 
-from page_case import PageTest
-from stack import CONCERT, NEXT_YEAR
+from page_case import PageTest, from_now
+from stack import CONCERT, NEXT_YEAR, http
 
 
 class Changes(PageTest):
@@ -61,6 +61,20 @@ class Changes(PageTest):
         self.pay()
         self.reads(r"This replaces 1 ticket of booking .*Your refund: €64.00")
         self.assertEqual(self.booking(old)["refunds"][0]["rebookedTo"], self.journey()["reservation"])
+
+    def test_a_hold_is_paid_after_its_phase_has_ended(self):
+        def sale(seconds):
+            return {"phases": [{"id": "first", "closesAt": from_now(seconds).isoformat()}, {"id": "second", "opensAt": from_now(86_400).isoformat()}]}
+        self.sell(CONCERT, sale=sale(3_600))
+        self.join()
+        self.choose("A-1-1")
+        self.change(sale=sale(2))
+        entry = f"{self.stack.url}/api/v1/events/{self.event}/queue"
+        self.browser.wait(lambda: http("GET", entry, token=self.journey()["token"])[1].get("state") != "ACTIVE", "the visit to end")
+        self.reload_at("checkout")
+        self.wait_seat_map("checkout")
+        self.pay()
+        self.browser.wait_text("Your booking is confirmed")
 
     def test_another_date_after_a_declined_card(self):
         dates = [{"id": f"run-{day}", "startsAt": f"{NEXT_YEAR}-06-{day}T19:30"} for day in (11, 12)]

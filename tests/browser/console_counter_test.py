@@ -10,7 +10,7 @@ from page_case import OUTPUT, World
 from stack import NEXT_YEAR, http
 from words_test import WEB, korean_in
 
-KOREAN = {**korean_in(WEB / "console/frame/korean.js"), **korean_in(WEB / "console/support/korean.js"), **korean_in(WEB / "console/counter/korean.js")}
+KOREAN = collections.ChainMap(*(korean_in(WEB / f"console/{folder}/korean.js") for folder in ("counter", "support", "frame", "reports")))
 Clerk = collections.namedtuple("Clerk", "name language browser")
 
 
@@ -53,6 +53,9 @@ class Day(ConsoleTest):
         self.add_to_the_full_tour()
         self.rebook_to_saturday()
         self.keep_the_stock()
+        self.move_and_refund_from_the_original_payment()
+        self.record_an_invoice()
+        self.cash_up()
         self.close_the_day(series)
 
     @contextlib.contextmanager
@@ -245,6 +248,52 @@ class Day(ConsoleTest):
             self.browser.wait_text(self.bora.name, "table")
         self.assertEqual(self.off_sale(), ["A-1-5", "A-2-3", "A-3-10"])
 
+    def move_and_refund_from_the_original_payment(self):
+        old = self.buy(self.friday, f"mia-{self.friday}", {"seats": ["A-3-4"]})
+        with self.at_the_desk_of(self.ann):
+            self.open_booking(old)
+            self.press("Rebook", ".counter-booking")
+            self.browser.click(f"dialog option[value={self.saturday}]")
+            self.browser.click("dialog option[value='best:front']")
+            self.preview()
+            self.reads("Nothing to collect", within=TOP)
+            self.commit("price", reason="ill on Friday")
+            self.reads("Moved to another booking")
+            self.press("Refund", f".card:has(a[href*='{self.saturday}'])")
+            self.press("Select all", TOP)
+            self.preview()
+            self.commit(reason="still ill")
+            self.reads("The box office owes {0}.", "€40.00")
+            self.go(f"/events/{self.saturday}/bookings")
+            self.press("Refund from the original payment…")
+            self.commit(reason="back to her card")
+            self.reads("Nothing is owed.")
+        self.browser.wait(lambda: self.booking(old)["state"] == "REFUNDED", "the card refund")
+        self.assertEqual(self.booking(old)["refundedAmount"], 4000)
+
+    def record_an_invoice(self):
+        school = http("POST", f"{self.url}/admin/v1/events/{self.friday}/reservations", {"items": [{"seat": "A-3-6"}], "payment": "invoice"},
+                      self.stack.key, Idempotency_Key=f"invoice-{self.friday}")[1]["reservationId"]
+        with self.at_the_desk_of(self.bora):
+            self.go(f"/events/{self.friday}/bookings")
+            self.browser.click("option[value=UNPAID]")
+            self.press("Show")
+            self.browser.wait(lambda: len(self.browser.all("main td a")) == 1, "only the invoice")
+            self.open_booking(school)
+            self.reads("The invoice is unpaid: {0} is due.", "€40.00")
+            self.press("Record the payment")
+            self.commit(reason="bank transfer")
+            self.reads("Their payment of {0} was recorded", "€40.00")
+
+    def cash_up(self):
+        with self.at_the_desk_of(self.bora):
+            self.go(f"/events/{self.saturday}/reports")
+            self.press("Cash up…")
+            self.browser.wait_text(self.bora.name, "dialog table")
+            self.assertRegex(self.browser.text("dialog table"), rf"{self.words('Invoice')}\s*{self.bora.name}\s*€40.00")
+            self.show("cash-up")
+            self.press("Close", TOP)
+
     def ctl(self, *words):
         done = self.stack.node.ctl(*words)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -259,7 +308,7 @@ class Day(ConsoleTest):
         takings = collections.Counter()
         for line in json.loads(self.ctl("--json", "report", "ledger", series))["rows"]:
             takings[line["payment"]] += line["amount"]
-        self.assertEqual(takings, {"cash": 12000 - 1000 + 1000, "card": 5000 - 4000 + 4000, "terminal": 6000})
+        self.assertEqual(takings, {"cash": 12000 - 1000 + 1000, "card": 5000 - 4000 + 4000, "terminal": 6000, "moved": 0, "invoice": 4000})
         self.assertEqual(takings.total(), sum(self.stack.stats(date)["revenue"] for date in (self.friday, self.saturday)))
 
 

@@ -170,7 +170,7 @@ class Examples(Running):
                       "exchangeHold", "exchangeOwnReservation", "returnItems", "exchangeOrder", "exchangeReservation", "cancelArea",
                       "previewOwnExchange", "previewReturn", "previewExchange", "previewRefund", "previewAreaCancellation", "resolveRebooking",
                       "checkInAtCounter", "undoCheckInAtCounter", "joinWaitingList", "receiveProviderWebhook", "cancelEvent", "checkPaymentAccount",
-                      "reissueTickets", "addStaff", "openMailLink", "requestMailLink", "saveSelection", "issueBuyerToken"}
+                      "reissueTickets", "addStaff", "openMailLink", "requestMailLink", "saveSelection", "issueBuyerToken", "recordPayment"}
         for name in [name for name in self.calls if name in self.left]:
             self.send(name, self.stack.key, 200, 201, 204, 409)  # 409: one node alone cannot do all that a cluster can
 
@@ -449,6 +449,15 @@ class Walk(Running):
         code = self.ask("GET", f"/admin/v1/reservations/{new}/tickets", 200, token=key)["tickets"][0]["code"]
         for path in ("/check-ins", "/check-ins/undo"):
             self.send_example(event + path, 200, key, code=code)
+        invoiced = self.send_example(event + "/reservations", 201, key, items=[{"seat": "A-2-1"}, {"seat": "A-2-2"}], payment="invoice")["reservationId"]
+        for path in ("/refunds/preview", "/refunds"):
+            self.send_example(f"/admin/v1/reservations/{invoiced}{path}", 200, key, seats=["A-2-2"])
+        self.assertTrue(self.ask("GET", event + "/reservations?state=UNPAID", 200, token=key)["reservations"])
+        self.send_example(f"/admin/v1/reservations/{invoiced}/payment", 409, key, amount=1)
+        self.send_example(f"/admin/v1/reservations/{invoiced}/payment", 200, key)
+        for path, status in (("/reservations/preview", 200), ("/reservations", 201)):
+            self.send_example(event + path, status, key, items=[{"seat": "B-2-1"}], payment="moved", replaces={"reservationId": invoiced})
+        self.assertTrue(self.ask("GET", "/admin/v1/reports/ledger?payment=invoice", 200, token=key)["totals"])
         user = self.ask("POST", "/admin/v1/customers/search", 200, {"query": "minj", "partial": True, "event": "desk"}, key)["customers"][0]["userId"]
         self.ask("POST", "/admin/v1/customers/history", 200, {"userId": user}, key)
         self.ask("GET", event + "/reservations", 200, token=key)

@@ -46,4 +46,6 @@ export const korean = {
   'Wrong date or event': '다른 날짜 또는 행사의 티켓',
   '{0} checked in · {1} sold': '입장 {0}명 · 판매 {1}매',
   '{0}, scanned by {1}': '{0}, 담당 {1}',
+  'Being rebooked': '재예매 진행 중',
+  'This ticket is valid again once the buyer releases the new seats, or their hold expires.': '구매자가 새 좌석 선택을 취소하거나 결제 시간이 지나면 이 티켓을 다시 사용할 수 있습니다.',
 };

@@ -25,6 +25,8 @@ export function explainRefusal({ code, status, body, final }) {
       return [t`Exchanged`, t`Ask for the new ticket.`];
     case 'TICKET_REISSUED':
       return [t`Replaced`, t`Ask for the new ticket.`];
+    case 'TICKET_BEING_REBOOKED':
+      return [t`Being rebooked`, t`This ticket is valid again once the buyer releases the new seats, or their hold expires.`];
     case 'TICKET_CANCELLED':
       return [t`Booking cancelled`, t`This ticket is no longer valid.`];
     case 'WRONG_EVENT':

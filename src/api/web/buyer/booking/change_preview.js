@@ -6,7 +6,7 @@ import { itemText, money, t } from '../ui/format.js';
 /**
  * @typedef {import('../items.js').Item} Item
  * @typedef {{expect: string, gives: Item[], takes: Item[], keeps: Item[], refund: number, currency: string, cancels: boolean,
- *   notice?: {email?: string}}} Preview
+ *   credited?: number, notice?: {email?: string}}} Preview
  */
 
 /** During an upgrade, the cluster has neither previews nor rebooking. */
@@ -27,7 +27,7 @@ export const previewChange = (reservation, path, options) =>
  * @param {{confirm: () => Promise<void>, back: () => void}} handlers
  */
 export function previewCard(event, preview, { confirm, back }) {
-  const { gives, takes, keeps, refund, currency, cancels, notice } = preview;
+  const { gives, takes, keeps, refund, credited, currency, cancels, notice } = preview;
   const line = (/** @type {Item} */ item) => {
     const { what, where } = itemText(item, event);
     return el('li', { text: [what, where, item.price ? money(item.price, currency) : ''].filter(Boolean).join(' · ') });
@@ -51,6 +51,7 @@ export function previewCard(event, preview, { confirm, back }) {
     list(t`You get`, takes),
     list(t`You keep`, keeps),
     (refund > 0 || isPaid) && el('p', { class: 'lead', text: refund ? t`Your refund: ${money(refund, currency)}` : t`Nothing is charged or refunded.` }),
+    credited > 0 && el('p', { text: t`Taken off your unpaid invoice: ${money(credited, currency)}` }),
     cancels && el('p', { text: t`This cancels your booking.` }),
     el('p', { class: 'muted small', text: t`What you give back goes on sale at once, so this cannot be undone.` }),
     notice?.email && el('p', { class: 'muted small', text: t`A confirmation is sent to ${notice.email}.` }),

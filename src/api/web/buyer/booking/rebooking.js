@@ -51,6 +51,12 @@ export function replacesRequest(/** @type {string} */ event) {
   return old ? { reservationId: old.reservationId, token: old.token, items: requestItems(old.items) } : undefined;
 }
 
+/** @returns {Item[]} the replaced items, if the new order can take them again */
+export function reusableItems(/** @type {Sale & {featureLevel?: number}} */ event) {
+  const old = store.rebooking(event.id);
+  return old?.event === event.id && event.featureLevel >= 7 ? old.items : [];
+}
+
 /** @returns {Item[]} the buyer's items at the event, without those that their next order replaces */
 export function keptItems(/** @type {string} */ event) {
   const old = store.rebooking(event);

@@ -2,11 +2,12 @@
 import { el } from '../ui/dom.js';
 import { moment, money, seatName, t, tickets } from '../ui/format.js';
 import { itemsOf } from '../items.js';
+import { hasMovedPayment } from './reservation_words.js';
 
-/** @type {() => Record<string, string>} */
-const states = () => ({
+/** @type {(r: import('./reservation_words.js').Reservation) => Record<string, string>} */
+const states = (r) => ({
   PENDING: t`On its way`,
-  OWED: t`To collect at the box office`,
+  OWED: hasMovedPayment(r) ? t`To be refunded by the organiser` : t`To collect at the box office`,
   SUCCEEDED: t`Refunded`,
   FAILED: t`Refund failed: contact the organiser`,
   UNCERTAIN: t`Not confirmed yet: the organiser has to check it`,
@@ -15,9 +16,10 @@ const states = () => ({
 
 /**
  * @param {import('./reservation_words.js').Refund} refund
- * @param {string} currency
+ * @param {import('./reservation_words.js').Reservation} r
  */
-function row(refund, currency) {
+function row(refund, r) {
+  const { currency } = r;
   const returned = itemsOf(refund)
     .map((item) => (item.seat ? seatName(item) : item.name ? `${item.name}: ${tickets(item.quantity)}` : tickets(item.quantity)))
     .join('; ');
@@ -29,8 +31,10 @@ function row(refund, currency) {
     el(
       'th',
       { scope: 'row' },
-      paysOut ? (states()[refund.state] ?? refund.state) : t`Returned`,
+      paysOut ? (states(r)[refund.state] ?? refund.state) : returned ? t`Returned` : t`Price reduced`,
       returned ? note(returned) : null,
+      refund.moved > 0 ? note(t`Used to pay for your new booking: ${money(refund.moved, currency)}`) : null,
+      refund.credited > 0 ? note(t`Taken off your unpaid invoice: ${money(refund.credited, currency)}`) : null,
       note(moment(refund.createdAt)),
     ),
     el('td', { text: paysOut ? money(refund.amount, currency) : '' }),
@@ -42,11 +46,11 @@ function row(refund, currency) {
  * @returns {HTMLElement[]} nothing if the reservation's state already says it all
  */
 export function refundList(r) {
-  const refunds = (r.refunds ?? []).filter((refund) => !refund.replacedBy || refund.seats.length || refund.quantity);
+  const refunds = (r.refunds ?? []).filter((refund) => (refund.amount > 0 && !refund.replacedBy) || refund.credited > 0 || refund.seats.length || refund.quantity);
   const isPlainCancellation = r.state !== 'CONFIRMED' && refunds.length === 1 && refunds[0].amount === r.amount;
   if (!refunds.length || isPlainCancellation) return [];
   return [
     el('h2', { id: 'refunds', class: 'refunds-head', text: t`Refunds` }),
-    el('table', { class: 'order refunds', 'aria-labelledby': 'refunds' }, el('tbody', {}, refunds.map((refund) => row(refund, r.currency)))),
+    el('table', { class: 'order refunds', 'aria-labelledby': 'refunds' }, el('tbody', {}, refunds.map((refund) => row(refund, r)))),
   ];
 }

@@ -187,7 +187,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
   /** Fees may be kept, and earlier refunds count. */
   async function refundOfCancellation() {
     if (!r.amount || !hasPreviews(event)) return '';
-    const { refund, currency } = await previewChange(id, 'returns', { signal, token, body: { items: requestItems(itemsOf(r)) } });
+    const { refund, credited, currency } = await previewChange(id, 'returns', { signal, token, body: { items: requestItems(itemsOf(r)) } });
+    if (credited) return t`Taken off your unpaid invoice: ${money(credited, currency)}`;
     return refund ? t`Your refund: ${money(refund, currency)}` : t`Nothing is refunded.`;
   }
 
@@ -196,14 +197,15 @@ export async function showReservation(root, { id, token, signal, title, actions,
       question: t`Cancel this booking?`,
       detail: refundOfCancellation,
       keep: t`Keep it`,
-      sure: r.amount ? t`Yes, cancel and refund` : t`Yes, cancel`,
+      sure: r.amount && !r.boxOffice?.unpaid ? t`Yes, cancel and refund` : t`Yes, cancel`,
       danger: true,
       act: async () => {
         try {
           show(await api.cancel(id, token, { signal }));
           listen();
         } catch (problem) {
-          if (!signal.aborted) box.show(problem);
+          const rebooking = { text: t`You have begun an order that replaces tickets of this booking.`, next: t`Complete or release it first.` };
+          if (!signal.aborted) box.show(problem.code === 'NOT_EXCHANGEABLE' ? rebooking : problem);
           // The organiser may have changed the deadline since the page was loaded.
           if (problem.code === 'CANCELLATION_CLOSED') await api.reservation(id, token, { signal }).then(show, () => {});
         }

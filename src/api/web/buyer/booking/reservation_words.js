@@ -4,9 +4,10 @@ import { explain, explainDecline } from '../ui/problems.js';
 
 /**
  * @typedef {{amount: number, state: string, source: string, createdAt: string, seats: {id: string, row: string, number: string}[],
- *   quantity?: number, replacedBy?: number}} Refund
+ *   quantity?: number, replacedBy?: number, moved?: number, credited?: number}} Refund
  * @typedef {{state: string, reason?: string, method?: string, amount: number, currency: string, redirectUrl?: string,
- *   payBefore?: string, providerSilentSince?: string, refunds?: Refund[], refundedAmount?: number}} Reservation
+ *   payBefore?: string, providerSilentSince?: string, refunds?: Refund[], refundedAmount?: number,
+ *   boxOffice?: {payment: string, unpaid?: boolean, originalPayment?: string}}} Reservation
  */
 
 /**
@@ -22,6 +23,9 @@ import { explain, explainDecline } from '../ui/problems.js';
  * @property {boolean} eventCancelled
  * @property {boolean} [hasTickets] with QR codes
  */
+
+/** Staff have moved an online payment to this booking, so its refunds need not be collected. */
+export const hasMovedPayment = (/** @type {Reservation} */ { boxOffice }) => boxOffice?.payment === 'moved' && !boxOffice.originalPayment;
 
 /** @type {() => Record<string, string>} */
 export const headings = () => ({
@@ -108,6 +112,7 @@ function sentences(r, known) {
   const since = r.providerSilentSince ?? (known.slow ? known.away : null);
   const silent = since ? t`The payment provider has not answered since ${timeOfDay(since)}.` : '';
   const backOnSale = !known.eventCancelled && t`What you had booked is on sale again.`;
+  const hasRefund = r.refunds?.some((refund) => refund.amount > 0) ?? r.amount > 0;
   switch (stageOf(r, known)) {
     case 'OPENING':
       return [t`Your order is held. The payment page opens by itself.`, known.slow && (silent || t`This takes longer than usual.`)];
@@ -142,11 +147,13 @@ function sentences(r, known) {
         t`The payment provider has not confirmed yet whether you paid. Your order stays reserved while we keep asking. You do not need to do anything; please do not pay again.`,
       ];
     case 'CANCELLING':
+      if (r.boxOffice?.unpaid) return [];
       return [r.amount > 0 && (r.method === 'external' ? t`Ask the shop about your refund.` : t`Your payment will be refunded. You do not need to do anything.`)];
     case 'CANCELLED':
-      if (r.method === 'box_office') return [backOnSale, r.amount > 0 && t`Ask the organiser about your refund.`];
-      return [backOnSale, r.method === 'external' && r.amount > 0 && t`Ask the shop about your refund.`];
+      if (r.method === 'box_office') return [backOnSale, hasRefund && t`Ask the organiser about your refund.`];
+      return [backOnSale, r.method === 'external' && hasRefund && t`Ask the shop about your refund.`];
     case 'PAYOUT_DUE':
+      if (hasMovedPayment(r)) return [backOnSale, t`The organiser owes you a refund: ${refundsIn(r, 'OWED')}`];
       return [backOnSale, t`Collect your refund at the box office: ${refundsIn(r, 'OWED')}`];
     case 'REFUND_PENDING':
       return [backOnSale, t`Your refund is on its way to your card: ${refundsIn(r, 'PENDING')}`];

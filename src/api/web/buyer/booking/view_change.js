@@ -26,7 +26,7 @@ const keyOf = (/** @type {Item} */ item) => JSON.stringify([item.seat, item.area
  */
 export async function mount(root, { id, rest: [area], signal, title }) {
   const { token } = await findBooking(id, signal);
-  /** @type {import('./changes.js').Booking} */
+  /** @type {import('./changes.js').Booking & {boxOffice?: {unpaid?: boolean}}} */
   const order = await api.reservation(id, token, { signal });
   const event = await api.event(order.event, { signal });
   const address = hasCourses(event) ? coursesAddress(event) : `#/booking/${encodeURIComponent(id)}`;
@@ -138,7 +138,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     const giveBack = hasPreviews(event) ? button(t`Return`, act, { class: 'quiet' }) : askFirst(t`Return`, question);
     giveBack.disabled = isEmpty;
     setText(worth, value ? t`You paid ${money(value, order.currency)} for this. If the replacement costs less, the difference is refunded.` : '');
-    worth.hidden = !value || !may.exchange || Boolean(noExchange);
+    worth.hidden = !value || Boolean(order.boxOffice?.unpaid) || !may.exchange || Boolean(noExchange);
     actions.replaceChildren(
       ...(may.exchange && !noExchange ? [button(t`Choose a replacement`, choose, { class: 'main', disabled: isEmpty })] : []),
       ...(may.otherDate ? [button(t`Move to another date`, chooseDate, { disabled: isEmpty })] : []),
@@ -182,7 +182,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
       stored: draft.choice,
       save: (choice) => save({ choice }),
       booked: () => [...elsewhere, ...kept()],
-      given: given(),
+      given,
       groups: () => groups,
       mayWait: true,
       isSending: () => Boolean(draft.sent),

@@ -44,7 +44,7 @@ import { untakenShares } from './untaken_shares.js';
  * @property {boolean} mayWait
  * @property {HTMLElement} [action] the button to go on
  * @property {() => boolean} [isSending] the chosen seats may be held for this buyer already
- * @property {Item[]} [given] in an exchange; its seats can be chosen again, with another ticket type
+ * @property {() => Item[]} [given] in an exchange or a rebooking; its seats can be chosen again, with another ticket type
  */
 
 const settleFor = 1_500;
@@ -53,18 +53,18 @@ const settleFor = 1_500;
  * @param {import('../items.js').Sale} event
  * @param {Options} options
  */
-export function chooser(event, { signal, box, stored, save, booked, groups, mayWait, action, isSending, given = [] }) {
+export function chooser(event, { signal, box, stored, save, booked, groups, mayWait, action, isSending, given = () => [] }) {
   const choice = new Choice(event, stored);
   const stock = new Stock(event, { signal, onSeats: dropTaken, onPlaces: showStock });
   /** @type {SeatMap | null} */
   let map = null;
   /** @type {ReturnType<typeof bestSeats> | null} */
   let best = null;
-  let known = { booked: booked(), groups: groups() }; // read once per change, not once per seat or row
+  let known = { booked: booked(), groups: groups(), given: given() }; // read once per change, not once per seat or row
   let isCheckingAreas = false;
   let dropped = 0; // when somebody else took what was chosen
 
-  const isGiven = (/** @type {string} */ seat) => given.some((item) => item.seat === seat);
+  const isGiven = (/** @type {string} */ seat) => known.given.some((item) => item.seat === seat);
 
   const sharesOf = untakenShares(event.id, signal, showStock);
 
@@ -84,7 +84,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
     buyer: () => ({ ...known, chosen: choice.counted() }),
     available(area) {
       const left = usable(area);
-      return left === undefined ? left : given.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), left);
+      return left === undefined ? left : known.given.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), left);
     },
     isReserved: (area) => selection.available(area) === 0 && stock.places.get(area).available > 0,
     brokenRule: (item) => brokenRule(event, selection.buyer(), item),
@@ -170,7 +170,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   }
 
   function show() {
-    known = { booked: booked(), groups: groups() };
+    known = { booked: booked(), groups: groups(), given: given() };
     choice.fitTypes(known.groups);
     best?.show();
     areas?.show();
@@ -247,7 +247,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   return {
     node: el('div', { class: 'choosing' }, el('div', { class: 'places' }, event.blocks.length > 0 && hall, areas?.node), cart.node),
     choice,
-    /** Call it when `booked` or `groups` have changed. */
+    /** Call it when `booked`, `given` or `groups` have changed. */
     show,
     /** Whether a press was meant for the selection as it is now: a finger may have been on its way when a seat was taken. */
     isSettled: () => api.now() - dropped >= settleFor,
@@ -257,7 +257,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       await stock.start();
       if (signal.aborted || !stock.plan) return show();
       const mark = (/** @type {Seat} */ seat) => (choice.has(seat.id) ? 'chosen' : isGiven(seat.id) || known.booked.some((item) => item.seat === seat.id) ? 'own' : null);
-      const marked = () => [...choice.seats(), ...given, ...known.booked].flatMap((item) => item.seat ?? []);
+      const marked = () => [...choice.seats(), ...known.given, ...known.booked].flatMap((item) => item.seat ?? []);
       const price = (/** @type {string} */ id) => typesFor(event, [id], known.groups)[0]?.prices[id] ?? byId(event.categories, id)?.price;
       best = bestSeats(selection, { categories: stock.categoriesOnSale(), hasWheelchair: stock.plan.hasWheelchair });
       map = new SeatMap(event, stock, { signal, mark, marked, toggle, price, seat: choice.seats()[0]?.seat });

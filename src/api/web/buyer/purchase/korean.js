@@ -385,4 +385,10 @@ export const korean = {
   '{0}: somebody else was faster.': '{0}: 다른 분이 먼저 선택했습니다.',
   '{0}: the remaining places are reserved for other groups.': '{0}: 남은 자리는 다른 대상자 전용입니다.',
   '{0}–{1} of {2}': '{2}개 중 {0}–{1}',
+  'Taken off your unpaid invoice: {0}': '미납 청구서에서 차감되는 금액: {0}',
+  'You have begun an order that replaces tickets of this booking.': '이 예매의 티켓을 대체할 주문이 진행 중입니다.',
+  'The organiser owes you a refund: {0}': '주최 측에서 환불할 금액: {0}',
+  'To be refunded by the organiser': '주최 측에서 환불 예정',
+  'Used to pay for your new booking: {0}': '새 예매 결제에 사용된 금액: {0}',
+  'Price reduced': '금액 차감',
 };

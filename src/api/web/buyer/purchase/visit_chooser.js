@@ -1,5 +1,5 @@
 // The chooser for a new order. The selection is stored with the visit, so one that is prepared in line is there at the turn.
-import { keptItems } from '../booking/rebooking.js';
+import { keptItems, reusableItems } from '../booking/rebooking.js';
 import { selectionSaver } from '../account/saved_selection.js';
 import { el, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
@@ -27,6 +27,7 @@ export function visitChooser(event, options, onChange) {
       if (before !== now) onChange?.();
     },
     booked: () => [...keptItems(id), ...(store.journey(id).offered ?? [])],
+    given: () => reusableItems(event),
     groups: () => store.journey(id).buyerGroups,
     mayWait: Boolean(store.journey(id).admission) && !store.rebooking(id), // an offer replaces nothing
   });

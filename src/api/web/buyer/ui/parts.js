@@ -86,6 +86,8 @@ export function askFirst(text, { question, keep, sure, act, danger, detail = und
 /// An order as a table, with prices and a total unless it is free.
 export function orderTable(order, event) {
   const hasPrices = order.amount > 0;
+  const isReduced = order.refunds?.some((refund) => refund.amount || refund.credited || refund.seats.length || refund.quantity);
+  const wasPaid = !order.boxOffice?.unpaid && !order.refunds?.some((refund) => refund.credited);
   const rows = orderLines(order, event).map((line) =>
     el(
       'tr',
@@ -105,7 +107,7 @@ export function orderTable(order, event) {
       el(
         'tr',
         {},
-        el('th', { scope: 'row', text: order.refunds ? t`Originally paid` : t`Total` }),
+        el('th', { scope: 'row', text: !isReduced ? t`Total` : wasPaid ? t`Originally paid` : t`Original price` }),
         el('td', { text: money(order.amount, order.currency) }),
       ),
     ),

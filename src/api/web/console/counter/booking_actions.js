@@ -19,7 +19,7 @@ async function requireAsShown(/** @type {Booking} */ shown) {
     const areas = [...new Set(items.flatMap((item) => item.area ?? []))].sort();
     const quantities = areas.map((area) => items.reduce((sum, item) => sum + (item.area === area ? item.quantity : 0), 0));
     const refunded = (booking.refunds ?? []).reduce((/** @type {number} */ sum, /** @type {{amount: number}} */ { amount }) => sum + amount, 0);
-    return JSON.stringify([refunded, booking.state === 'CONFIRMED' && [seats, areas, quantities]]);
+    return JSON.stringify([refunded, Boolean(booking.boxOffice?.unpaid), booking.state === 'CONFIRMED' && [seats, areas, quantities]]);
   };
   if (summary(await api('GET', path`/reservations/${shown.reservationId}`)) !== summary(shown))
     throw new Error(t`Somebody has just changed this booking. Press Cancel to see it as it is now.`);
@@ -33,6 +33,8 @@ function amountAsTyped(/** @type {number} */ minor, /** @type {string} */ curren
 
 export function refund(/** @type {Booking} */ booking) {
   const { currency, refundableAmount: left } = booking;
+  const worth = booking.split?.tickets ?? left; // without fees that were kept
+  const isUnpaid = booking.boxOffice?.unpaid;
   const items = booking.state === 'CONFIRMED' ? booking.items : [];
   const tickets = bookedItemFields(t`Give back`, items);
   const amount = field(t`Amount to refund (${currency})`, {
@@ -44,7 +46,7 @@ export function refund(/** @type {Booking} */ booking) {
   const isWhole = () => items.length > 0 && ticketsIn(tickets.chosen()) === ticketsIn(items);
   function suggestAmount() {
     const price = tickets.chosen().reduce((sum, item) => sum + item.price * item.quantity, 0);
-    amount.querySelector('input').value = amountAsTyped(isWhole() ? left : Math.min(price, left), currency);
+    amount.querySelector('input').value = amountAsTyped(isWhole() ? worth : Math.min(price, worth), currency);
   }
   function chooseAll() {
     tickets.chooseAll();
@@ -56,6 +58,7 @@ export function refund(/** @type {Booking} */ booking) {
   const post = postOnce();
   return confirmAction({
     title: t`Refund`,
+    text: isUnpaid && t`The invoice is unpaid, so the amount is taken off it. Pay out nothing.`,
     confirm: t`Preview…`,
     fields: [items.length > 0 && tickets.node, left > 0 && amount],
     run(values) {
@@ -68,7 +71,7 @@ export function refund(/** @type {Booking} */ booking) {
       const commit = (/** @type {object} */ terms) => post(target, { ...body, ...terms });
       return changeBooking(booking, { title: t`Make this refund?`, confirm: t`Refund`, danger: true, target, body, commit });
     },
-    done: t`The refund was made.`,
+    done: isUnpaid ? t`Done.` : t`The refund was made.`,
   });
 }
 
@@ -145,6 +148,10 @@ export const rebook = (booking, eventId) =>
     let shown = new AbortController();
     signal.addEventListener('abort', () => shown.abort());
     let hall = await Hall.open(eventId, shown.signal);
+    const hasMoves = hall.sale.featureLevel >= 7;
+    const canMove = hasMoves && !booking.boxOffice?.unpaid && booking.split?.tickets > 0;
+    const ownSeats = hasMoves ? booking.items.flatMap((item) => item.seat ?? []) : [];
+    hall.ownSeats = ownSeats;
     const give = bookedItemFields(t`Give back`, booking.items);
     give.chooseAll();
     /** @type {ReturnType<typeof stockFields> | null} null while another date is loading */
@@ -157,6 +164,7 @@ export const rebook = (booking, eventId) =>
       stock.replaceChildren(el('p', { class: 'muted', text: t`Loading…` }));
       try {
         hall = await Hall.open(target.value, own.signal);
+        if (hall.sale.id === eventId) hall.ownSeats = ownSeats;
         take = stockFields(t`Take instead`, hall, give);
         stock.replaceChildren(take.node);
       } catch (problem) {
@@ -164,24 +172,49 @@ export const rebook = (booking, eventId) =>
       }
     }
     const date = field(t`Date`, { name: 'date', options: await datesOf(hall.sale, signal), value: eventId, on: { change } });
-    const post = postOnce();
+    let post = postOnce();
     return confirmAction({
       title: t`Rebook`,
-      text: t`The customer pays for a new booking in full. Then the old tickets are returned and refunded.`,
+      text: canMove
+        ? t`With no new payment, the old tickets pay for the new ones, and the rest is refunded. Otherwise the customer pays in full, and the old tickets are refunded.`
+        : booking.boxOffice?.unpaid
+          ? t`The customer pays for a new booking in full. The old tickets are taken off their unpaid invoice.`
+          : t`The customer pays for a new booking in full. Then the old tickets are returned and refunded.`,
       confirm: t`Preview…`,
-      fields: [give.node, date, stock, paymentField()],
+      fields: [give.node, date, stock, paymentField(canMove ? 'moved' : booking.boxOffice?.unpaid ? 'invoice' : 'cash')],
       async run({ payment }) {
         const replaces = { reservationId: booking.reservationId, items: givenItems(give) };
         if (!take) throw new Error(t`Choose the new tickets.`);
         /** @type {typeof previewAndCommit} */
         const ask = (step) => changeBooking(booking, { ...step, title: t`Make this rebooking?`, confirm: t`Rebook` });
         const made = await book(hall, { ...take.wanted(), payment, replaces }, post, ask);
+        if (made.replaces.state === 'RESOLVED' && made.state !== 'CONFIRMED') {
+          post = postOnce(); // the key belongs to the cancelled booking
+          throw new Error(t`The rebooking has failed, and the new booking is cancelled. Press Cancel, and check both bookings.`);
+        }
         if (made.replaces.state !== 'DONE')
           await inform(t`The old tickets are not returned`, note(t`The new booking stands. Pay out nothing before you have checked the old one.`, 'warn'));
       },
       done: t`The new booking was made.`,
     });
   });
+
+export function recordPayment(/** @type {Booking} */ { reservationId, refundableAmount: due, amount: invoiced, currency }) {
+  const post = postOnce();
+  const hint = due < invoiced ? t`Anything above ${money(due, currency)} is then owed to the customer.` : undefined;
+  return confirmAction({
+    title: t`Record the payment of this invoice?`,
+    text: t`It enters today’s ledger, and cannot be undone.`,
+    confirm: t`Record the payment`,
+    fields: [field(t`Amount received (${currency})`, { name: 'amount', inputmode: 'decimal', required: true, value: amountAsTyped(due || invoiced, currency), hint }), reasonField()],
+    run(values) {
+      const amount = toMinor(values.amount, currency);
+      if (Number.isNaN(amount)) throw new Error(t`This amount cannot be read. Write it like ${amountAsTyped(invoiced, currency)}.`);
+      return post(path`/reservations/${reservationId}/payment`, { amount, reason: values.reason });
+    },
+    done: t`Done.`,
+  });
+}
 
 export function resolveRebooking(/** @type {Booking} */ booking) {
   return confirmAction({

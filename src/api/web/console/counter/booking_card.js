@@ -1,6 +1,7 @@
 // One booking, with everything that a clerk can do to it.
-import { actionButton, actions, confirmAction, el, facts } from '../frame/index.js';
-import { exchange, rebook, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
+import { actionButton, actions, confirmAction, el, facts, note } from '../frame/index.js';
+import { exchange, rebook, recordPayment, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
+import { payments } from './box_office.js';
 import { amountText, itemsText, reasonText, stateBadge } from './item_words.js';
 import { isOwed, owedText, settlements } from './owed.js';
 import { showTickets } from './tickets.js';
@@ -9,7 +10,8 @@ import { t } from './words.js';
 /**
  * @typedef {{reservationId: string, bookingNumber?: string, state: string, reason?: string, items: import('./item_words.js').Item[], amount: number,
  *   currency?: string, method?: string, refundableAmount: number, orderId?: string, providerPaymentId?: string, email?: string, name?: string,
- *   dispute?: string, refunds: {number: number, state: string, amount: number}[], createdAt: string}} Booking
+ *   dispute?: string, refunds: {number: number, state: string, amount: number}[], createdAt: string, boxOffice?: import('./owed.js').BoxOfficeSale,
+ *   split?: {tickets: number, kept: number, moved: number, credited: number}}} Booking
  */
 
 /**
@@ -18,18 +20,18 @@ import { t } from './words.js';
  *   `eventId` is null once the event is deleted
  */
 export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, reload }) {
-  const { currency, refunds, state } = booking;
-  const refunded = (/** @type {string} */ wanted) => {
-    const amount = refunds.filter((r) => r.state === wanted).reduce((sum, r) => sum + r.amount, 0);
-    return amount > 0 && amountText({ amount, currency });
-  };
+  const { currency, refunds, state, boxOffice, split } = booking;
+  const unlessZero = (/** @type {number} */ amount) => amount > 0 && amountText({ amount, currency });
+  const refunded = (/** @type {string} */ wanted) => unlessZero(refunds.filter((r) => r.state === wanted).reduce((sum, r) => sum + r.amount, 0));
   // A dialog that was closed after a lost answer may have changed the booking too.
   const action = (/** @type {string} */ text, /** @type {() => Promise<unknown>} */ run) => actionButton(text, () => run().then(reload), { class: 'small' });
   const task = (/** @type {string} */ text, /** @type {HTMLElement[]} */ buttons) => el('div', { class: 'note warn stack' }, el('p', { text }), eventId && actions(buttons));
   const debts = refunds.filter(isOwed).map((one) => {
     const owed = { ...one, currency };
-    return task(owedText(owed), settlements(booking.reservationId, owed).map(([text, dialog]) => action(text, () => confirmAction(dialog()))));
+    return task(owedText(owed), settlements(booking.reservationId, owed, boxOffice).map(([text, dialog]) => action(text, () => confirmAction(dialog()))));
   });
+  const hasOpenInvoice = boxOffice?.payment === 'invoice' && boxOffice.unpaid;
+  const due = hasOpenInvoice && unlessZero(booking.refundableAmount);
   const isConfirmed = state === 'CONFIRMED';
   return el(
     'div',
@@ -39,8 +41,12 @@ export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, rel
     facts([
       [t`Reason`, state === 'FAILED' && booking.reason && reasonText(booking.reason)],
       [t`Seat ids`, booking.items.flatMap((item) => item.seat ?? []).join(', ')],
+      [t`Payment`, payments.get(boxOffice?.payment)],
       [t`Refunded`, refunded('SUCCEEDED')],
       [t`Refund pending`, refunded('PENDING')],
+      [t`Kept as a fee`, unlessZero(split?.kept)],
+      [t`Moved to another booking`, unlessZero(split?.moved)],
+      [t`Taken off the invoice`, unlessZero(split?.credited)],
       [t`Name`, booking.name],
       [t`E-mail address`, booking.email],
       [t`Order`, booking.orderId],
@@ -49,9 +55,11 @@ export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, rel
       [t`Reservation`, el('code', { text: booking.reservationId })],
     ]),
     debts,
+    due && note(t`The invoice is unpaid: ${due} is due.`, 'warn'),
     hasFailedRebooking && task(t`This booking was to replace other tickets, which could not be returned.`, [action(t`Mark as resolved…`, () => resolveRebooking(booking))]),
     eventId &&
       actions(
+        hasOpenInvoice && action(t`Record the payment`, () => recordPayment(booking)),
         !['PAYING', 'FAILED'].includes(state) && action(t`Tickets`, () => showTickets(booking.reservationId)),
         (isConfirmed || booking.refundableAmount > 0) && action(t`Refund`, () => refund(booking)),
         isConfirmed && action(t`Exchange`, () => exchange(booking, eventId)),

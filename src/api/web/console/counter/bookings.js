@@ -22,10 +22,10 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
     { title: t`Customer`, cell: (b) => [b.name ?? b.userId, b.email && el('small', { class: 'muted', text: b.email })] },
     { title: t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
     { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
-    { title: t`State`, cell: (b) => stateBadge(b.state) },
+    { title: t`State`, cell: (b) => [stateBadge(b.state), b.state === 'CONFIRMED' && b.boxOffice?.payment === 'invoice' && b.boxOffice.unpaid && el('small', { class: 'muted', text: t`Unpaid invoice` })] },
     { title: t`Booked at`, cell: (b) => moment(b.createdAt, event.timeZone) },
   ]);
-  const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['', t`All`]];
+  const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['UNPAID', t`Unpaid invoice`], ['', t`All`]];
   const filter = form(
     [field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' })],
     t`Show`,
@@ -35,7 +35,7 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
 
   const debtOf = (/** @type {any} */ { refund, currency }) => ({ ...refund, currency });
   const settle = (/** @type {any} */ row) =>
-    actions(settlements(row.reservationId, debtOf(row)).map(([text, dialog]) => actionButton(text, () => confirmAction(dialog()).then(showOwed), { class: 'small' })));
+    actions(settlements(row.reservationId, debtOf(row), row.boxOffice).map(([text, dialog]) => actionButton(text, () => confirmAction(dialog()).then(showOwed), { class: 'small' })));
   const owed = pagedTable({ caption: t`Money owed`, target: `${target}/refunds`, member: 'refunds', emptyText: t`Nothing is owed.`, signal }, [
     { title: t`Booking number`, cell: numberLink },
     { title: t`Owed`, cell: (row) => [owedText(debtOf(row)), el('small', { class: 'muted', text: row.refund.reason ?? '' })] },

@@ -8,15 +8,22 @@ import { postOnce } from './once.js';
 import { showTickets } from './tickets.js';
 import { t } from './words.js';
 
-const payments = new Map([
+export const payments = new Map([
   ['cash', t`Cash`],
   ['terminal', t`Card terminal`],
   ['invoice', t`Invoice`],
   ['complimentary', t`Complimentary`],
+  ['moved', t`No new payment`],
 ]);
 
-export const paymentField = () =>
-  field(t`Payment`, { name: 'payment', options: [...payments], hint: t`Sluice records the payment; you take the money yourself.` });
+/** Offers `moved` only as the default. */
+export const paymentField = (value = 'cash') =>
+  field(t`Payment`, {
+    name: 'payment',
+    value,
+    options: [...payments].filter(([payment]) => payment !== 'moved' || value === 'moved'),
+    hint: t`Sluice records the payment; you take the money yourself.`,
+  });
 
 /**
  * @param {Hall} hall

@@ -7,7 +7,7 @@ import { t } from './words.js';
  * @typedef {import('./item_words.js').Item} Item
  * @typedef {{expect?: string, gives: Item[], takes: Item[], keeps: Item[], charge: number, refund: number, currency: string, refundBy?: string,
  *   cancels: boolean, voidsCheckIn: boolean, overrides?: string[], brokenRule?: string, waived?: number, notice?: {email?: string},
- *   replaces?: Preview}} Preview
+ *   moved?: number, credited?: number, replaces?: Preview}} Preview
  * @typedef {{expect?: string, overrides?: string[], reason?: string, paidOut?: boolean, keepOffSale?: boolean}} Terms
  */
 
@@ -49,8 +49,10 @@ function outcome(preview, details) {
       [t`Gets`, items(preview.takes)],
       ...details,
       [t`Keeps`, items(returned.keeps)],
-      [t`To pay`, isBooking && el('strong', { class: 'lead', text: money(preview.charge, preview.currency) })],
+      [t`Moved from the old booking`, preview.moved > 0 && money(preview.moved, preview.currency)],
+      [t`To pay`, isBooking && el('strong', { class: 'lead', text: preview.moved ? t`Nothing to collect` : money(preview.charge, preview.currency) })],
       [t`Refund`, (returned.refund > 0 || returned.gives.length > 0) && el('strong', { text: returned.refund > 0 ? refundText(returned) : t`None` })],
+      [t`Taken off the invoice`, returned.credited > 0 && money(returned.credited, returned.currency)],
       [t`Who is told`, noticeText(preview)],
     ]),
     returned.cancels && note(preview.replaces ? t`The old booking is cancelled.` : t`This cancels the booking.`, 'warn'),

@@ -30,7 +30,7 @@ export class Hall extends Stock {
   }
 
   /**
-   * @param {import('../../buyer/items.js').Sale} sale
+   * @param {import('../../buyer/items.js').Sale & {featureLevel?: number}} sale
    * @param {AbortSignal} signal
    */
   constructor(sale, signal) {
@@ -40,7 +40,7 @@ export class Hall extends Stock {
     this.offSale = { seats: [], groups: [] };
     /** @type {Set<string>} the seats that are off sale, and that nobody has */
     this.houseSeats = new Set();
-    /** @type {string[]} in an exchange; they can be taken again, with another ticket type */
+    /** @type {string[]} in an exchange or a rebooking; they can be taken again, with another ticket type */
     this.ownSeats = [];
   }
 

@@ -4,18 +4,33 @@ import { postOnce } from './once.js';
 import { t } from './words.js';
 
 /**
- * @typedef {{number: number, state: string, amount: number, currency: string}} OwedRefund
+ * @typedef {{number: number, state: string, amount: number, currency: string, failure?: string, forwarded?: boolean}} OwedRefund
+ * @typedef {{payment: string, unpaid?: boolean, originalPayment?: string}} BoxOfficeSale
  * @typedef {() => Parameters<typeof import('../frame/index.js').confirmAction>[0]} Action
  */
 
 export const isOwed = (/** @type {{state: string}} */ { state }) => ['OWED', 'FAILED', 'UNCERTAIN'].includes(state);
 
+/** Why a refund is still owed after it was sent to the original payment. */
+function forwardingText(/** @type {OwedRefund} */ { failure }) {
+  if (!failure) return t`The original booking has not answered yet. Pay out nothing, and look again in a moment.`;
+  const known = new Map([
+    ['DISPUTED', t`It is disputed.`],
+    ['RESERVATION_UNKNOWN', t`Its booking no longer exists.`],
+    ['EVENT_UNKNOWN', t`Its booking no longer exists.`],
+    ['RESERVATION_FROZEN', t`Its booking is frozen after a restore.`],
+    ['REFUND_TOO_LARGE', t`Too little of it is left.`],
+  ]);
+  return `${t`The original payment could not be refunded.`} ${known.get(failure) ?? failure}`;
+}
+
 /**
  * @param {string} reservationId
  * @param {OwedRefund} refund
+ * @param {BoxOfficeSale} [sale]
  * @returns {[string, Action][]} the buttons' texts, and their dialogs
  */
-export function settlements(reservationId, refund) {
+export function settlements(reservationId, refund, sale) {
   const amount = money(refund.amount, refund.currency);
   /** @type {(title: string, text: string, confirm: string, options: {retry?: boolean, reason?: string}) => Action} */
   const resolve = (title, text, confirm, { retry = false, reason: value }) => () => {
@@ -26,13 +41,22 @@ export function settlements(reservationId, refund) {
       confirm,
       danger: true,
       fields: [field(t`Reason`, { name: 'reason', required: true, maxlength: 160, value })],
-      run: ({ reason }) => post(path`/reservations/${reservationId}/refunds/${refund.number}/resolve`, { reason, retry }),
+      async run({ reason }) {
+        /** @type {{refunds: OwedRefund[]}} */
+        const { refunds } = await post(path`/reservations/${reservationId}/refunds/${refund.number}/resolve`, { reason, retry });
+        const now = refunds.find((one) => one.number === refund.number);
+        if (now?.state === 'OWED') throw new Error(forwardingText(now));
+      },
       done: t`Done.`,
     };
   };
   if (refund.state === 'OWED') {
     const text = t`Record it first, and then hand over ${amount}. If a colleague has paid it out already, this is refused.`;
-    return [[t`Pay out…`, resolve(t`Pay out this refund?`, text, t`Record the payout`, { reason: t`Paid out at the counter` })]];
+    /** @type {[string, Action][]} */
+    const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, text, t`Record the payout`, { reason: t`Paid out at the counter` })]];
+    if (sale?.payment !== 'moved' || sale.originalPayment) return byHand;
+    const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
+    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...byHand];
   }
   const risk =
     refund.state === 'UNCERTAIN'
@@ -46,5 +70,8 @@ export function settlements(reservationId, refund) {
   ];
 }
 
-export const owedText = (/** @type {OwedRefund} */ { state, amount, currency }) =>
-  state === 'OWED' ? t`The box office owes ${money(amount, currency)}.` : t`A refund of ${money(amount, currency)} has failed, or may have.`;
+export function owedText(/** @type {OwedRefund} */ refund) {
+  const amount = money(refund.amount, refund.currency);
+  if (refund.state !== 'OWED') return t`A refund of ${amount} has failed, or may have.`;
+  return t`The box office owes ${amount}.` + (refund.failure || refund.forwarded ? ` ${forwardingText(refund)}` : '');
+}

@@ -15,9 +15,11 @@ const words = () => ({
     cash: t`Cash`,
     terminal: t`Card terminal`,
     invoice: t`Invoice`,
+    moved: t`Moved value`,
+    other: t`Other`,
   },
   source: { buyer: t`Buyer`, operator: t`Operator`, event: t`Cancellation`, provider: t`Provider`, shop: t`Shop` },
-  kind: { payment: t`Payment received`, refund: t`Refunded`, refund_reversal: t`Refund failed`, dispute: t`Dispute lost`, dispute_reversal: t`Dispute won` },
+  kind: { payment: t`Payment received`, refund: t`Refunded`, refund_reversal: t`Refund failed`, dispute: t`Dispute lost`, dispute_reversal: t`Dispute won`, move: t`Moved`, exchange: t`Exchanged` },
   state: { PENDING: t`Pending`, SUCCEEDED: t`Refunded`, FAILED: t`Failed`, UNCERTAIN: t`Uncertain`, RESOLVED: t`Resolved` },
 });
 
@@ -26,10 +28,10 @@ const listColumns = {
   sales: ['tickets', 'revenue', 'sold', 'returned', 'exchanged', 'gross', 'refunded', 'moved', 'disputed'],
   refunds: ['event', 'refundedAt', 'person', 'amount', 'returned', 'state', 'payment', 'source', 'reason'],
   attendees: ['startsAt', 'areaName', 'row', 'number', 'person', 'ticketTypeName', 'checkedInAt'],
-  ledger: ['event', 'at', 'kind', 'bookingNumber', 'amount', 'net', 'tax', 'payment'],
+  ledger: ['event', 'at', 'kind', 'bookingNumber', 'amount', 'net', 'tax', 'payment', 'by'],
 };
 const groupColumns = ['day', 'hour', 'minute', 'startsAt', 'categoryName', 'ticketTypeName', 'payment'];
-const paidByHand = ['external', 'cash', 'terminal', 'invoice'];
+const paidByHand = ['external', 'cash', 'terminal', 'invoice', 'moved'];
 const alwaysShown = ['tickets', 'revenue', 'person', 'checkedInAt', 'amount'];
 
 export const isClassList = (/** @type {any} */ report) => report.report === 'attendees' && !report.columns.some((/** @type {Column} */ c) => c.key === 'checkedIn');

@@ -1,5 +1,6 @@
 // The Reports view: the choice of a report, one page of it, and its download.
-import { actionButton, actions, button, card, chart, count, download, el, field, href, money, problemNote, setQuery } from '../frame/index.js';
+import { actionButton, actions, button, can, card, chart, count, download, el, field, href, money, problemNote, setQuery } from '../frame/index.js';
+import { cashUp } from './cash_up.js';
 import { areaChoices, choiceIn, groupChoices, readReport, reportChoices, requestFor } from './choice.js';
 import { cellText, columnsOf, nothingIn, reportTable, totalFigures } from './tables.js';
 import { t } from './words.js';
@@ -102,6 +103,7 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
       { class: 'reports-controls' },
       el('div', { class: 'toolbar', on: { change } }, Object.values(fields)),
       el('div', { class: 'toolbar' }, separator, actionButton(t`Download CSV`, () => save('csv'), { class: 'main' }), actionButton(t`Download for Excel`, () => save('xlsx')), printable),
+      can('clerk') && el('div', { class: 'toolbar' }, actionButton(t`Cash up…`, () => cashUp(event.timeZone ?? 'UTC', separator.querySelector('select').value, signal))),
     ),
     content,
   );

@@ -49,6 +49,7 @@ export function sentenceOf(entry, timeZone) {
     'payment.failed': () => [t`The payment failed`, 'bad'],
     'payment.stuck': () => [t`The payment is stuck, because the provider does not answer`, 'warn'],
     'payment.rejected': () => [t`A payment was rejected, because it did not match the order`, 'bad'],
+    'payment.received': () => [t`Their payment of ${amount} was recorded`, 'good'],
     'payment.disputed': () => [t`Disputed the payment with their bank`, 'warn'],
     'payment.dispute_inquiry': () => [t`Their bank opened an inquiry about the payment`, 'warn'],
     'payment.inquiry_closed': () => [t`Their bank closed the inquiry without a dispute`],

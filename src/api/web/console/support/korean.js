@@ -149,4 +149,5 @@ export const korean = {
   'This is the booking that you searched for.': '검색한 예매입니다.',
   'Their place in the queue or their visit ended with the phase of the sale': '판매 단계가 끝나 대기 또는 입장이 종료되었습니다',
   'Was told of new times for {0}': '시간 변경 안내를 받았습니다: {0}',
+  'Their payment of {0} was recorded': '{0} 결제가 기록되었습니다',
 };
