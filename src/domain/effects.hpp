@@ -37,7 +37,9 @@ struct tell {
 /// To an entity of another placement group: delivered exactly once, through the outbox.
 struct note {
   entity_ref to;
-  std::variant<event_summary, sold_count, count_received, replace_items, replacement_settled> body;
+  std::variant<event_summary, sold_count, count_received, replace_items, replacement_settled, check_pin, release_pin,
+               forward_refund, refund_forwarded>
+      body;
 
   template <entity_kind Kind, is_for<Kind> Body>
   note(const entity_at<Kind>& entity, Body what) : to{entity}, body{std::move(what)} {}

@@ -58,11 +58,12 @@ struct user_joined {
   std::uint32_t lane = 0;               // 0: that of everybody without an access code
   std::vector<std::string> groups = {}; // buyer groups; since feature level 5
   std::string mark = {}; // in the public order log; stored only when `user` is erased, since it follows from that
+  std::vector<std::string> earlier_groups = {}; // from grants and earlier joins, if the phase needed one; since level 7
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane)(100, m.groups).bytes(225, m.mark);
+    f(1, m.ticket)(2, m.user)(3, m.party)(4, m.lane)(100, m.groups).bytes(225, m.mark)(250, m.earlier_groups);
   }
 };
 
@@ -271,12 +272,14 @@ struct refund_moved {
   std::string note = {};
   bool is_by_hand = false;           // of a box office booking: the organiser returns the money
   std::uint32_t link_generation = 0; // see `reservation`
+  /// It has succeeded for a cancelled reservation, whose state will not say so. Since feature level 7.
+  bool needs_notice = false;
 
   static constexpr std::uint32_t wire_number = 18;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.user)(3, m.currency)(4, m.refund)(5, m.is_new)(6, m.before)(7, m.cancels)(8, m.by);
-    f(9, m.note)(215, m.is_by_hand)(241, m.link_generation);
+    f(9, m.note)(215, m.is_by_hand)(241, m.link_generation)(250, m.needs_notice);
   }
 };
 
@@ -285,12 +288,13 @@ struct payment_noted {
   reservation_id reservation;
   std::string user;   // the owner, from here on
   std::string what;   // "redirected", "rejected", "disputed", "dispute_won", "dispute_lost", "assigned",
-                      // "rebooked", "rebooking_failed" or "rebooking_resolved"
+                      // "received", "rebooked", "rebooking_failed" or "rebooking_resolved"
   std::string detail; // of "rejected": what did not match the reservation; of "assigned": the operator's reason
   std::string by = {};
   provider_ref ref = {};
   std::int64_t amount = 0; // of "dispute_lost": what all lost disputes have taken; 0: not known. Since feature level 6
   std::optional<reservation_id> replaces = std::nullopt; // of a rebooking; likewise
+  std::optional<tender> original = std::nullopt;         // of "received": see `box_office_sale`
 
   static constexpr std::uint32_t wire_number = 19;
 
@@ -299,7 +303,7 @@ struct payment_noted {
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.user)(3, m.what)(4, m.detail)(5, m.by).unless(provider_ref{}, 6, m.ref)(7, m.amount);
-    f(8, m.replaces);
+    f(8, m.replaces)(9, m.original);
   }
 };
 

@@ -140,8 +140,8 @@ TEST_CASE_METHOD(disk, "history: an archive reads each fact once, and takes in a
   store.drop_feed({1}, {8});
   book(7, reservation_state::refunded);
   auto all = archive();
-  std::vector<reconciliation::booking> found;
-  auto collect = [&](std::uint64_t, const reconciliation::booking& b) {
+  std::vector<bookings::booking> found;
+  auto collect = [&](std::uint64_t, const bookings::booking& b) {
     found.push_back(b);
     return true;
   };

@@ -92,7 +92,7 @@ struct stored_event {
 } // namespace
 
 TEST_CASE("scenario 18: two refunds of the same price leave the other seats in the totals", "[node]") {
-  reconciliation::sale_book book;
+  bookings::sale_book book;
   book.take({}, confirmed(1, {0, 1, 2, 3}));
   for (std::uint32_t number : {1U, 2U}) {
     auto made = refund(1, number, 5'000, seats({number}));
@@ -115,7 +115,7 @@ TEST_CASE("scenario 18: two refunds of the same price leave the other seats in t
 }
 
 TEST_CASE("sale book: a retried refund counts once", "[node]") {
-  reconciliation::sale_book book;
+  bookings::sale_book book;
   book.take({}, confirmed(1, {0}));
   auto failed = then(refund(1, 1, 2'000), refund_state::failed);
   auto resolved = then(failed, refund_state::resolved);
@@ -125,7 +125,7 @@ TEST_CASE("sale book: a retried refund counts once", "[node]") {
   for (const auto& moved : {refund(1, 1, 2'000), failed, resolved, retry})
     book.take({}, moved);
   CHECK(book.revenue == 3'000);
-  CHECK(book.all().front().refunds_in(refund_state::pending) == 2'000);
+  CHECK(book.all().front().split().refunded == 2'000);
 }
 
 TEST_CASE_METHOD(stored_event, "archive: finds returned seats, new owners, and the ids of shop and provider",

@@ -65,6 +65,10 @@ TEST_CASE("toss adapter: its requests", "[payments][adapter]") {
   CHECK(call.target == "/v1/payments/key1/cancel");
   CHECK(call.body == json_text("{'cancelReason':'예매 환불 (Sluice #2)','cancelAmount':1000}"));
   CHECK(header(call, "Idempotency-Key") == reference() + "-refund-2");
+  for (auto exempt : {step_of(charge_step::open), as_partial(step_of(charge_step::refund), 2, 1'000)}) {
+    exempt.details.tax_free = 700;
+    CHECK(call_for(exempt).body.starts_with(R"({"taxFreeAmount":700,)"));
+  }
   CHECK(call_for(step_of(charge_step::refund)).body == json_text("{'cancelReason':'예매 실패 (Sluice)'}"));
   CHECK(call_for(as_read(step_of(charge_step::check))).target == "/v1/payments/key1");
   CHECK(call_for(as_read(act(charge_step::check))).target == "/v1/payments/orders/" + reference());

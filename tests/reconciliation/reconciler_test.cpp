@@ -78,7 +78,7 @@ TEST_CASE("reconciler: an accepted mismatch is reported again when it changes", 
   auto wrong = ids{id_of("WRONG_AMOUNT", id)};
   REQUIRE(w.listed() == wrong);
   CHECK(w.listed(false, wrong).empty());
-  CHECK(w.booking_of(id).left() == (w.catalogue.feature_level == 5 ? paid - 10 : paid));
+  CHECK(w.booking_of(id).split().revenue() == (w.catalogue.feature_level == 5 ? paid - 10 : paid));
   w.restart();
   CHECK(w.listed().empty());
   w.change(id).report.amount = paid - 20;

@@ -159,6 +159,8 @@ void draw_packing(plan& p, const run_options& options) {
   if (dice.below(3) == 0 || p.level_6_from > 0)
     p.cores.is_exclusive = codec::is_exclusive;
   p.pack_every = p.faults[packed_entry] ? dice.between(2'000, 6'000) * ms : 0;
+  if (dice.below(6) == 0)
+    p.level_7_from = dice.between(p.level_6_from, std::max(p.level_6_from, p.storm));
 }
 
 void allow_for_disasters(plan& p, const run_options& options) {

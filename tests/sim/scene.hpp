@@ -69,6 +69,7 @@ public:
     auto active = now < settings.level_4_from   ? 3
                   : now < settings.level_5_from ? 4
                   : now < settings.level_6_from ? 5
+                  : now < settings.level_7_from ? 6
                                                 : domain::feature_level();
     return std::min(active, options.level_max);
   }

@@ -22,7 +22,7 @@ FOREIGN = re.compile(r"(class|struct|enum( class)?) \w+( : [\w:]+)?;|template <.
 # Modules that may include only these layers, beside themselves.
 RESTRICTED = {"gate": ("src/base/*",)}
 # Modules that the simulator runs, and what they must not include.
-PURE = {"core", "json", "domain", "codec", "event_file", "feed", "history", "reconciliation"}
+PURE = {"core", "json", "domain", "codec", "event_file", "feed", "history", "bookings", "reconciliation"}
 IMPURE = re.compile(r'<(boost/asio|boost/beast|caf/|rocksdb/|spdlog/|curl/)|"base/logging/')
 # Pure folders inside other modules, and all the project headers that they may include.
 PURE_FOLDERS = {

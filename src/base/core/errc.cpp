@@ -106,6 +106,7 @@ constexpr auto words = std::to_array<std::pair<errc, std::string_view>>({
     {errc::ticket_refunded, "TICKET_REFUNDED"},
     {errc::ticket_exchanged, "TICKET_EXCHANGED"},
     {errc::ticket_reissued, "TICKET_REISSUED"},
+    {errc::ticket_being_rebooked, "TICKET_BEING_REBOOKED"},
     {errc::login_required, "LOGIN_REQUIRED"},
     {errc::ticket_cancelled, "TICKET_CANCELLED"},
     {errc::wrong_event, "WRONG_EVENT"},

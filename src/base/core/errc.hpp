@@ -156,6 +156,7 @@ enum class errc : std::uint8_t {
   scan_undone = 185,
   not_checked_in = 186,
   ticket_reissued = 187,
+  ticket_being_rebooked = 188,
 
   // 190..: logins
   login_required = 190, // there is none, or it has ended

@@ -148,6 +148,7 @@ unsigned status_of(errc e) {
   case errc::ticket_refunded:
   case errc::ticket_exchanged:
   case errc::ticket_reissued:
+  case errc::ticket_being_rebooked:
   case errc::ticket_cancelled:
   case errc::wrong_event:
   case errc::scan_undone:

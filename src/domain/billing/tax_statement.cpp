@@ -21,11 +21,17 @@ share_table share_table_of(const std::vector<priced_part>& parts) {
   return shares;
 }
 
-std::vector<amount_share> positive_shares(const share_table& table) {
+std::vector<amount_share> nonzero_shares(const share_table& table) {
   std::vector<amount_share> shares;
   for (const auto& [key, amount] : table)
-    if (amount > 0)
+    if (amount != 0)
       shares.push_back({key.first, key.second, amount});
+  return shares;
+}
+
+std::vector<amount_share> positive_shares(const share_table& table) {
+  auto shares = nonzero_shares(table);
+  std::erase_if(shares, [](const amount_share& share) { return share.amount < 0; });
   return shares;
 }
 
@@ -85,6 +91,12 @@ taxed_amount taxed_amount::take(std::int64_t amount, const std::vector<amount_sh
         }
     }
   };
+  for (const auto& share : first)
+    if (share.amount < 0) {
+      shares[{share.is_fee, share.tax_rate}] -= share.amount;
+      taken.shares[{share.is_fee, share.tax_rate}] += share.amount;
+      amount -= share.amount;
+    }
   take_from(first);
   take_from(positive_shares(shares));
   if (amount > 0) {
@@ -104,27 +116,51 @@ std::vector<amount_share> shares_of(const std::vector<priced_part>& parts) {
   return positive_shares(share_table_of(parts));
 }
 
-std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took) {
-  if (std::ranges::all_of(items_of(gave), [](const line_item& item) { return item.includes == price_breakdown{}; }))
-    return {};
+std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took,
+                                          std::uint32_t level) {
   auto shares = share_table_of(gave);
   for (const auto& [key, amount] : share_table_of(took))
     shares[key] -= amount;
+  if (auto all = nonzero_shares(shares); level >= payment_split_level && raises_a_share(all))
+    return all;
+  if (std::ranges::all_of(items_of(gave), [](const line_item& item) { return item.includes == price_breakdown{}; }))
+    return {};
   return positive_shares(shares);
+}
+
+bool raises_a_share(const std::vector<amount_share>& given_up) {
+  return std::ranges::any_of(given_up, [](const amount_share& share) { return share.amount < 0; });
 }
 
 tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
                            const std::vector<refund_record>& refunds) {
   tax_statement statement{payment_for(bought, paid), {}};
   auto left = statement.payment;
+  taxed_amount set_aside; // moved or credited
   for (const auto& refund : refunds) {
     auto first = refund.parts.empty() ? refund.given_up : shares_of(refund.parts);
     for (std::size_t i = 0; i < statement.refunds.size(); ++i)
       if (refunds[i].replaced_by == refund.number) {
         left.add(statement.refunds[i]);
-        first = positive_shares(statement.refunds[i].shares);
+        first = nonzero_shares(statement.refunds[i].shares);
       }
-    statement.refunds.push_back(left.take(refund.amount, first));
+    auto& refunded = statement.refunds.emplace_back();
+    auto& other = statement.others.emplace_back();
+    auto aside = refund.moved + refund.credited;
+    if (aside < 0) {
+      auto back = set_aside.take(-aside);
+      other.add(back, -1);
+      if (refund.amount > 0)
+        refunded = back;
+      else
+        left.add(back);
+    } else if (aside == 0 && refund.amount > 0) {
+      refunded = left.take(refund.amount, first);
+    } else {
+      other = left.take(refund.deducted(), first);
+      refunded = other.take(refund.amount);
+      set_aside.add(other, aside > 0 ? 1 : 0);
+    }
   }
   return statement;
 }

@@ -27,7 +27,7 @@ struct taxed_amount {
 
   /// Removes `amount`, and returns it. It comes from the shares in `first`, and then from all; tickets go before fees, since
   /// an organiser who returns less keeps the fee. Its tax is the fall in the remaining tax, so returning everything leaves
-  /// exactly none. What exceeds the whole is untaxed.
+  /// exactly none. What exceeds the whole is untaxed. A negative share in `first` grows at the expense of the others.
   taxed_amount take(std::int64_t amount, const std::vector<amount_share>& first = {});
 
   friend bool operator==(const taxed_amount&, const taxed_amount&) = default;
@@ -35,12 +35,17 @@ struct taxed_amount {
 
 /// What the items' prices consist of.
 std::vector<amount_share> shares_of(const std::vector<priced_part>& parts);
-/// What the refund of an exchange is for. Empty if the items have neither tax nor fee.
-std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took);
+/// What the refund of an exchange is for. Empty if the items have neither tax nor fee. From feature level 7, a share is negative
+/// if the new items have more of it, such as the fees of two seats for one.
+std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took,
+                                          std::uint32_t level);
+bool raises_a_share(const std::vector<amount_share>& given_up);
 
 struct tax_statement {
   taxed_amount payment;
   std::vector<taxed_amount> refunds; // one for each record, whether it was paid out or not
+  std::vector<taxed_amount> others =
+      {}; // likewise: what it moves or credits, or shifts between shares without a refund
 };
 
 /// `bought`: the items as they were paid for.

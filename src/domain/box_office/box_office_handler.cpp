@@ -3,6 +3,7 @@
 #include "base/core/planted.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
+#include "domain/money.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/hold_placer.hpp"
@@ -25,7 +26,44 @@ std::optional<refusal> why_malformed_booking(const book_at_box_office& c) {
   if (c.sale.reason.size() > reason_max || c.contact.name.size() > guest_name_bytes_max ||
       c.contact.email.size() > email_bytes_max)
     return refuse("the reason, the name or the e-mail address is too long");
+  if ((c.sale.paid_by == tender::moved) != (c.replaces && c.replaces->moved))
+    return refuse("only a booking that replaces another can be paid with moved value");
   return c.replaces ? why_malformed(*c.replaces) : std::nullopt;
+}
+
+/// Adds the replaced items to a booking's hold, or says why they cannot be replaced.
+std::optional<refusal> add_replaced(const box_office_handler::dependencies& d, const book_at_box_office& c,
+                                    hold_spec& spec) {
+  const auto& old = c.replaces.value();
+  if (old.moved) {
+    spec.booking.value().value = std::max<std::int64_t>(old.refund, 0);
+    spec.booking.value().currency = old.currency;
+  }
+  const auto* own = d.reservations.find(old.reservation);
+  if (own == nullptr)
+    return old.moved && !old.pin && !c.change.is_preview ? outdated_refusal() : why_pin_is_stale(d.ctx, old);
+  auto planned = items_to_replace(d.ctx, d.buyer, old);
+  if (auto* why = std::get_if<refusal>(&planned))
+    return std::move(*why);
+  auto& plan = std::get<refund_plan>(planned);
+  if (c.request_digest != 0 && preview_of_return(*own, plan.parts, plan.amount).refund != old.refund)
+    return outdated_refusal();
+  spec.replaces = std::move(plan.parts.returned);
+  spec.takes_over = d.ctx.now.level >= pin_level && old.event == d.ctx.event;
+  spec.terms.reservation = old.reservation;
+  return std::nullopt;
+}
+
+/// Pays for the new items with the value of the old ones. The rest is refunded, unless the operator keeps some.
+std::optional<refusal> move_value(replaced_items& old, change_preview& outcome) {
+  auto rest = old.refund - outcome.charge;
+  if (old.amount.value_or(0) > rest)
+    return refusal{errc::refund_too_large,
+                   "only " + amount_text(rest, old.currency) + " " + old.currency + " is left to refund after the move",
+                   {}};
+  old.moved = outcome.moved = std::exchange(outcome.charge, 0);
+  old.refund = outcome.refund = old.amount.value_or(rest);
+  return std::nullopt;
 }
 
 } // namespace
@@ -55,15 +93,10 @@ void box_office_handler::on(const dependencies& d, const book_at_box_office& c) 
     spec.terms.allowed.limits = true;
   spec.terms.is_trial = c.change.is_preview;
   spec.booking = booking_terms{c.reservation, c.amount, c.is_after_restore};
-  if (c.replaces && d.reservations.contains(c.replaces->reservation)) {
-    auto own = items_to_replace(d.buyer, *c.replaces, refund_source::admin);
-    if (auto* why = std::get_if<refusal>(&own))
-      return ctx.respond(std::move(*why));
-    spec.replaces = std::move(std::get<std::vector<priced_part>>(own));
-    spec.terms.reservation = c.replaces->reservation;
-  }
+  if (auto why = c.replaces ? add_replaced(d, c, spec) : std::nullopt)
+    return ctx.respond(std::move(*why));
   running_.emplace(c.hold, c);
-  d.placer.place(std::move(spec));
+  d.placer.place(std::move(spec), c.replaces);
 }
 
 keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& settled) {
@@ -73,11 +106,13 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
     return refuse_keyed(ctx, key_of(c), std::move(*why));
   auto& held = std::get<session_hold>(settled.outcome);
   const auto& needs = settled.spec.needs;
-  if (auto answer = stop_before_commit(c.change, {.takes = held.parts,
-                                                  .charge = held.amount,
-                                                  .currency = held.currency,
-                                                  .method = payment_method::box_office,
-                                                  .needs = needs})) {
+  change_preview outcome{.takes = held.parts,
+                         .charge = held.amount,
+                         .currency = held.currency,
+                         .method = payment_method::box_office,
+                         .needs = needs};
+  auto why = held.replaces && held.replaces->moved ? move_value(*held.replaces, outcome) : std::nullopt;
+  if (auto answer = why ? std::optional<reply>{*why} : stop_before_commit(c.change, std::move(outcome))) {
     d.placer.release(settled.spec, held.parts);
     return answer_keyed(ctx, key_of(c), std::move(*answer));
   }
@@ -91,8 +126,8 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
   r->box_office->by = clipped(c.sale.by, reason_max);
   r->box_office->ignores_limits = c.sale.ignores_limits || needs.which.limits;
   r->box_office->overrides = ctx.now.level >= counter_level ? needs.which : override_set{};
-  if (c.replaces)
-    r->replaces = rebooking{std::move(*c.replaces)};
+  bool is_paid_later = c.sale.paid_by == tender::invoice || c.sale.paid_by == tender::moved;
+  r->box_office->is_unpaid = is_paid_later && r->amount > 0 && ctx.now.level >= payment_split_level;
   if (!is_planted(planted::box_office_hides_owner))
     ctx.tell_event(owner_changed{c.reservation, std::nullopt, ctx.user});
   r.confirm_seats();

@@ -32,16 +32,37 @@ struct book_at_box_office {
   bool is_after_restore = false;                     // blocks may be stopped
   change_terms change = {};
   std::optional<replaced_items> replaces = std::nullopt;
+  std::uint64_t request_digest =
+      0; // of the command before the bridge added what the replaced booking has; 0: it added nothing
 
   static constexpr std::uint32_t wire_number = 215;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.best).unless(box_office_sale{}, 5, m.sale);
     f.unless(buyer_contact{}, 6, m.contact)(7, m.order_id)(8, m.amount)(9, m.takes_off_sale)(10, m.is_after_restore);
-    f.unless(change_terms{}, 240, m.change)(241, m.replaces);
+    f.unless(change_terms{}, 240, m.change)(241, m.replaces).fixed(250, m.request_digest);
   }
 
-  std::uint32_t level() const { return std::max(replaces ? rebooking_level : box_office_level, change.level()); }
+  std::uint32_t level() const {
+    if (request_digest != 0 || sale.paid_by == tender::moved)
+      return pin_level;
+    return std::max(replaces ? replaces->level() : box_office_level, change.level());
+  }
+};
+
+/// Command of an operator: an invoice was paid. Answered with the reservation.
+struct record_payment {
+  reservation_id reservation;
+  std::optional<std::int64_t> amount = std::nullopt; // empty: what is due. What exceeds that is owed to the buyer
+  std::string reason = {};
+  std::string by = {};
+  std::uint64_t request = 0; // tells a repeat from a colleague's command
+
+  static constexpr std::uint32_t wire_number = 250;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.amount)(3, m.reason)(4, m.by).fixed(5, m.request); }
+
+  static std::uint32_t level() { return payment_split_level; }
 };
 
 } // namespace sluice::domain

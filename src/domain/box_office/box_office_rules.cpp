@@ -37,13 +37,18 @@ std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard
                                        : "these seats are off sale until `sluicectl reconcile` agrees; to enter a "
                                          "booking that a restore has lost, set afterRestore",
                    {}};
-  if (auto why = why_not_on_sale(placed, parts, wish.terms.allowed, needed))
+  if (auto why = why_not_on_sale(placed, net_parts(parts, wish.reusable()), wish.terms.allowed, needed))
     return why;
   const auto& currency = placed.definition.currency;
   if (auto total = price_of(parts);
       (terms.amount && *terms.amount != total) || (!terms.currency.empty() && terms.currency != currency))
     return refusal{errc::amount_mismatch,
                    "the total is " + amount_text(total, currency) + " " + currency + "; nothing was booked",
+                   {}};
+  if (terms.value && price_of(parts) > *terms.value)
+    return refusal{errc::exchange_costs_more,
+                   "the new items cost " + amount_text(price_of(parts) - *terms.value, currency) + " " + currency +
+                       " more than the old ones; waive that with the override price, or take a new payment",
                    {}};
   return std::nullopt;
 }

@@ -12,12 +12,14 @@ std::string_view word_of(tender t) {
     return "terminal";
   case tender::invoice:
     return "invoice";
+  case tender::moved:
+    return "moved";
   }
   return {};
 }
 
 std::optional<tender> tender_from(std::string_view word) {
-  for (auto t : {tender::complimentary, tender::cash, tender::terminal, tender::invoice})
+  for (auto t : {tender::complimentary, tender::cash, tender::terminal, tender::invoice, tender::moved})
     if (word_of(t) == word)
       return t;
   return std::nullopt;

@@ -31,14 +31,16 @@ std::optional<reply> stop_before_commit(const change_terms& terms, change_previe
   return std::nullopt;
 }
 
-change_preview preview_of_return(const reservation& r, const divided_parts& parts) {
+change_preview preview_of_return(const reservation& r, const divided_parts& parts, std::int64_t amount) {
   return {.gives = parts.returned,
           .keeps = parts.kept,
+          .refund = r.is_unpaid() ? 0 : amount,
           .currency = r.currency,
           .method = r.pay.method,
           .refunds_before = static_cast<std::uint32_t>(r.refunds.size()),
           .voids_check_in = !parts.returned.empty() && r.tickets.would_void_used(r.parts, parts.kept),
-          .email = r.contact.muted ? std::string{} : r.contact.email};
+          .email = r.contact.muted ? std::string{} : r.contact.email,
+          .credited = r.is_unpaid() ? amount : 0};
 }
 
 void keep_off_sale(const session_context& ctx, const std::vector<priced_part>& parts, const std::string& by) {

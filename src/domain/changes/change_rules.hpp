@@ -18,8 +18,8 @@ refusal outdated_refusal();
 /// its preview. Empty: go ahead.
 std::optional<reply> stop_before_commit(const change_terms& terms, change_preview outcome);
 
-/// The part of a preview that says what the booking has and gives.
-change_preview preview_of_return(const reservation& r, const divided_parts& parts);
+/// The part of a preview that says what the booking has, gives and gets back.
+change_preview preview_of_return(const reservation& r, const divided_parts& parts, std::int64_t amount);
 
 /// Call before the items go back to their blocks, so that nobody can hold them in between.
 void keep_off_sale(const session_context& ctx, const std::vector<priced_part>& parts, const std::string& by);

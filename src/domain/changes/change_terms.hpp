@@ -50,7 +50,9 @@ struct change_preview {
   bool voids_check_in = false; // of a ticket that is given
   // Of these two, the fingerprint has only the broken rules and the amount that is waived.
   needed_overrides needs = {};
-  std::string email = {}; // of the booking
+  std::string email = {};    // of the booking
+  std::int64_t credited = 0; // instead of `refund`, of an unpaid invoice
+  std::int64_t moved = 0;    // instead of `charge`; `refund` is then that of the replaced booking
 
   static constexpr std::uint32_t wire_number = 240;
 
@@ -58,7 +60,7 @@ struct change_preview {
 
   static void fields(auto& m, auto& f) {
     f(1, m.gives)(2, m.takes)(3, m.keeps)(4, m.charge)(5, m.refund)(6, m.currency)(7, m.method)(8, m.refunds_before);
-    f(9, m.voids_check_in).unless(needed_overrides{}, 10, m.needs)(11, m.email);
+    f(9, m.voids_check_in).unless(needed_overrides{}, 10, m.needs)(11, m.email)(12, m.credited)(13, m.moved);
   }
 
   friend bool operator==(const change_preview&, const change_preview&) = default;

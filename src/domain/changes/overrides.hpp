@@ -13,7 +13,7 @@ struct override_set {
   bool waiting_list = false; // goes ahead of people who wait
   bool capacity = false;     // exceeds an area's, which stays as it is: the next returned place is not sold again
   bool limits = false;       // no rule per buyer applies; quotas do
-  bool price = false;        // an exchange for dearer items costs nothing more
+  bool price = false;        // an exchange or a move to dearer items costs nothing more
 
   static constexpr override_set all() { return {true, true, true, true, true}; }
 

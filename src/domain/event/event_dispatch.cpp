@@ -18,6 +18,9 @@ namespace {
 template <class Body, class... Bodies>
 concept message_among = (std::same_as<Body, Bodies> || ...);
 
+template <class Body>
+concept rebooking_note = is_one_of<Body, rebooking_relay::message>;
+
 std::string request_id_in(const event_message& m) {
   return std::visit(overloaded{
                         [](const put_off_removal& t) { return t.wish.request_id; },
@@ -29,23 +32,25 @@ std::string request_id_in(const event_message& m) {
 
 /// Replies for an event that is not defined.
 void refuse_unknown_event(event_context& ctx, const event_message& m) {
-  std::visit(overloaded{
-                 [&](const route_hold& t) { // its session waits for this, and then answers
-                   auto why = std::make_shared<const refusal>(refusal{errc::event_unknown, {}, {}});
-                   ctx.send_to_session(t.user, hold_routed{.hold = t.wish.hold, .refused = std::move(why)});
-                 },
-                 [&]<class Body>(const Body&) {
-                   constexpr bool has_asker =
-                       !message_among<Body, pulse, check_ins_changed, stock_changed, stock_taken, holding_changed,
-                                      visit_done, sale_settled, charges_changed, count_received, types_changed,
-                                      owner_changed, served_changed, offer_settled, offer_ended, reconsider_user,
-                                      buyer_standing, session_released, person_served, items_withheld,
-                                      begin_replacement, replace_items, replacement_settled>;
-                   if constexpr (has_asker)
-                     ctx.refuse(errc::event_unknown);
-                 },
-             },
-             m);
+  std::visit(
+      overloaded{
+          [&](const route_hold& t) { // its session waits for this, and then answers
+            auto why = std::make_shared<const refusal>(refusal{errc::event_unknown, {}, {}});
+            ctx.send_to_session(t.user, hold_routed{.hold = t.wish.hold, .refused = std::move(why)});
+          },
+          [&]<class Body>([[maybe_unused]] const Body& body) {
+            constexpr bool has_asker =
+                !message_among<Body, pulse, check_ins_changed, stock_changed, stock_taken, holding_changed, visit_done,
+                               sale_settled, charges_changed, count_received, types_changed, owner_changed,
+                               served_changed, offer_settled, offer_ended, reconsider_user, buyer_standing,
+                               session_released, person_served, items_withheld, begin_replacement>;
+            if constexpr (rebooking_note<Body>)
+              rebooking_relay::bounce(ctx, body, errc::event_unknown);
+            else if constexpr (has_asker)
+              ctx.refuse(errc::event_unknown);
+          },
+      },
+      m);
 }
 
 /// As the feed has it.
@@ -82,6 +87,7 @@ void event::apply(const moment& at, const event_message& m, effects& out) {
 
 void event::dispatch(event_context& ctx, const event_message& m) {
   const auto& now = ctx.now();
+  rebooking_relay relay{ctx, owners_, queue_.book(), guard_, cancellation_.is_cancelled()};
   overloaded routes{
       // The queue
       [&](const message_among<join, join_checked, claim_turn, come_back, renew_visits, end_visits> auto& c) {
@@ -111,9 +117,8 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_holders& c) { messages_.on(ctx, c, cancellation_.is_cancelled()); },
       [&](const items_withheld& t) { change_off_sale(ctx, t.parts, true, t.by, ", after a return"); },
       // Rebooking
-      [&](const message_among<begin_replacement, replace_items, replacement_settled> auto& t) {
-        rebooking_relay{ctx, owners_, queue_.book(), guard_, cancellation_.is_cancelled()}.on(t);
-      },
+      [&](const message_among<pin_items, begin_replacement> auto& t) { relay.on(t); },
+      [&](const rebooking_note auto& t) { relay.pass_on(t); },
       // Waiting lists
       [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book(), stock_); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },

@@ -390,7 +390,7 @@ using event_message = large_variant<std::variant<
     check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
     leave_waiting_list, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users, deferred_erasure,
     session_released, note_retention, end_visits, message_holders, items_withheld, begin_replacement, replace_items,
-    replacement_settled, join_checked>>;
+    replacement_settled, pin_items, check_pin, release_pin, forward_refund, refund_forwarded, join_checked>>;
 
 /// The user's own ticket.
 struct ask_ticket {

@@ -34,9 +34,7 @@ void remove_from_booking(reservation_handle r, const cancelled_area& cancelled) 
   refund.reason = cancelled.reason;
   refund.by = cancelled.by;
   refund.stamp = cancelled.stamp;
-  refund.amount = parts.kept.empty() ? r->left() : std::min(price_of(parts.returned), r->left());
-  withhold_if_disputed(*r, refund);
-  make_refund(r, std::move(refund), std::move(parts));
+  return_items(r, std::move(refund), std::move(parts));
 }
 
 } // namespace
@@ -62,11 +60,13 @@ void area_removals::on(const dependencies& d, const areas_cancelled& t) {
 void area_removals::advance(const dependencies& d) {
   for (auto next = pending_.begin(); next != pending_.end();) {
     const auto& [hold, pending] = *next;
-    if (d.buyer.pins.contains(hold) || d.buyer.is_being_paid(hold)) {
+    const auto* id = d.reservations.of_hold(hold);
+    bool is_taking_over =
+        id != nullptr && d.reservations.at(*id).is_replacing() && d.reservations.at(*id).shares_stock();
+    if (d.buyer.pins.contains(hold) || d.buyer.is_being_paid(hold) || is_taking_over) {
       ++next;
       continue;
     }
-    const auto* id = d.reservations.of_hold(hold);
     for (const auto& cancelled : pending.areas)
       if (d.holds.contains(hold))
         remove_from_hold(d, hold, cancelled);

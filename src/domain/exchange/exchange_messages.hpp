@@ -68,6 +68,15 @@ struct replace_part {
   std::optional<hold_id> from = std::nullopt;
 };
 
+/// Tell of a session to a block: the booking of `hold` has `after` instead of `before` from here on. What it gains was sold to `from`.
+struct take_over_part {
+  hold_id hold;
+  log_index fence = 0;
+  hold_id from;
+  part_stock before;
+  part_stock after;
+};
+
 /// Command of an operator, to the event: sets the area's `cancelled` in the live definition. Answered with `done`.
 struct cancel_area {
   std::string area;

@@ -61,8 +61,8 @@ std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items&
       return refusal{errc::reservation_unknown, {}, {}};
     if (auto why = why_booking_is_fixed(*booking, c.source))
       return std::move(*why);
-    if (c.source == refund_source::buyer && is_being_replaced(buyer_, *c.reservation))
-      return being_replaced_refusal();
+    if (auto why = why_pinned(ctx_, buyer_, *c.reservation, c.source))
+      return std::move(*why);
     parts = &booking->parts;
   }
   if (history_.of(booking != nullptr ? booking->hold : *c.of_hold).size() >= exchanges_max)
@@ -101,7 +101,7 @@ std::optional<reply> item_exchanger::complete(const exchange_items& c, const hol
   if (c.of_hold)
     change_hold(std::move(change), spec.hold);
   else
-    change_booking(std::move(change), spec, outcome.refund, c.change);
+    change_booking(std::move(change), spec, outcome.refund + outcome.credited, c.change);
   return std::nullopt;
 }
 
@@ -110,13 +110,13 @@ change_preview item_exchanger::outcome_of(const exchange_items& c, const hold_sp
   if (c.of_hold)
     return {.gives = parts.returned, .takes = taken, .keeps = parts.kept, .currency = holds_.at(*c.of_hold).currency};
   const auto& r = reservations_.at(*c.reservation);
-  auto outcome = preview_of_return(r, parts);
-  outcome.takes = taken;
-  outcome.needs = spec.needs;
   auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(taken);
   // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
   bool is_refunded = spec.terms.is_frozen && r.pays_out(c.source);
-  outcome.refund = is_refunded ? 0 : std::min(price_of(parts.returned) - new_price, r.left());
+  auto outcome =
+      preview_of_return(r, parts, is_refunded ? 0 : std::min(price_of(parts.returned) - new_price, r.left()));
+  outcome.takes = taken;
+  outcome.needs = spec.needs;
   return outcome;
 }
 
@@ -144,15 +144,15 @@ void item_exchanger::change_booking(items_exchanged change, const hold_spec& spe
   refund_record refund;
   refund.amount = amount;
   refund.state = first_state(*r, terms.is_paid_out);
-  refund.given_up = shares_given_up(change.gave, change.took);
+  refund.given_up = shares_given_up(change.gave, change.took, ctx_.now.level);
   refund.source = change.source;
   refund.reason = change.reason;
   refund.by = change.by;
-  change.refund = refund.amount;
+  change.refund = r->is_unpaid() ? 0 : refund.amount;
   change.currency = r->currency;
   change.link_generation = r->link_generation;
   ctx_.record(std::move(change));
-  if (refund.amount > 0)
+  if (refund.amount > 0 || raises_a_share(refund.given_up))
     make_refund(r, std::move(refund), {});
   else
     r.announce();

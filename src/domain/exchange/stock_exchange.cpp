@@ -1,10 +1,11 @@
-// The part of an exchange in a seat block or an area. The feed gets the hold's whole part again, as if it had ended and begun
+// The part of an exchange or a rebooking in a seat block or an area. The feed gets the hold's whole part again, as if it had ended and begun
 // anew, so that a consumer needs no knowledge of exchanges to count the stock.
 #include "base/core/assert.hpp"
 #include "domain/stock/area.hpp"
 #include "domain/stock/seat_block.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace sluice::domain {
 
@@ -54,6 +55,28 @@ void area::on(const moment&, const replace_part& t, effects& out) {
     state_.holds.add(t.hold, {t.user, t.after.quantity, t.deadline, 0});
     deadlines_.add(t.deadline, t.hold);
   }
+}
+
+void seat_block::on(const moment& at, const take_over_part& t, effects& out) {
+  auto fence = state_.fences.find(t.from);
+  SLUICE_ASSERT(fence != state_.fences.end(), "a rebooking took over seats that were not sold");
+  give_back back{t.from, fence->second, {}};
+  std::ranges::set_difference(t.after.seats, t.before.seats, std::back_inserter(back.seats));
+  back.is_partial =
+      std::ranges::count_if(state_.seats, [&](const auto& s) { return s.hold == t.from; }) > std::ssize(back.seats);
+  on(at, back, out);
+  on(at, give_back{t.hold, t.fence, t.before.seats}, out);
+  on(at, replace_part{t.hold, t.fence, {}, {}, {}, t.after}, out);
+}
+
+void area::on(const moment&, const take_over_part& t, effects& out) {
+  auto gained = t.after.quantity - t.before.quantity;
+  state_.shares.transfer(t.from, t.hold, gained);
+  return_places(t.from, gained, out);
+  return_places(t.hold, t.before.quantity, out);
+  state_.confirmed += t.after.quantity;
+  record(t.hold, stock_move::held, t.after.quantity, out);
+  record(t.hold, stock_move::confirmed, t.after.quantity, out);
 }
 
 } // namespace sluice::domain

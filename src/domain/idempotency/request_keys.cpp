@@ -30,6 +30,8 @@ std::uint64_t digest_of(refund_reservation c) {
 }
 
 std::uint64_t digest_of(book_at_box_office c) {
+  if (c.request_digest != 0)
+    return c.request_digest;
   c.hold = {};
   c.sale.by.clear();
   c.change.expected.reset();

@@ -2,6 +2,7 @@
 
 #include "base/core/assert.hpp"
 #include "domain/idempotency/request_keys.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -103,7 +104,8 @@ keyed_refusal payment_handler::refuse(const pending_pin& pin) {
     else if (is_stopped)
       ctx_.tell_stock(part, release_hold_part{hold, 0});
   if (!pin.pinned.empty() || is_stopped) {
-    holds_.take(hold);
+    if (auto ended = holds_.take(hold); ended.replaces)
+      unpin_items(ctx_, *ended.replaces);
     end_visit_if_done(ctx_, buyer_);
   }
   return refuse_keyed(ctx_, key_of(pin.request),

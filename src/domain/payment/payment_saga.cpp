@@ -3,6 +3,7 @@
 #include "base/core/planted.hpp"
 #include "domain/payment/charge_course.hpp"
 #include "domain/payment/provider_calls.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 
 #include <utility>
 
@@ -136,18 +137,16 @@ void payment_saga::forfeit_hold(reservation& r) const {
 bool payment_saga::restore_hold(reservation& r) const {
   auto kept = std::exchange(r.pay.hold, std::nullopt);
   bool may_hold = visit_ || !buyer_.needs_visit(r.hold);
-  if (!kept || !may_hold || kept->declined >= declines_max || is_planted(planted::decline_lets_go))
-    return false;
-  if (kept->deadline <= ctx_.now.log) {
-    holds_.remember_lapsed(r.hold);
+  bool is_kept = kept && may_hold && kept->declined < declines_max && !is_planted(planted::decline_lets_go);
+  if (!is_kept || kept->deadline <= ctx_.now.log) {
+    if (is_kept)
+      holds_.remember_lapsed(r.hold);
+    if (r.replaces)
+      unpin_items(ctx_, r.replaces->old);
     return false;
   }
-  for (const auto& part : r.parts) {
-    unpin_hold back{r.hold, r.fence, kept->deadline, ctx_.user, {}, part.quantity};
-    for (const auto& seat : part.seats)
-      back.seats.push_back(seat.seat);
-    ctx_.tell_stock(part, std::move(back));
-  }
+  for (const auto& part : in_all_blocks(r.own_stock(r.parts), r.parts))
+    ctx_.tell_stock(part, unpin_hold{r.hold, r.fence, kept->deadline, ctx_.user, part.seats, part.quantity});
   holds_.add(r.hold, {r.parts, r.amount, r.currency, kept->deadline, kept->expires, std::move(kept->extended_by),
                       kept->declined, r.replaces ? std::optional{r.replaces->old} : std::nullopt});
   return true;

@@ -121,9 +121,10 @@ struct checkout_terms {
   std::string title;        // of the order, as the provider shows it
   std::string language;     // "en" or "ko"; empty: the provider chooses
   milliseconds window{};    // the buyer's time to pay: the event's `checkoutSeconds`
+  bool states_tax = false;  // the event file names its tax, so a rate of 0 means tax-free; since feature level 7
 
   static void fields(auto& m, auto& f) {
-    f(1, m.return_url)(2, m.continue_url)(3, m.title)(4, m.language)(5, m.window);
+    f(1, m.return_url)(2, m.continue_url)(3, m.title)(4, m.language)(5, m.window)(6, m.states_tax);
   }
 
   friend bool operator==(const checkout_terms&, const checkout_terms&) = default;
@@ -176,7 +177,7 @@ constexpr bool forbids_refunds(dispute_state s) {
   return s == dispute_state::open || s == dispute_state::lost;
 }
 
-/// An operator has handed over a refund that was OWED.
+/// An operator has handed over a refund that was OWED, or received a payment.
 struct payout_record {
   wall_time at{};
   std::string by;
@@ -207,6 +208,18 @@ struct refund_record {
   std::vector<amount_share> given_up = {};            // of an exchange of items with tax or a fee: what it refunds
   std::optional<payout_record> payout = std::nullopt; // if it was OWED before
   std::optional<reservation_id> rebooked_to = std::nullopt; // the booking that has replaced `parts`
+  // The rest since feature level 7. These three are part of the items' value beside `amount`. Each is negative in a record that
+  // turns such money into a refund after all.
+  std::int64_t moved = 0;          // pays for `rebooked_to`
+  std::int64_t credited = 0;       // had not been paid, and is no longer due
+  std::int64_t withheld = 0;       // a lost dispute has returned it already
+  wall_time paid_at{};             // when it first succeeded; zero: it has not, or below that level
+  bool is_paid_by_hand = false;    // it had failed, and an operator says that the buyer has got it
+  bool is_forwarded = false;       // of moved value: the booking that this came from refunds it, or is being asked to
+  std::string forwarded_from = {}; // the id of such a refund
+
+  /// How much it lowers the booking's revenue.
+  std::int64_t deducted() const { return amount + moved + credited; }
 
   /// The provider has not paid it, or may not have.
   bool is_owed() const { return state == refund_state::failed || state == refund_state::uncertain; }
@@ -218,6 +231,8 @@ struct refund_record {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
     f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);
     f(15, m.given_up)(16, m.payout)(17, m.rebooked_to);
+    f(18, m.moved)(19, m.credited)(20, m.withheld)(21, m.paid_at)(22, m.is_paid_by_hand)(23, m.is_forwarded);
+    f(24, m.forwarded_from);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;
@@ -273,10 +288,12 @@ struct charge_details {
   std::int64_t refunded_before = 0; // by the refunds that the session knows the provider has
   bool is_rest = false;             // refund whatever is left: less than the charge's amount if the provider has less
   std::string email = {};           // of `open`: the buyer's, for the provider's page; since feature level 6
+  std::int64_t tax_free = 0;        // of `open` and `refund`: that part of the charge's amount; since feature level 7
 
   static void fields(auto& m, auto& f) {
     f.unless(payment_account{}, 1, m.account).unless(provider_ref{}, 2, m.ref)(3, m.method)(4, m.generation)(5, m.hold);
     f(6, m.created)(7, m.checkout)(8, m.refund_number)(9, m.paid)(10, m.refunded_before)(11, m.is_rest)(12, m.email);
+    f(13, m.tax_free);
   }
 
   friend bool operator==(const charge_details&, const charge_details&) = default;
@@ -297,7 +314,7 @@ std::string refund_id(const reservation_id& reservation, const refund_record& re
 /// The id of `refund.replaced_by`.
 std::string replacement_id(const reservation_id& reservation, const refund_record& refund);
 
-/// What the refunds take from their payment, whether it was paid out or is still owed. The rest can be refunded.
+/// What the refunds take from their payment, whether it was paid out or is still owed.
 std::int64_t refunded_amount(const std::vector<refund_record>& refunds);
 
 // Limits of what a session accepts and stores. Texts are in bytes.

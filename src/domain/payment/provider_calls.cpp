@@ -1,6 +1,7 @@
 #include "domain/payment/provider_calls.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/session/session_context.hpp"
 
 #include <algorithm>
@@ -40,6 +41,12 @@ charge_details details_of(const reservation& r, charge_step step) {
     details.paid = r.amount;
     details.refunded_before = call.refunded_before;
     details.is_rest = call.is_rest;
+  }
+  if (r.pay.checkout && r.pay.checkout->terms.states_tax && (step == charge_step::open || details.refund_number != 0)) {
+    auto statement = statement_of(r.bought.empty() ? r.parts : r.bought, r.amount, r.refunds);
+    const auto& charged =
+        step == charge_step::open ? statement.payment : statement.refunds.at(details.refund_number - 1);
+    details.tax_free = std::clamp<std::int64_t>(charged.gross_by_rate()[0], 0, charged.gross());
   }
   return details;
 }

@@ -60,19 +60,24 @@ const char* dispute_note(dispute_state s) {
                                        : "dispute_lost";
 }
 
-/// What `withhold_if_disputed` kept back from a refund because the dispute was lost. A refund that was requested with an
-/// amount of 0 has a digest.
-std::int64_t withheld_from(const reservation& r, const refund_record& refund) {
+/// What a refund did not pay because the dispute was lost. Records from below feature level 7 do not say it: there it is the
+/// value of a refund of 0 that nobody has asked for.
+std::int64_t withheld_from(const reservation& r, const refund_record& refund, std::uint32_t level) {
+  if (refund.withheld > 0)
+    return std::min(refund.withheld, r.left());
   if (refund.amount != 0 || std::ranges::find(r.digests, refund.number, &refund_digest::number) != r.digests.end())
     return 0;
+  if (level >= payment_split_level)
+    return refund.rebooked_to ? 0 : std::min(price_of(refund.parts), r.left());
   return refund.number == r.cancelled_by ? r.left() : std::min(price_of(refund.parts), r.left());
 }
 
-refund_record owed_after_dispute(refund_source source, std::int64_t amount) {
+refund_record owed_after_dispute(const refund_record& earlier, std::int64_t amount) {
   refund_record refund;
   refund.amount = amount;
   refund.state = refund_state::failed;
-  refund.source = source;
+  refund.source = earlier.source;
+  refund.withheld = -earlier.withheld;
   refund.reason = "withheld while the dispute was lost";
   refund.failure = disputed_failure;
   return refund;
@@ -101,10 +106,11 @@ bool update_refund(reservation_handle r, const refund_report& found) {
 }
 
 void add_provider_refunds(reservation_handle r, const std::vector<refund_report>& unknown) {
-  // Money that is recorded already without an id: from a total, or by an operator who paid a failed refund by hand.
+  // Money that is recorded already without an id: from a total, or by an operator who saw it at the provider.
   std::int64_t recorded = 0;
   for (const auto& refund : r->refunds)
-    if (is_unnamed(refund) || (refund.state == refund_state::resolved && refund.replaced_by == 0))
+    if (is_unnamed(refund) ||
+        (refund.state == refund_state::resolved && refund.replaced_by == 0 && !refund.is_paid_by_hand))
       recorded += refund.amount;
   for (const auto& found : unknown) {
     auto is_same = [&](const refund_record& refund) { return refund.provider_id == found.provider_id; };
@@ -125,12 +131,16 @@ void add_provider_refunds(reservation_handle r, const std::vector<refund_report>
     // The buyer has got the amount of a refund that is owed, so that one is settled.
     auto owed = std::find_if(r->refunds.begin(), r->refunds.end(),
                              [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
+    if (owed == r->refunds.end()) // an operator has resolved it before Sluice read the payment
+      owed = std::find_if(r->refunds.begin(), r->refunds.end(), [&](const refund_record& refund) {
+        return refund.is_paid_by_hand && refund.replaced_by == 0 && refund.amount == amount;
+      });
     bool replaces = owed != r->refunds.end();
     if (replaces) {
       replace_by_next(r, *owed);
       move_refund(r, owed->number, refund_state::resolved);
     }
-    amount = std::min(amount, r->left());
+    amount = std::min(amount, r->amount - refunded_amount(r->refunds));
     if (amount > 0)
       add_refund(r, made_at_provider(amount, found.state, found.provider_id), !replaces);
   }
@@ -170,8 +180,8 @@ void update_dispute(reservation_handle r, const payment_report& report) {
   }
   while (is_money_back && r->refunds_reviewed < r->refunds.size() && !is_planted(planted::keeps_withheld_refund)) {
     const auto& refund = r->refunds[r->refunds_reviewed++];
-    if (auto amount = withheld_from(*r, refund); amount > 0)
-      add_refund(r, owed_after_dispute(refund.source, amount), true);
+    if (auto amount = withheld_from(*r, refund, r.context().now.level); amount > 0)
+      add_refund(r, owed_after_dispute(refund, amount), true);
   }
 }
 

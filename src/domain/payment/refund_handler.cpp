@@ -9,6 +9,7 @@
 #include "domain/payment/refund_ledger.hpp"
 #include "domain/payment/refund_rules.hpp"
 #include "domain/payment/restores.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/session_context.hpp"
 
@@ -45,13 +46,21 @@ bool may_be_frozen(const session_context& ctx, const reservation& r, refund_sour
 
 std::optional<refusal> record_payout(reservation_handle r, const resolve_refund& c) {
   auto& refund = r->refunds[c.number - 1];
-  if (c.retry)
+  if (c.retry && has_original_payment(*r) && (refund.is_forwarded || !refund.payout)) {
+    forward_to_original(r, c);
+    return std::nullopt;
+  }
+  if (refund.is_forwarded)
+    return refusal{
+        errc::action_not_allowed, "this amount is refunded from the original payment; do not pay it out", {}};
+  if (c.retry && !has_original_payment(*r))
     return refusal{
         errc::action_not_allowed, "no provider has this payment; hand the money over, and resolve the refund", {}};
-  if (refund.payout && refund.payout->request != c.request)
+  if (refund.payout && (refund.payout->request != c.request || c.retry))
     return refusal{errc::action_not_allowed, "this refund was already paid out, by " + refund.payout->by, {}};
   if (refund.payout)
     return std::nullopt;
+  refund.failure.clear();
   refund.payout = payout_record{r.context().now.wall, clipped(c.by, reason_max), c.request};
   move_refund(r, c.number, refund_state::succeeded, &c);
   advance_refunds(r);
@@ -113,6 +122,8 @@ void refund_handler::execute(const cancel_reservation& c, const refund_checked* 
       return ctx_.respond(std::move(*why));
     if (r->tickets.would_void_used(r->parts, {}))
       return ctx_.refuse(errc::already_checked_in, "a ticket of this booking was used; contact the organiser");
+    if (auto why = why_pinned(ctx_, buyer_, c.reservation, refund_source::buyer); why && ctx_.now.level >= pin_level)
+      return ctx_.respond(std::move(*why));
     cancel_booking(r, refund_by(refund_source::buyer));
   }
   r.respond();
@@ -130,25 +141,23 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
       return known.hash == digest
                  ? r.respond()
                  : ctx_.refuse(errc::idempotency_key_reused, "the key was used for another refund of this reservation");
+  if (auto why = c.source == refund_source::buyer ? why_buyer_cannot_return(*r, c.parts) : std::nullopt)
+    return ctx_.respond(std::move(*why));
+  if (auto why = why_pinned(ctx_, buyer_, c.reservation, c.source))
+    return ctx_.respond(std::move(*why));
   if (c.source == refund_source::buyer) {
-    if (auto why = why_buyer_cannot_return(*r, c.parts))
-      return ctx_.respond(std::move(*why));
-    if (is_being_replaced(buyer_, c.reservation))
-      return ctx_.respond(being_replaced_refusal());
     if (!clear_with_event(c, checked))
       return;
     if (auto why = why_too_late(checked->deadline, ctx_.now.wall))
       return ctx_.respond(std::move(*why));
   }
-  auto planned = plan_refund(*r, c);
+  auto planned = plan_refund(*r, c, ctx_.now.level);
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));
   auto& plan = std::get<refund_plan>(planned);
   if (may_be_frozen(ctx_, *r, c.source, plan.amount) && !clear_with_event(c, checked))
     return;
-  auto outcome = preview_of_return(*r, plan.parts);
-  outcome.refund = plan.amount;
-  if (auto answer = stop_before_commit(c.change, std::move(outcome)))
+  if (auto answer = stop_before_commit(c.change, preview_of_return(*r, plan.parts, plan.amount)))
     return ctx_.respond(std::move(*answer));
   if (c.change.keeps_off_sale)
     keep_off_sale(ctx_, plan.parts.returned, c.by);

@@ -1,6 +1,7 @@
 #include "domain/payment/refund_ledger.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/billing/ledger.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/provider_calls.hpp"
 #include "domain/session/session_context.hpp"
@@ -20,7 +21,23 @@ refund_moved refund_fact(reservation_handle r, std::uint32_t number) {
   moved.cancels = r->cancelled_by != 0;
   moved.is_by_hand = r->box_office.has_value();
   moved.link_generation = is_planted(planted::mails_replaced_link) ? 0 : r->link_generation;
+  if (moved.cancels && number >= r->cancelled_by && moved.refund.state == refund_state::succeeded &&
+      r.context().now.level >= payment_split_level) {
+    auto next = r->cancelled_state();
+    moved.needs_notice =
+        next == r->state || (next != reservation_state::refunded && next != reservation_state::cancelled);
+  }
   return moved;
+}
+
+/// `is_by_operator`: an operator gave the refund its state.
+void note_payout(const entry_time& now, refund_record& refund, bool is_by_operator) {
+  auto outcome = payout_of(refund, is_by_operator);
+  if (now.level < payment_split_level || !outcome)
+    return;
+  refund.is_paid_by_hand = outcome->is_by_hand;
+  if (!outcome->is_by_hand && refund.paid_at == wall_time{})
+    refund.paid_at = now.wall;
 }
 
 void accept_refund(reservation_handle r, std::uint32_t number, const charge_settled& c) {
@@ -68,11 +85,8 @@ refund_state first_state(const reservation& r, bool is_paid_out) {
 
 void cancel_booking(reservation_handle r, refund_record refund) {
   const auto& ctx = r.context();
-  if (ctx.now.level >= accounts_level) {
-    refund.amount = r->left();
-    withhold_if_disputed(*r, refund);
-    return make_refund(r, std::move(refund), {r->parts, {}});
-  }
+  if (ctx.now.level >= accounts_level)
+    return return_items(r, std::move(refund), {r->parts, {}});
   r.return_seats(r->parts, {});
   if (!is_planted(planted::keeps_sold))
     ctx.tell_event(sale_settled{-std::int64_t{r->count()}, -r->amount});
@@ -84,9 +98,25 @@ void cancel_booking(reservation_handle r, refund_record refund) {
   count_charges(r, 1);
 }
 
-void make_refund(reservation_handle r, refund_record refund, divided_parts parts) {
+void return_items(reservation_handle r, refund_record refund, divided_parts parts,
+                  const std::vector<priced_part>& passed_on) {
+  auto level = r.context().now.level;
+  auto value = r->value_of(parts, level);
+  if (r->dispute != dispute_state::lost)
+    refund.amount = value;
+  else if (level >= payment_split_level)
+    refund.withheld = value;
+  if (r->dispute == dispute_state::open && value > 0) {
+    refund.state = refund_state::failed;
+    refund.failure = disputed_failure;
+  }
+  make_refund(r, std::move(refund), std::move(parts), passed_on);
+}
+
+void make_refund(reservation_handle r, refund_record refund, divided_parts parts,
+                 const std::vector<priced_part>& passed_on) {
   const auto& ctx = r.context();
-  r.return_seats(parts.returned, parts.kept);
+  r.return_seats(net_parts(parts.returned, passed_on), parts.kept);
   if (!parts.returned.empty() && parts.kept.empty()) {
     r->cancelled_by = static_cast<std::uint32_t>(r->refunds.size()) + 1;
     r->pay.give_up = ctx.now.log + refund_timeout;
@@ -109,6 +139,8 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   bool has_stamp_of_cancellation = refund.source == refund_source::event && !refund.parts.empty() && !r->restored;
   if (!has_stamp_of_cancellation)
     refund.stamp = refund_stamp(ctx.now);
+  if (r->is_unpaid() && !is_planted(planted::owes_unpaid_invoice))
+    refund.credited = std::exchange(refund.amount, 0);
   if (refund.amount > 0 && r->box_office && refund.state == refund_state::pending && ctx.now.level >= counter_level) {
     refund.state = refund_state::payout_due;
     ctx.tell_event(charges_changed{.payouts = 1, .payout = refund.amount});
@@ -117,9 +149,10 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   }
   if (refund.is_owed())
     ctx.tell_event(charges_changed{.failed = 1, .owed = refund.amount});
+  note_payout(ctx.now, refund, false);
   bool cancels = refund.number == r->cancelled_by;
   if (is_new && !(cancels && is_planted(planted::keeps_sold)))
-    ctx.tell_event(sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.amount});
+    ctx.tell_event(sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.deducted()});
   r->refunds.push_back(std::move(refund));
   auto added = refund_fact(r, r->refunds.back().number);
   added.is_new = is_new;
@@ -136,9 +169,13 @@ void move_refund(reservation_handle r, std::uint32_t number, refund_state state,
   auto& refund = r->refunds.at(number - 1);
   bool was_owed = refund.is_owed();
   auto before = std::exchange(refund.state, state);
+  if (before != refund_state::succeeded)
+    note_payout(ctx.now, refund, resolution != nullptr);
+  else if (ctx.now.level >= payment_split_level && refund.paid_at == wall_time{})
+    refund.paid_at = refund.created; // it keeps the receipt that it got below that level
   if (refund.is_owed() != was_owed)
     ctx.tell_event(charges_changed{.failed = was_owed ? -1 : 1, .owed = was_owed ? -refund.amount : refund.amount});
-  if (before == refund_state::payout_due)
+  if (before == refund_state::payout_due && state != before)
     ctx.tell_event(charges_changed{.payouts = -1, .payout = -refund.amount});
   auto moved = refund_fact(r, number);
   moved.before = before;

@@ -15,10 +15,16 @@ refund_record refund_by(refund_source source, std::string_view reason = {}, std:
 /// The state that a new refund is given to `add_refund` in. `is_paid_out`: the box office hands the money over now.
 refund_state first_state(const reservation& r, bool is_paid_out);
 
-/// Returns the seats of a confirmed reservation and refunds what is left.
+/// Returns all items of a confirmed reservation.
 void cancel_booking(reservation_handle r, refund_record refund);
+/// Returns items at their value, and cannot be refused: a lost dispute has taken the money already, and during an open one it is
+/// only owed.
+void return_items(reservation_handle r, refund_record refund, divided_parts parts,
+                  const std::vector<priced_part>& passed_on = {});
 /// Returns `parts.returned`, and records and sends the refund. It cancels the reservation if no seat is kept.
-void make_refund(reservation_handle r, refund_record refund, divided_parts parts);
+/// `passed_on`: those of them that their blocks have given to another booking.
+void make_refund(reservation_handle r, refund_record refund, divided_parts parts,
+                 const std::vector<priced_part>& passed_on = {});
 /// Appends a record. `is_new`: its seats and amount leave the sale's totals.
 void add_refund(reservation_handle r, refund_record refund, bool is_new);
 /// The next refund that is added pays the amount of `owed` instead.

@@ -10,7 +10,7 @@
 namespace sluice::domain {
 
 /// Command of an operator or, with external checkout, of the shop. A buyer can send it with `parts` alone, until `cancelUntil`.
-///   neither `parts` nor `amount`  cancels the reservation and refunds what is left
+///   neither `parts` nor `amount`  returns all seats
 ///   `parts`                       returns these seats and refunds their price, at most what is left; the last seats cancel it
 ///   `amount`                      refunds it; the seats stay
 ///   both                          returns the seats and refunds this amount, which may be 0
@@ -37,7 +37,8 @@ struct refund_reservation {
 };
 
 /// Command of an operator about a failed or uncertain refund: marks it resolved and, with `retry`, sends its amount again as
-/// a new refund. For a refund that is OWED, it records the payout. A repeat changes nothing.
+/// a new refund. For a refund that is OWED, it records the payout; with `retry`, it refunds moved value from its
+/// original payment. A repeat changes nothing.
 struct resolve_refund {
   reservation_id reservation;
   std::uint32_t number = 0;

@@ -37,7 +37,7 @@ std::optional<refusal> why_buyer_cannot_return(const reservation& r, const std::
   return std::nullopt;
 }
 
-std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c) {
+std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c, std::uint32_t level) {
   auto refuse = [](errc why, std::string detail) { return refusal{why, std::move(detail), {}}; };
   if (c.source == refund_source::shop && r.pay.method != payment_method::external)
     return refuse(errc::not_refundable, "the reservation was not booked by the shop; an operator can refund it");
@@ -53,7 +53,13 @@ std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refun
   if (c.all_seats || (c.parts.empty() && !c.amount))
     std::swap(parts->returned, parts->kept);
   auto left = is_planted(planted::refunds_too_much) ? r.amount : r.left();
-  auto amount = c.amount.value_or(c.parts.empty() ? left : std::min(price_of(parts->returned), left));
+  auto value = r.value_of(*parts, level);
+  if (!c.parts.empty() && level < payment_split_level)
+    value = std::min(value, price_of(parts->returned));
+  auto amount = c.amount.value_or(value);
+  if (!is_confirmed && !c.amount && amount < left)
+    return refuse(errc::not_refundable, "the reservation is cancelled, and " + amount_text(left, r.currency) + " " +
+                                            r.currency + " was kept; to refund that too, give the amount");
   if (amount > left)
     return refuse(errc::refund_too_large,
                   "only " + amount_text(left, r.currency) + " " + r.currency + " is left to refund");

@@ -19,6 +19,6 @@ struct refund_plan {
   std::int64_t amount = 0;
 };
 
-std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c);
+std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refund_reservation& c, std::uint32_t level);
 
 } // namespace sluice::domain

@@ -53,7 +53,8 @@ bool drop_free_text(fact& record) {
                         },
                         [](items_exchanged& m) { return erase_text(m.reason); },
                         [](payment_noted& m) {
-                          return (m.what == "assigned" || m.what == "rebooking_resolved") && erase_text(m.detail);
+                          return (m.what == "assigned" || m.what == "received" || m.what == "rebooking_resolved") &&
+                                 erase_text(m.detail);
                         },
                         [](cluster_changed& m) {
                           if (m.what != webhook_paused_text)

@@ -73,7 +73,11 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   if (!c.claims.empty() || !d.provider.report_claims.empty())
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
-    ctx.record(user_joined{joined.ticket, c.user, c.party, lane.value_or(0), groups});
+    user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
+    if (checked != nullptr && ctx.is_active(access_record_level))
+      for (const auto* earlier : {&checked->granted, &checked->joined})
+        record.earlier_groups.insert(record.earlier_groups.end(), earlier->begin(), earlier->end());
+    ctx.record(std::move(record));
     if (joined.passed_at_once) {
       ctx.record(users_admitted{{joined.ticket}});
       by_stock_.note_admitted(ctx, joined.ticket);

@@ -1,10 +1,11 @@
 #include "domain/rebooking/rebooking_handler.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/box_office/receivables.hpp"
+#include "domain/idempotency/refusal_memory.hpp"
 #include "domain/payment/refund_ledger.hpp"
-#include "domain/payment/refund_rules.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
-#include "domain/session/session_context.hpp"
+#include "domain/session/buyer_view.hpp"
 
 #include <algorithm>
 #include <array>
@@ -29,6 +30,25 @@ void move_rebooking(reservation_handle r, rebooking_state state, std::string det
   noted.replaces = own.old.reservation;
   ctx.record(std::move(noted));
   r.announce();
+  if (state == rebooking_state::resolved)
+    unpin_items(ctx, own.old);
+}
+
+bool has_timed_out(const rebooking& own) {
+  return own.state == rebooking_state::failed && own.failure == code_of(errc::timed_out);
+}
+
+/// Both bookings stand, unless the new one is incomplete: it has lost items, or needs the old one's stock or money.
+void fail_rebooking(reservation_handle r, const std::string& failure) {
+  auto& own = r->replaces.value();
+  bool is_incomplete = r->shares_stock() || (own.old.moved && failure != code_of(errc::timed_out)) ||
+                       (own.old.is_pinned && failure == code_of(errc::event_closed));
+  if (!is_incomplete)
+    return move_rebooking(r, rebooking_state::failed, failure);
+  own.failure = failure;
+  move_rebooking(r, rebooking_state::resolved, failure);
+  if (r->state == reservation_state::confirmed)
+    cancel_booking(r, refund_by(refund_source::admin, "the rebooking could not be completed"));
 }
 
 void ask_for_old_items(reservation_handle r) {
@@ -50,7 +70,7 @@ void rebooking_handler::advance() {
     bool is_booked = r->state == reservation_state::confirmed ||
                      (r->state == reservation_state::paying && is_planted(planted::replaces_before_paid));
     if (own->due && *own->due <= ctx_.now.log)
-      move_rebooking(r, rebooking_state::failed, std::string{code_of(errc::timed_out)});
+      fail_rebooking(r, std::string{code_of(errc::timed_out)});
     if (own->due || own->state == rebooking_state::done || own->state == rebooking_state::resolved)
       return;
     if (r->cancelled_by != 0)
@@ -60,48 +80,54 @@ void rebooking_handler::advance() {
   });
 }
 
-void rebooking_handler::on(const return_replaced& t) {
-  auto why = return_items(t);
-  send_to_event(ctx_.out, ctx_.event, t.request.event,
-                replacement_settled{t.request.booking, why == errc::ok ? std::string{} : std::string{code_of(why)}});
+bool rebooking_handler::is_in_use(const pin_ref& pin) const {
+  auto has_it = [&](const auto& hold) { return hold.second.replaces && hold.second.replaces->pin == pin; };
+  auto awaits_it = [&](const auto& entry) {
+    const auto& r = entry.second;
+    return r.replaces && r.replaces->old.pin == pin && r.state != reservation_state::failed &&
+           (r.is_replacing() || has_timed_out(*r.replaces));
+  };
+  return std::any_of(buyer_.holds.begin(), buyer_.holds.end(), has_it) ||
+         std::any_of(buyer_.requested.begin(), buyer_.requested.end(), has_it) ||
+         std::any_of(reservations_.begin(), reservations_.end(), awaits_it);
 }
 
-errc rebooking_handler::return_items(const return_replaced& t) {
-  const auto& [booking, event, old] = t.request;
-  auto r = reservations_.open(ctx_, old.reservation);
-  if (!r)
-    return errc::reservation_unknown;
-  auto is_repeat = [id = booking](const refund_record& refund) { return refund.rebooked_to == id; };
-  if (std::ranges::any_of(r->refunds, is_repeat))
-    return errc::ok;
-  // A cancellation has returned them. That is no success if another rebooking made it, or if a clerk would now pay out its refund.
-  if (r->cancelled_by != 0)
-    return old.is_paid_out || r->refunds.at(r->cancelled_by - 1).rebooked_to ? errc::item_not_owned : errc::ok;
-  auto source = old.by.empty() ? refund_source::buyer : refund_source::admin;
-  if (auto why = old.by.empty() ? why_buyer_cannot_return(*r, old.parts) : std::nullopt)
-    return why->why;
-  auto planned = plan_refund(*r, {.reservation = old.reservation, .key = {}, .parts = old.parts, .amount = old.amount});
-  if (const auto* why = std::get_if<refusal>(&planned))
-    return why->why == errc::bad_value ? errc::item_not_owned : why->why;
-  auto& plan = std::get<refund_plan>(planned);
-  if (t.is_frozen && plan.amount > 0 && r->pays_out(source))
-    return errc::reservation_frozen;
-  auto refund = refund_by(source, {}, old.by);
-  refund.amount = plan.amount;
-  refund.state = first_state(*r, old.is_paid_out);
-  refund.rebooked_to = booking;
-  make_refund(r, std::move(refund), std::move(plan.parts));
-  return errc::ok;
+void rebooking_handler::release_unused(const replaced_items& old, const refusal* why) const {
+  bool is_settled =
+      why == nullptr || is_final(why->why) || why->why == errc::idempotency_key_reused || why->why == errc::bad_value;
+  if (old.pin && is_settled && !why_malformed(old) && !is_in_use(*old.pin))
+    unpin_items(ctx_, old);
 }
 
-void rebooking_handler::on(const finish_rebooking& t) {
-  auto r = reservations_.open(ctx_, t.outcome.booking);
+void rebooking_handler::on(const relayed<check_pin>& t) {
+  const auto& m = t.message;
+  for (const auto& [id, r] : reservations_) // a restore can lose the request, or its effect
+    if (const auto& own = r.replaces;
+        own && own->old.pin == m.pin && (own->state == rebooking_state::done || has_timed_out(*own)))
+      return send_to_event(ctx_.out, ctx_.event, m.event, replace_items{id, ctx_.event, own->old});
+  if (!is_in_use(m.pin))
+    send_to_event(ctx_.out, ctx_.event, m.event, release_pin{m.reservation, m.pin.id});
+}
+
+void rebooking_handler::on(const relayed<replacement_settled>& t) {
+  const auto& m = t.message;
+  auto r = reservations_.open(ctx_, m.booking);
   if (!r || !r->replaces || r->replaces->state == rebooking_state::done)
     return;
-  if (t.outcome.failure.empty())
-    move_rebooking(r, rebooking_state::done);
-  else if (r->replaces->state != rebooking_state::resolved)
-    move_rebooking(r, rebooking_state::failed, clipped(t.outcome.failure, reason_max));
+  auto& own = *r->replaces;
+  if (own.old.is_pinned && r->is_replacing() && !own.due)
+    return; // it answers a request that a restore has lost; the session asks again
+  if (!m.failure.empty()) {
+    if (own.state != rebooking_state::resolved)
+      fail_rebooking(r, clipped(m.failure, reason_max));
+    return;
+  }
+  own.refunded = m.refunded;
+  if (own.old.moved && r->is_unpaid()) {
+    r->box_office.value().original = m.original;
+    receive_payment(r, {.reservation = m.booking, .amount = r->amount, .by = own.old.by});
+  }
+  move_rebooking(r, rebooking_state::done);
 }
 
 void rebooking_handler::on(const resolve_rebooking& c) {
@@ -110,6 +136,9 @@ void rebooking_handler::on(const resolve_rebooking& c) {
     return;
   if (!r->replaces || r->replaces->state == rebooking_state::pending)
     return ctx_.refuse(errc::action_not_allowed, "the reservation has no rebooking that has failed");
+  if (r->replaces->old.moved && r->is_unpaid() && r->state == reservation_state::confirmed)
+    return ctx_.refuse(errc::action_not_allowed,
+                       "the old booking's value has not arrived; wait for its event, or cancel this booking");
   if (r->replaces->state == rebooking_state::failed)
     move_rebooking(r, rebooking_state::resolved, clipped(c.reason, reason_max), clipped(c.by, reason_max));
   r.respond();

@@ -1,4 +1,4 @@
-// A session's part in a rebooking, for the new booking and for the old one.
+// A session's part in a rebooking, for the new booking: it asks for the old items, and ends its pin.
 #pragma once
 
 #include "domain/rebooking/rebooking_messages.hpp"
@@ -8,25 +8,32 @@
 
 namespace sluice::domain {
 
+struct buyer_view;
+
 class rebooking_handler {
 public:
-  /// A deleted event never answers, so a rebooking fails after this long. A later answer still counts.
+  /// Without an answer, a rebooking fails after this long. A later answer still counts.
   static constexpr std::chrono::minutes answer_timeout{2};
 
-  rebooking_handler(const session_context& ctx, reservation_table& reservations)
-      : ctx_{ctx}, reservations_{reservations} {}
+  rebooking_handler(const session_context& ctx, const buyer_view& buyer, reservation_table& reservations)
+      : ctx_{ctx}, buyer_{buyer}, reservations_{reservations} {}
 
   /// Call after each superstep: asks for the old items of what was just confirmed, and handles timeouts and cancellations.
   void advance();
 
-  void on(const return_replaced& t);
-  void on(const finish_rebooking& t);
+  /// Call with the answer to a command that names `old`. Releases its pin unless a purchase has it, or a copy of the command may
+  /// still begin one.
+  void release_unused(const replaced_items& old, const refusal* why) const;
+
+  void on(const relayed<check_pin>& t);
+  void on(const relayed<replacement_settled>& t);
   void on(const resolve_rebooking& c);
 
 private:
-  errc return_items(const return_replaced& t);
+  bool is_in_use(const pin_ref& pin) const;
 
   const session_context& ctx_;
+  const buyer_view& buyer_;
   reservation_table& reservations_;
 };
 

@@ -1,13 +1,49 @@
-// The way of a rebooking: new session -> its event -> old event -> old session -> new event -> new session. The two messages
-// between events are notes, or tells if both bookings are of one event. Feature level 6.
+// The messages of a rebooking. Those between sessions go to the other event, which knows the booking's present owner: as notes, or
+// as tells if both bookings are of one event. They name no user, since an erasure can rename them meanwhile.
 #pragma once
 
+#include "domain/box_office/box_office_sale.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/rebooking/rebooking_types.hpp"
 
 namespace sluice::domain {
 
-/// To the old event. It names no user, since an erasure can rename them meanwhile. A repeat refunds nothing more.
+/// Command of a bridge, to the old event, before a purchase in another session. Without `old.pin` it changes nothing. Answered
+/// with the `change_preview` of the return.
+struct pin_items {
+  replaced_items old;
+  std::string user;        // who must own the booking
+  std::string series = {}; // of a buyer's new date
+
+  static constexpr std::uint32_t wire_number = 251;
+
+  static void fields(auto& m, auto& f) { f(1, m.old)(2, m.user)(3, m.series); }
+
+  static std::uint32_t level() { return pin_level; }
+};
+
+/// To the new event: does the purchase still run? If not, the reply is `release_pin`.
+struct check_pin {
+  reservation_id reservation; // the old one
+  event_number event;         // likewise
+  pin_ref pin;
+
+  static constexpr std::uint32_t wire_number = 252;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.event)(3, m.pin); }
+};
+
+/// To the old event: the purchase has ended without a booking.
+struct release_pin {
+  reservation_id reservation;
+  std::uint64_t pin = 0;
+
+  static constexpr std::uint32_t wire_number = 253;
+
+  static void fields(auto& m, auto& f) { f(1, m.reservation).fixed(2, m.pin); }
+};
+
+/// To the old event. A repeat refunds nothing more.
 struct replace_items {
   reservation_id booking; // the new one
   event_number event;     // likewise
@@ -22,10 +58,40 @@ struct replace_items {
 struct replacement_settled {
   reservation_id booking;
   std::string failure = {}; // empty: the old items are returned
+  // Of pinned items:
+  std::optional<std::int64_t> refunded = std::nullopt;
+  std::optional<tender> original = std::nullopt; // see `box_office_sale`
 
   static constexpr std::uint32_t wire_number = 243;
 
-  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.failure); }
+  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.failure)(3, m.refunded)(4, m.original); }
+};
+
+/// To the old event: refund value that has moved from this reservation. A repeat refunds nothing more.
+struct forward_refund {
+  reservation_id reservation;
+  reservation_id booking; // that it has moved to
+  event_number event;     // of that booking
+  std::string refund;     // the id of its refund
+  std::int64_t amount = 0;
+  std::string by = {};
+
+  static constexpr std::uint32_t wire_number = 254;
+
+  static void fields(auto& m, auto& f) {
+    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by);
+  }
+};
+
+/// To the new event.
+struct refund_forwarded {
+  reservation_id booking;
+  std::string refund;
+  std::string failure = {}; // empty: the old booking has a refund of this amount
+
+  static constexpr std::uint32_t wire_number = 255;
+
+  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.refund)(3, m.failure); }
 };
 
 /// Tell of the new booking's session. Only its event knows whether the booking is about to be cancelled.
@@ -34,15 +100,11 @@ struct begin_replacement {
   std::vector<block_number> blocks; // of the new booking
 };
 
-/// Tell of the old event, to the old booking's session.
-struct return_replaced {
-  replace_items request;
+/// Tell of an event, to the session that has the booking which the message is for.
+template <class Message>
+struct relayed {
+  Message message;
   bool is_frozen = false;
-};
-
-/// Tell of the new event, to the new booking's session.
-struct finish_rebooking {
-  replacement_settled outcome;
 };
 
 /// Command of an operator who has seen to a failed rebooking. It moves no seat and no money. Answered with the reservation.

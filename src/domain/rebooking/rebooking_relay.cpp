@@ -1,5 +1,6 @@
 #include "domain/rebooking/rebooking_relay.hpp"
 
+#include "base/core/overloaded.hpp"
 #include "base/core/planted.hpp"
 #include "domain/event/event_context.hpp"
 #include "domain/event/owner_directory.hpp"
@@ -16,23 +17,64 @@ void rebooking_relay::on(const begin_replacement& t) const {
   auto areas = cancelled_areas(ctx.placed());
   bool loses_new_items = is_cancelled || std::ranges::find_first_of(t.blocks, areas) != t.blocks.end();
   if (loses_new_items && !is_planted(planted::replaces_if_cancelled))
-    return on(replacement_settled{t.request.booking, std::string{code_of(errc::event_closed)}});
+    return pass_on(replacement_settled{t.request.booking, std::string{code_of(errc::event_closed)}});
   send_to_event(ctx.out(), ctx.number(), t.request.old.event, t.request);
 }
 
-void rebooking_relay::on(const replace_items& m) const {
-  auto found = owners.owner_of(m.old.reservation, book);
-  if (auto* owner = std::get_if<owner_reply>(&found))
-    return ctx.send_to_session(std::move(owner->user),
-                               return_replaced{m, guard.is_frozen(ctx.now(), m.old.reservation)});
-  send_to_event(ctx.out(), ctx.number(), m.event,
-                replacement_settled{m.booking, std::string{code_of(errc::reservation_unknown)}});
+void rebooking_relay::on(const pin_items& c) const {
+  if (auto why = why_malformed(c.old))
+    return ctx.respond(std::move(*why));
+  auto found = owners.owner_of(c.old.reservation, book);
+  if (const auto* owner = std::get_if<owner_reply>(&found); owner == nullptr || owner->user != c.user)
+    return ctx.refuse(errc::reservation_unknown);
+  if (c.old.by.empty()) {
+    if (c.series.empty() || c.series != ctx.definition().series.id)
+      return ctx.respond(other_series_refusal());
+    if (auto why = why_too_late(ctx.definition().cancel_deadline(), ctx.now().wall))
+      return ctx.respond(std::move(*why));
+  }
+  ctx.send_to_session(c.user, relayed<pin_items>{c, guard.is_frozen(ctx.now(), c.old.reservation)});
 }
 
-void rebooking_relay::on(const replacement_settled& m) const {
-  auto found = owners.owner_of(m.booking, book);
-  if (auto* owner = std::get_if<owner_reply>(&found))
-    ctx.send_to_session(std::move(owner->user), finish_rebooking{m});
+void rebooking_relay::pass_on(const message& m) const {
+  auto id = std::visit(overloaded{
+                           [](const check_pin& one) { return one.pin.purchase; },
+                           [](const release_pin& one) { return one.reservation; },
+                           [](const replace_items& one) { return one.old.reservation; },
+                           [](const forward_refund& one) { return one.reservation; },
+                           [](const auto& outcome) { return outcome.booking; },
+                       },
+                       m);
+  if (const auto* check = std::get_if<check_pin>(&m); check != nullptr && ctx.now().wall < check->pin.use_before)
+    return; // the purchase may still begin
+  auto found = owners.owner_of(id, book);
+  const auto* owner = std::get_if<owner_reply>(&found);
+  if (owner == nullptr)
+    return bounce(ctx, m, errc::reservation_unknown);
+  std::visit(
+      [&]<class Body>(const Body& body) {
+        ctx.send_to_session(owner->user, relayed<Body>{body, guard.is_frozen(ctx.now(), id)});
+      },
+      m);
+}
+
+void rebooking_relay::bounce(event_context& ctx, const message& m, errc why) {
+  auto send = [&](event_number to, auto body) { send_to_event(ctx.out(), ctx.number(), to, std::move(body)); };
+  std::string failure{code_of(why)};
+  std::visit(overloaded{
+                 [&](const check_pin& one) {
+                   send(one.event, release_pin{one.reservation, one.pin.id});
+                 },
+                 [&](const forward_refund& one) {
+                   send(one.event, refund_forwarded{one.booking, one.refund, failure});
+                 },
+                 [&](const replace_items& one) {
+                   if (why != errc::event_unknown || one.old.is_pinned)
+                     send(one.event, replacement_settled{one.booking, failure});
+                 },
+                 [](const auto&) {},
+             },
+             m);
 }
 
 } // namespace sluice::domain

@@ -1,7 +1,10 @@
 // An event's part in a rebooking: it passes each message on to the other event, or to the booking's present owner.
 #pragma once
 
+#include "base/core/errc.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
+
+#include <variant>
 
 namespace sluice::domain {
 
@@ -12,6 +15,9 @@ class ticket_book;
 
 /// Has no state, and lives for one call of the event.
 struct rebooking_relay {
+  using message =
+      std::variant<check_pin, release_pin, replace_items, replacement_settled, forward_refund, refund_forwarded>;
+
   event_context& ctx;
   const owner_directory& owners;
   const ticket_book& book;
@@ -19,8 +25,11 @@ struct rebooking_relay {
   bool is_cancelled;
 
   void on(const begin_replacement& t) const;
-  void on(const replace_items& m) const;
-  void on(const replacement_settled& m) const;
+  void on(const pin_items& c) const;
+  void pass_on(const message& m) const;
+
+  /// Replies for a booking or an event that does not exist.
+  static void bounce(event_context& ctx, const message& m, errc why);
 };
 
 } // namespace sluice::domain

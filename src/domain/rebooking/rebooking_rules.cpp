@@ -1,5 +1,6 @@
 #include "domain/rebooking/rebooking_rules.hpp"
 
+#include "base/core/planted.hpp"
 #include "domain/payment/refund_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 
@@ -15,48 +16,98 @@ std::string_view word_of(rebooking_state s) {
 
 std::optional<refusal> why_malformed(const replaced_items& old) {
   constexpr std::size_t currency_size = 3;
-  if (!old.event || is_rehearsal(old.event) || old.event == consumers_group || old.parts.empty() ||
-      !are_well_formed(old.parts) || old.amount.value_or(0) < 0 || old.by.size() > reason_max ||
+  auto is_event = [](event_number event) { return event && !is_rehearsal(event) && event != consumers_group; };
+  if (!is_event(old.event) || (old.pin && !is_event(old.pin->event)) || (old.moved && old.by.empty()) ||
+      old.parts.empty() || !are_well_formed(old.parts) || old.amount.value_or(0) < 0 || old.by.size() > reason_max ||
       old.currency.size() > currency_size)
     return refusal{errc::bad_value, "replaces needs a reservation, and some of its items, each once", {}};
   return std::nullopt;
 }
 
-bool is_being_replaced(const buyer_view& buyer, const reservation_id& booking) {
-  auto holds_for_it = [&](const auto& hold) {
-    return hold.second.replaces && hold.second.replaces->reservation == booking;
-  };
-  auto asks_for_it = [&](const auto& pending) {
-    const auto& spec = pending.second.spec;
-    return !spec.replaces.empty() && !spec.terms.is_trial && spec.terms.reservation == booking;
-  };
-  auto pays_for_it = [&](const auto& entry) {
-    const auto& r = entry.second;
-    return r.replaces && r.replaces->old.reservation == booking && r.replaces->state == rebooking_state::pending &&
-           counts_against_limit(r);
-  };
-  return std::any_of(buyer.holds.begin(), buyer.holds.end(), holds_for_it) ||
-         std::any_of(buyer.requested.begin(), buyer.requested.end(), asks_for_it) ||
-         std::any_of(buyer.reservations.begin(), buyer.reservations.end(), pays_for_it);
+std::optional<std::vector<wanted_part>> pinned_items(const buyer_view& buyer, const reservation_id& booking) {
+  for (const auto& [id, h] : buyer.holds)
+    if (h.replaces && h.replaces->reservation == booking)
+      return h.replaces->parts;
+  for (const auto& [id, pending] : buyer.requested)
+    if (const auto& spec = pending.spec;
+        !spec.replaces.empty() && !spec.terms.is_trial && spec.terms.reservation == booking)
+      return wanted_of(spec.replaces);
+  for (const auto& [id, r] : buyer.reservations) {
+    if (id == booking && r.pin && !is_planted(planted::ignores_pin))
+      return r.pin->parts;
+    if (r.is_replacing() && r.replaces->old.reservation == booking && counts_against_limit(r))
+      return r.replaces->old.parts;
+  }
+  return std::nullopt;
+}
+
+std::optional<refusal> why_pinned(const session_context& ctx, const buyer_view& buyer, const reservation_id& booking,
+                                  refund_source source) {
+  const auto& r = buyer.reservations.at(booking);
+  if (r.state != reservation_state::confirmed)
+    return std::nullopt;
+  if (r.is_replacing() && r.replaces->old.is_pinned)
+    return refusal{errc::node_not_ready, "this booking is still replacing another; try again", {}};
+  bool applies = source == refund_source::buyer || ctx.now.level >= pin_level;
+  return applies && pinned_items(buyer, booking) ? std::optional{being_replaced_refusal()} : std::nullopt;
 }
 
 refusal being_replaced_refusal() {
   return {errc::not_exchangeable, "this booking is being rebooked; pay for the new items, or release their hold", {}};
 }
 
-std::variant<std::vector<priced_part>, refusal> items_to_replace(const buyer_view& buyer, const replaced_items& old,
-                                                                 refund_source source) {
+refusal other_series_refusal() {
+  return {errc::not_exchangeable, "a booking can be moved only to another date of its series", {}};
+}
+
+refund_source source_of(const replaced_items& old) {
+  return old.by.empty() ? refund_source::buyer : refund_source::admin;
+}
+
+std::variant<refund_plan, refusal> plan_replacement(const reservation& r, const replaced_items& old,
+                                                    std::uint32_t level) {
+  if (auto why = old.by.empty() ? why_buyer_cannot_return(r, old.parts) : std::nullopt)
+    return std::move(*why);
+  if (old.moved && r.is_unpaid())
+    return refusal{
+        errc::not_exchangeable,
+        "it is not paid, so it has no value to move; record its payment, or rebook it with the payment invoice",
+        {}};
+  return plan_refund(
+      r,
+      {.reservation = old.reservation, .key = {}, .parts = old.parts, .amount = old.moved ? std::nullopt : old.amount},
+      level);
+}
+
+std::variant<refund_plan, refusal> items_to_replace(const session_context& ctx, const buyer_view& buyer,
+                                                    const replaced_items& old) {
   const auto* r = buyer.reservations.find(old.reservation);
   if (r == nullptr)
     return refusal{errc::reservation_unknown, "there is no such reservation to replace", {}};
-  if (auto why = source == refund_source::buyer ? why_buyer_cannot_return(*r, old.parts) : std::nullopt)
+  if (auto why = old.by.empty() ? why_buyer_cannot_return(*r, old.parts) : std::nullopt)
     return std::move(*why);
-  if (is_being_replaced(buyer, old.reservation))
+  if (pinned_items(buyer, old.reservation))
     return being_replaced_refusal();
-  auto planned = plan_refund(*r, {.reservation = old.reservation, .key = {}, .parts = old.parts, .amount = old.amount});
-  if (auto* why = std::get_if<refusal>(&planned))
+  if (auto why = why_pinned(ctx, buyer, old.reservation, source_of(old)))
     return std::move(*why);
-  return std::move(std::get<refund_plan>(planned).parts.returned);
+  return plan_replacement(*r, old, ctx.now.level);
+}
+
+std::optional<refusal> why_pin_is_stale(const session_context& ctx, const replaced_items& old) {
+  if (!old.pin || ctx.now.wall < old.pin->use_before)
+    return std::nullopt;
+  return refusal{errc::node_not_ready, "the rebooking took too long to begin; try again", {}};
+}
+
+replaced_items as_pinned(replaced_items old, const hold_spec& spec, const std::vector<priced_part>& parts) {
+  old.is_pinned = old.pin || spec.takes_over;
+  old.carried = spec.takes_over ? net_parts(parts, net_parts(parts, spec.replaces)) : std::vector<priced_part>{};
+  return old;
+}
+
+void unpin_items(const session_context& ctx, const replaced_items& old) {
+  if (old.pin)
+    send_to_event(ctx.out, ctx.event, old.event, release_pin{old.reservation, old.pin->id});
 }
 
 } // namespace sluice::domain

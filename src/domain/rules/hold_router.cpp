@@ -44,8 +44,9 @@ void hold_router::prepare(const std::shared_ptr<const placed_event>& placed, log
 }
 
 buyer_position hold_router::position_of(const route_hold& t) const {
-  buyer_position buyer{items_of(t.has), items_of(t.wish.gives), t.groups, t.wish.terms.ignores_limits,
-                       items_of(t.wish.replaces)};
+  buyer_position buyer{items_of(t.has), items_of(t.wish.reusable()), t.groups, t.wish.terms.ignores_limits};
+  if (!t.wish.takes_over)
+    buyer.replaces = items_of(t.wish.replaces);
   auto add = [&](const std::vector<line_item>& items) {
     buyer.has.insert(buyer.has.end(), items.begin(), items.end());
   };

@@ -78,6 +78,14 @@ std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<
   return priced;
 }
 
+void waive_above(std::int64_t paid, std::vector<line_item>& items, needed_overrides& needs) {
+  if (auto more = price_of(parts_of(items)) - paid; more > 0) {
+    items = discounted_to(paid, items);
+    needs.which.price = true;
+    needs.waived = more;
+  }
+}
+
 const char* why_not_found(errc why) {
   if (why == errc::sale_stopped)
     return sale_stopped_text;
@@ -151,11 +159,13 @@ void hold_routing::route(event_context& ctx, const sources& from, const route_ho
     routed.parts.clear();
     routed.refused = std::make_shared<const refusal>(std::move(*why));
   } else {
-    auto net = net_parts(routed.parts, t.wish.gives);
+    auto net = net_parts(routed.parts, t.wish.reusable());
+    // A rebooking's hold has a part in each of its blocks, since they keep its deadline and check its payment.
+    auto asked = t.wish.takes_over ? in_all_blocks(net, routed.parts) : wanted_of(net);
     routed.currency = ctx.definition().currency;
     routed.is_frozen = changes_frozen_booking(ctx, from, t.wish);
-    routed.asked = net.size();
-    grant(ctx, from, t, routed, wanted_of(net));
+    routed.asked = asked.size();
+    grant(ctx, from, t, routed, asked);
   }
   ctx.send_to_session(t.user, std::move(routed));
 }
@@ -183,10 +193,10 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
       return still;
     router_.name_broken_rules(t, items_of(routed.parts), routed.needs);
   }
-  auto net = net_parts(routed.parts, wish.gives);
+  auto net = net_parts(routed.parts, wish.reusable());
   bool may_be_off_sale = wish.booking || allowed.off_sale;
   if (may_be_off_sale)
-    if (auto why = wish.booking ? why_not_book(ctx.placed(), from.guard, wish, net, needed)
+    if (auto why = wish.booking ? why_not_book(ctx.placed(), from.guard, wish, routed.parts, needed)
                                 : why_not_on_sale(ctx.placed(), net, allowed, needed))
       return why;
   if (auto why = why_area_is_full(ctx, from, net, allowed))
@@ -251,14 +261,13 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
     }
   if (t.wish.terms.is_booking) {
     *items = at_paid_prices(std::move(*items), buyer.gives);
-    if (auto more = price_of(parts_of(*items)) - price_of(t.wish.gives); more > 0 && t.wish.terms.allowed.price) {
-      *items = discounted_to(price_of(t.wish.gives), *items);
-      routed.needs.which.price = true;
-      routed.needs.waived = more;
-    }
+    if (t.wish.terms.allowed.price)
+      waive_above(price_of(t.wish.gives), *items, routed.needs);
     if (auto why = router_.prices().why_tax_differs(buyer.gives, *items))
       return why;
   }
+  if (t.wish.booking && t.wish.booking->value && t.wish.terms.allowed.price)
+    waive_above(*t.wish.booking->value, *items, routed.needs);
   routed.parts = parts_of(std::move(*items));
   return std::nullopt;
 }
@@ -343,8 +352,20 @@ void hold_routing::count_types(event_context& ctx, const types_changed& t, event
 }
 
 void hold_routing::record_rules(event_context& ctx, const placed_event* before) {
-  if (auto rules = rules_of(ctx.placed()); rules != (before != nullptr ? rules_of(*before) : rule_set{}))
-    ctx.record(rules_defined{std::move(rules)});
+  auto record_of = [&ctx](const placed_event& placed) {
+    rules_defined record{rules_of(placed)};
+    if (!ctx.is_active(access_record_level))
+      return record;
+    record.phases = placed.definition.phases;
+    id_index areas{placed.definition.areas};
+    for (const auto& block : placed.blocks)
+      if (const auto* area = block.area && !block.retired ? areas.find(block.id) : nullptr)
+        for (const auto& share : area->reserved)
+          record.reserved.push_back({block.number, share});
+    return record;
+  };
+  if (auto record = record_of(ctx.placed()); record != (before != nullptr ? record_of(*before) : rules_defined{}))
+    ctx.record(std::move(record));
 }
 
 } // namespace sluice::domain

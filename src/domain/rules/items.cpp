@@ -159,4 +159,12 @@ std::vector<priced_part> net_parts(const std::vector<priced_part>& takes, const 
   return parts_of(std::move(items));
 }
 
+std::vector<wanted_part> in_all_blocks(const std::vector<priced_part>& some, const std::vector<priced_part>& all) {
+  auto wanted = wanted_of(some);
+  for (const auto& part : all)
+    if (std::ranges::count(some, part.block, &priced_part::block) == 0)
+      wanted.push_back({part.block, part.area, {}, 0});
+  return wanted;
+}
+
 } // namespace sluice::domain

@@ -75,8 +75,9 @@ struct booking_terms {
   reservation_id reservation;
   std::optional<std::int64_t> amount = std::nullopt;
   bool is_after_restore = false;
-  bool is_late_order = false; // of a shop; see `book_external`
-  std::string currency = {};  // if given, must be the event's
+  bool is_late_order = false;                       // of a shop; see `book_external`
+  std::string currency = {};                        // if given, must be the event's
+  std::optional<std::int64_t> value = std::nullopt; // that moves from another booking; the items must not cost more
 };
 
 /// What a buyer wants to hold, all of it or nothing.
@@ -92,6 +93,10 @@ struct hold_spec {
   std::vector<priced_part> replaces = {}; // that the buyer returns once it is booked; they count against no limit
   needed_overrides needs = {};            // set from the replies
   std::optional<std::vector<std::string>> groups = std::nullopt; // the buyer's, as the rules were checked
+  bool takes_over = false; // it can use the stock and quotas of `replaces`; since feature level 7
+
+  /// The items whose stock and quotas it can use.
+  const std::vector<priced_part>& reusable() const { return takes_over ? replaces : gives; }
 
   /// Seats and places wanted.
   std::uint64_t count() const;

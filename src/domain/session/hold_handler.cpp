@@ -21,10 +21,10 @@ void hold_handler::on(const request_hold& c) {
   // A party's seats are charged to its members, whom the leader's return would not relieve.
   if (!buyer_.visit->members.empty())
     return ctx_.refuse(errc::in_a_party, "a party cannot rebook; join the queue alone");
-  auto own = items_to_replace(buyer_, *c.replaces, refund_source::buyer);
+  auto own = items_to_replace(ctx_, buyer_, *c.replaces);
   if (auto* why = std::get_if<refusal>(&own))
     return ctx_.respond(std::move(*why));
-  placer_.place(c, std::move(std::get<std::vector<priced_part>>(own)));
+  placer_.place(c, std::move(std::get<refund_plan>(own).parts.returned));
 }
 
 std::optional<refusal> hold_handler::why_not_hold(const request_hold& c) const {
@@ -40,6 +40,8 @@ std::optional<refusal> hold_handler::why_not_hold(const request_hold& c) const {
     return why;
   if (c.replaces && (!c.replaces->by.empty() || c.replaces->amount))
     return refusal{errc::bad_value, "only an operator can set the refund of a rebooking", {}};
+  if (auto why = c.replaces ? why_pin_is_stale(ctx_, *c.replaces) : std::nullopt)
+    return why;
   auto limit = buyer_.visit->terms.limit_per_user;
   if (ctx_.now.level < hold_terms_level &&
       buyer_.seats_taken() + hold_spec{c.hold, hold_purpose::hold, c.parts}.count() > limit)

@@ -1,6 +1,7 @@
 #include "domain/session/hold_placer.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/rules/group_membership.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/purchase_limit.hpp"
@@ -23,6 +24,7 @@ void hold_placer::place(const request_hold& c, std::vector<priced_part> replaced
     hold.replaces->currency = old.currency;
     hold.spec.terms = {.is_by_buyer = true, .reservation = hold.replaces->reservation};
     hold.spec.replaces = std::move(replaced);
+    hold.spec.takes_over = ctx_.now.level >= pin_level;
   }
   // Blocks know the current limit; the visit's may be from an earlier definition.
   if (ctx_.now.level >= hold_terms_level)
@@ -40,9 +42,9 @@ void hold_placer::place(const request_hold& c, std::vector<priced_part> replaced
   pending_.add(std::move(hold));
 }
 
-void hold_placer::place(hold_spec spec) const {
+void hold_placer::place(hold_spec spec, std::optional<replaced_items> replaces) const {
   auto total = limit_.charge_user(ctx_, buyer_, spec);
-  route({std::move(spec), {}, total});
+  route({std::move(spec), {}, total, std::move(replaces)});
 }
 
 void hold_placer::route(pending_hold&& hold) const {
@@ -117,13 +119,14 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   h.deadline = p.spec.deadline;
   h.expires = ctx_.now.wall + (h.deadline - ctx_.now.log);
   h.amount = price_of(h.parts);
-  h.replaces = std::move(p.replaces);
+  if (p.replaces)
+    h.replaces = as_pinned(std::move(*p.replaces), p.spec, h.parts);
   return h;
 }
 
 void hold_placer::record(const hold_spec& spec, const session_hold& h) const {
   ctx_.record(items_held{spec.hold, ctx_.user, spec.purpose, h.parts, spec.gives, spec.groups.value_or(groups_.names()),
-                         spec.terms.ignores_limits || spec.needs.which.limits, spec.replaces});
+                         spec.terms.ignores_limits || spec.needs.which.limits, spec.replaces, spec.takes_over});
 }
 
 } // namespace sluice::domain

@@ -32,7 +32,7 @@ public:
   /// Begins a buyer's hold. Needs a visit. `replaced`: the items of `c.replaces`, if they are this session's.
   void place(const request_hold& c, std::vector<priced_part> replaced = {}) const;
   /// Begins an exchange, an offer or a box office booking, which goes through the event. Needs no visit.
-  void place(hold_spec spec) const;
+  void place(hold_spec spec, std::optional<replaced_items> replaces = std::nullopt) const;
   /// Decides a hold that has all its replies. Empty: it must go through the event, and is pending again.
   std::optional<settled_hold> settle(pending_hold&& replies) const;
   /// Frees parts that the blocks have granted.

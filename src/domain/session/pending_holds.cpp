@@ -25,7 +25,7 @@ std::optional<pending_hold> pending_holds::on(const part_held& t) {
   auto found = holds_.find(t.hold);
   SLUICE_ASSERT(found != holds_.end(), "a block held what nobody asked for");
   found->second.spec.needs.which |= t.needed;
-  found->second.held.push_back({t.block, t.quantity > 0, t.seats, t.quantity, t.category, t.price});
+  found->second.held.push_back({t.block, t.is_area, t.seats, t.quantity, t.category, t.price});
   found->second.currency = t.currency;
   return count_reply(found);
 }

@@ -22,7 +22,7 @@ struct pending_hold {
   hold_spec spec;
   idempotency once = {}; // of `request_hold`
   std::optional<user_total> total = std::nullopt;
-  std::optional<replaced_items> replaces = std::nullopt; // likewise
+  std::optional<replaced_items> replaces = std::nullopt;
   hold_stage stage = hold_stage::direct;
   std::size_t outstanding = 0; // replies
   // What the replies said.

@@ -59,6 +59,27 @@ user_total purchase_limit::charge_user(const session_context& ctx, const buyer_v
   return {seats - std::min<std::uint64_t>(seats, count_of(spec.gives)), 0, 1};
 }
 
+void purchase_limit::hand_over(const session_context& ctx, const buyer_view& buyer, const reservation& old,
+                               std::uint64_t seats, const reservation& next) {
+  settle(ctx, buyer);
+  auto found = shares_.holds.find(old.hold);
+  if (found == shares_.holds.end() || shares_.holds.contains(next.hold))
+    return;
+  auto freed = found->second;
+  auto kept = freed;
+  shrink_shares(kept, old.count() - seats);
+  for (std::size_t i = 0; i < freed.shares.size(); ++i)
+    freed.shares[i].seats -= kept.shares[i].seats;
+  shrink_shares(freed, next.count());
+  std::uint64_t own = next.count();
+  for (const auto& share : freed.shares)
+    if (share.user != ctx.user) {
+      add_share(next.hold, share.user, share.seats);
+      own -= share.seats;
+    }
+  add_share(next.hold, ctx.user, own);
+}
+
 void purchase_limit::add_share(const hold_id& hold, const std::string& user, std::uint64_t seats) {
   if (seats == 0)
     return;

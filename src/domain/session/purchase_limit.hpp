@@ -12,6 +12,7 @@
 namespace sluice::domain {
 
 struct buyer_view;
+struct reservation;
 struct session_context;
 
 class purchase_limit {
@@ -30,6 +31,9 @@ public:
   user_total charge_party(const session_context& ctx, const buyer_view& buyer, const hold_spec& spec);
   /// The same for a hold that is charged to this user alone.
   user_total charge_user(const session_context& ctx, const buyer_view& buyer, const hold_spec& spec);
+  /// Charges `next` to those who have the shares of the `seats` that `old` is about to return for it, and its rest to this user.
+  void hand_over(const session_context& ctx, const buyer_view& buyer, const reservation& old, std::uint64_t seats,
+                 const reservation& next);
 
   void on(const session_context& ctx, const buyer_view& buyer, const count_member& t);
   void on(const session_context& ctx, const buyer_view& buyer, const share_excess& t);

@@ -11,6 +11,11 @@ std::uint32_t reservation::count() const {
   return count_of(parts);
 }
 
+std::int64_t reservation::value_of(const divided_parts& items, std::uint32_t level) const {
+  auto all = level >= payment_split_level && !is_planted(planted::refunds_kept_fee) ? split_of(*this).tickets : left();
+  return items.kept.empty() ? all : std::min(price_of(items.returned), all);
+}
+
 bool reservation::is_cancelled_without_record() const {
   using enum reservation_state;
   return cancelled_by == 0 && (state == cancelled || state == refund_pending || state == refunded ||
@@ -27,6 +32,8 @@ std::optional<log_time> reservation::next_deadline() const {
   };
   if (replaces)
     consider(replaces->due);
+  if (pin)
+    consider(pin->check_at);
   if (!pay.checkout)
     return next;
   const auto& checkout = *pay.checkout;
@@ -88,8 +95,8 @@ reservation_state reservation::cancelled_state() const {
   // At the box office, only an operator can.
   auto payer = box_office ? refund_source::admin : refund_source::shop;
   const auto& last = refunds.back();
-  bool is_refunded =
-      is_paid_outside(pay.method) ? last.payout || (last.source == payer && last.amount > 0) : left() < amount;
+  bool is_refunded = is_paid_outside(pay.method) ? last.payout || (last.source == payer && last.amount > 0)
+                                                 : refunded_amount(refunds) > 0;
   return is_refunded ? reservation_state::refunded : reservation_state::cancelled;
 }
 
@@ -147,15 +154,6 @@ divided_parts split_off(const std::vector<priced_part>& parts, block_number bloc
   for (const auto& part : parts)
     (part.block == block ? divided.returned : divided.kept).push_back(part);
   return divided;
-}
-
-void withhold_if_disputed(const reservation& r, refund_record& refund) {
-  if (r.dispute == dispute_state::lost)
-    refund.amount = 0;
-  if (r.dispute == dispute_state::open && refund.amount > 0) {
-    refund.state = refund_state::failed;
-    refund.failure = "DISPUTED";
-  }
 }
 
 } // namespace sluice::domain

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "domain/box_office/box_office_sale.hpp"
+#include "domain/payment/payment_split.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/rebooking/rebooking_types.hpp"
 #include "domain/states.hpp"
 #include "domain/tickets/contact.hpp"
 #include "domain/tickets/ticket_ledger.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -125,6 +127,11 @@ struct refund_digest {
   friend bool operator==(const refund_digest&, const refund_digest&) = default;
 };
 
+struct divided_parts {
+  std::vector<priced_part> returned;
+  std::vector<priced_part> kept;
+};
+
 struct reservation {
   hold_id hold;
   log_index fence = 0; // of the pin
@@ -152,12 +159,28 @@ struct reservation {
   std::uint32_t refunds_reviewed = 0; // what a lost dispute withheld from this many refunds has been recorded as owed
   wall_time confirmed{};              // zero below feature level 6
   std::optional<rebooking> replaces = std::nullopt;
-  std::uint32_t link_generation = 0; // counts its reissues; only the link with this number opens it
+  std::uint32_t link_generation = 0;          // counts its reissues; only the link with this number opens it
+  std::optional<item_pin> pin = std::nullopt; // of a purchase in another session; since feature level 7
 
   std::uint32_t count() const;
 
-  /// What can still be refunded.
-  std::int64_t left() const { return amount - refunded_amount(refunds); }
+  /// The most that an operator can refund.
+  std::int64_t left() const { return std::max<std::int64_t>(split_of(*this).revenue(), 0); }
+
+  /// What returning these of its items refunds, unless an operator names an amount.
+  std::int64_t value_of(const divided_parts& items, std::uint32_t level) const;
+
+  bool is_unpaid() const { return box_office && box_office->is_unpaid; }
+
+  bool is_replacing() const { return replaces && replaces->state == rebooking_state::pending; }
+
+  /// Whether blocks count some of its items as those of the booking that it replaces.
+  bool shares_stock() const { return replaces && !replaces->old.carried.empty(); }
+
+  /// What blocks have of these items under its own hold.
+  std::vector<priced_part> own_stock(const std::vector<priced_part>& items) const {
+    return replaces ? net_parts(items, replaces->old.carried) : items;
+  }
 
   bool is_disputed() const { return forbids_refunds(dispute); }
 
@@ -194,7 +217,7 @@ struct reservation {
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
     f(47, m.refunds_reviewed)(48, m.confirmed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
-    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation);
+    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation)(250, m.pin);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;
@@ -209,18 +232,10 @@ std::int64_t price_of(const std::vector<priced_part>& parts);
 /// Whether each part names seats or places, and no block or seat is named twice.
 bool are_well_formed(const std::vector<wanted_part>& parts);
 
-struct divided_parts {
-  std::vector<priced_part> returned;
-  std::vector<priced_part> kept;
-};
-
 /// Takes `wanted` out of `parts`. Empty if it is not well formed, or names something that `parts` lacks.
 std::optional<divided_parts> divide(const std::vector<priced_part>& parts, const std::vector<wanted_part>& wanted);
 
 /// Returns all that `parts` has in one block.
 divided_parts split_off(const std::vector<priced_part>& parts, block_number block);
-
-/// For a refund that nobody can refuse: a lost dispute has taken the money already, and during an open one it is only owed.
-void withhold_if_disputed(const reservation& r, refund_record& refund);
 
 } // namespace sluice::domain

@@ -24,6 +24,8 @@ reservation_reply describe_reservation(const reservation_id& id, const reservati
   described.restored = r.restored;
   described.box_office = r.box_office;
   described.replaces = r.replaces;
+  if (described.replaces)
+    described.replaces->old.carried.clear(); // a repeat's answer must not depend on the takeover
   return described;
 }
 
@@ -92,12 +94,9 @@ void reservation_handle::release_seats() const {
 
 void reservation_handle::return_seats(const std::vector<priced_part>& returned,
                                       const std::vector<priced_part>& kept) const {
-  for (const auto& part : returned) {
+  for (const auto& part : in_all_blocks(record_->own_stock(returned), returned)) {
     bool is_partial = std::any_of(kept.begin(), kept.end(), [&](const auto& k) { return k.block == part.block; });
-    give_back back{record_->hold, record_->fence, {}, part.quantity, is_partial};
-    for (const auto& seat : part.seats)
-      back.seats.push_back(seat.seat);
-    ctx_->tell_stock(part, std::move(back));
+    ctx_->tell_stock(part, give_back{record_->hold, record_->fence, part.seats, part.quantity, is_partial});
   }
 }
 

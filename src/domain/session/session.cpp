@@ -2,6 +2,7 @@
 #include "domain/session/session.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/box_office/receivables.hpp"
 #include "domain/exchange/item_exchanger.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/payment/assignment_handler.hpp"
@@ -13,7 +14,10 @@
 #include "domain/payment/shop_handler.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/session_transfer.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "domain/rebooking/rebooking_handler.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/replaced_booking.hpp"
 #include "domain/session/hold_handler.hpp"
 #include "domain/session/stock_demand.hpp"
 #include "domain/tickets/ticket_handler.hpp"
@@ -57,14 +61,18 @@ public:
     holds().lapse_due();
     state_.refusals.forget_expired(ctx_.now.log);
     charges().advance();
+    replaced_bookings().check_pins();
   }
 
   template <class Message>
   void dispatch(const Message& m) {
+    [[maybe_unused]] auto before = ctx_.out.size();
     if constexpr (requires { key_of(m); })
       on_keyed(m);
     else
       on(m);
+    if constexpr (one_of<Message, request_hold, book_at_box_office>)
+      release_unused_pin(m.replaces, before);
   }
 
   void finish() {
@@ -99,9 +107,13 @@ private:
 
   refund_handler refunds() { return {ctx_, buyer_, state_.reservations}; }
 
-  rebooking_handler rebookings() { return {ctx_, state_.reservations}; }
+  rebooking_handler rebookings() { return {ctx_, buyer_, state_.reservations}; }
 
-  ticket_handler tickets() { return {ctx_, state_.reservations, state_.contact}; }
+  replaced_booking_handler replaced_bookings() { return {ctx_, buyer_, state_.reservations, state_.limit}; }
+
+  moved_value_handler moved_value() { return {ctx_, state_.reservations}; }
+
+  ticket_handler tickets() { return {ctx_, buyer_, state_.reservations, state_.contact}; }
 
   assignment_handler assignments() { return {ctx_, state_.reservations, state_.keys, state_.quotas}; }
 
@@ -144,10 +156,12 @@ private:
   void on(const one_of<begin_external_checkout, release_external> auto& c) { shop().on(c); }
   void on(const one_of<cancel_reservation, refund_reservation, resolve_refund> auto& c) { refunds().on(c); }
   void on(const refund_checked& t) { refunds().on(t); }
-  void on(const one_of<return_replaced, finish_rebooking, resolve_rebooking> auto& m) { rebookings().on(m); }
+  void on(const one_of<relayed<check_pin>, relayed<replacement_settled>, resolve_rebooking> auto& m) { rebookings().on(m); }
+  void on(const one_of<relayed<pin_items>, relayed<release_pin>, relayed<replace_items>> auto& t) { replaced_bookings().on(t); }
+  void on(const one_of<relayed<forward_refund>, relayed<refund_forwarded>> auto& t) { moved_value().on(t); }
   void on(const restore_payment& c) { restore_handler::on(for_restores(), c); }
   void on(const restore_checked& t) { requests_.restores.on(for_restores(), t); }
-  void on(const one_of<assign_reservation, adopt_reservation, report_reservation> auto& m) { assignments().on(m); }
+  void on(const one_of<adopt_reservation, report_reservation> auto& m) { assignments().on(m); }
   void on(const exchange_items& c) { requests_.exchanges.on(for_exchanges(), c); }
   void on(const areas_cancelled& t) { state_.cancelled_areas.on(for_areas(), t); }
   void on(const one_of<join_waiting_list, withdraw_offer> auto& m) { offer_handler::on(for_offers(), m); }
@@ -170,6 +184,11 @@ private:
       apply_provider_change(r, c);
   }
 
+  void on(const record_payment& c) {
+    if (auto r = state_.reservations.open_or_refuse(ctx_, c.reservation))
+      pay_invoice(r, c);
+  }
+
   void on(const book_external& c) {
     if (late_order_handler::is_late(for_late_orders(), c))
       requests_.late_orders.on(for_late_orders(), c);
@@ -178,6 +197,12 @@ private:
   }
 
   // ---- coordination ----
+
+  void on(const assign_reservation& c) {
+    if (ctx_.now.level >= pin_level && pinned_items(buyer_, c.reservation))
+      return ctx_.respond(being_replaced_refusal());
+    assignments().on(c);
+  }
 
   void on(const close_visit& t) {
     if (t.keeps_holds && state_.visit && state_.visit->ticket == t.ticket)
@@ -200,9 +225,22 @@ private:
       settle_hold(std::move(*replies));
   }
 
-  /// Returns a hold that has all its replies to the feature that placed it.
+  /// Acts if one of the effects from `first` on answers the command that names `old`.
+  void release_unused_pin(const std::optional<replaced_items>& old, std::size_t first) {
+    for (auto i = first; old && i < ctx_.out.size(); ++i)
+      if (const auto* given = std::get_if<answer>(&ctx_.out[i]))
+        return rebookings().release_unused(*old, std::get_if<refusal>(&given->body));
+  }
+
   void settle_hold(pending_hold&& replies) {
-    auto settled = placer_.settle(std::move(replies));
+    auto before = ctx_.out.size();
+    auto old = replies.replaces;
+    return_to_feature(placer_.settle(std::move(replies)));
+    release_unused_pin(old, before);
+  }
+
+  /// Returns a hold that has all its replies to the feature that placed it.
+  void return_to_feature(std::optional<settled_hold> settled) {
     if (!settled)
       return;
     switch (settled->spec.purpose) {

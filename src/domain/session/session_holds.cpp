@@ -1,6 +1,7 @@
 #include "domain/session/session_holds.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/session/session_context.hpp"
 
@@ -60,6 +61,8 @@ void session_holds::drop(const session_context& ctx, const hold_id& id) {
   auto found = holds_.find(id);
   for (const auto& part : found->second.parts)
     ctx.tell_stock(part, release_hold_part{id, 0});
+  if (const auto& old = found->second.replaces)
+    unpin_items(ctx, *old);
   holds_.erase(found);
 }
 

@@ -135,7 +135,7 @@ struct request_hold {
     f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best)(240, m.replaces);
   }
 
-  std::uint32_t level() const { return replaces ? rebooking_level : best || names_types(parts) ? rules_level : 1; }
+  std::uint32_t level() const { return replaces ? replaces->level() : best || names_types(parts) ? rules_level : 1; }
 };
 
 struct extend_hold {
@@ -164,9 +164,10 @@ struct part_held {
   std::vector<held_seat> seats; // of a seat block
   std::uint32_t quantity = 0;   // of an area; so the next two
   std::uint32_t category = 0;
-  std::int64_t price = 0;    // of each place
-  std::string currency = {}; // of the prices; empty: that of the visit
-  override_set needed = {};  // of an area
+  std::int64_t price = 0;      // of each place
+  std::string currency = {};   // of the prices; empty: that of the visit
+  override_set needed = {};    // of an area
+  bool is_area = quantity > 0; // a rebooking can hold none of its places
 };
 
 /// Tell of a block or area: nothing of the part is held.
@@ -219,6 +220,8 @@ struct pay_hold {
   }
 
   std::uint32_t level() const {
+    if (checkout && checkout->states_tax)
+      return payment_split_level;
     if (contact != buyer_contact{})
       return contact.name.empty() ? tickets_level : billing_level;
     return method > payment_method::card || account != payment_account{} || checkout ? accounts_level : 1;
@@ -337,8 +340,10 @@ using session_message = large_variant<std::variant<
     restore_checked, report_reservation, adopt_reservation, count_member, member_counted, share_changed, share_excess,
     check_served, event_rescheduled, check_in_ticket, undo_check_in, send_tickets, set_offer_contact, exchange_items,
     book_at_box_office, areas_cancelled, join_waiting_list, try_offer, withdraw_offer, watch_buyer, prepare_erasure,
-    release_session, adopt_session, rename_partners, deliver_message, return_replaced, finish_rebooking,
-    resolve_rebooking, save_selection, set_group_grant, check_join, claims_given>>;
+    release_session, adopt_session, rename_partners, deliver_message, relayed<pin_items>, relayed<check_pin>,
+    relayed<release_pin>, relayed<replace_items>, relayed<replacement_settled>, relayed<forward_refund>,
+    relayed<refund_forwarded>, record_payment, resolve_rebooking, save_selection, set_group_grant, check_join,
+    claims_given>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -110,7 +110,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     return;
   }
   auto holder = entity_ref::of_session(event_, t.user);
-  SLUICE_ASSERT(t.quantity > 0, "a hold without places");
+  SLUICE_ASSERT(t.quantity > 0 || t.routed, "a hold without places");
   if (state_.terms.routed && !t.routed && !is_planted(planted::skips_route)) {
     out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
     return;
@@ -127,6 +127,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
   }
   auto places = available() + (is_planted(planted::area_oversells) ? 1 : 0);
   part_held held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency};
+  held.is_area = true;
   held.needed.off_sale = t.quantity > places && untaken() > places;
   held.needed.capacity = t.quantity > std::max(places, untaken());
   if (!is_open || (held.needed.off_sale && !t.allowed.off_sale) || (held.needed.capacity && !t.allowed.capacity)) {

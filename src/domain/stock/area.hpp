@@ -69,7 +69,8 @@ private:
   void on(const moment& at, const release_hold_part& t, effects& out);
   void on(const moment& at, const confirm_hold_part& t, effects& out);
   void on(const moment& at, const give_back& t, effects& out);
-  void on(const moment& at, const replace_part& t, effects& out); // exchange/stock_exchange.cpp
+  void on(const moment& at, const replace_part& t, effects& out);   // exchange/stock_exchange.cpp
+  void on(const moment& at, const take_over_part& t, effects& out); // likewise
   void on(const moment& at, const withhold_part& t, effects& out);
   void on(const moment& at, const sale_stop& t, effects& out);
   void on(const moment& at, const book_lost_sale& t, effects& out);

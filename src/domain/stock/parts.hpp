@@ -106,5 +106,7 @@ void add_wanted(std::vector<wanted_part>& parts, const line_item& item);
 std::optional<std::vector<line_item>> take_items(std::vector<line_item>& items, const wanted_part& wanted);
 /// What an exchange needs from the blocks: `takes` without the seats and the number of places that `gives` has too.
 std::vector<priced_part> net_parts(const std::vector<priced_part>& takes, const std::vector<priced_part>& gives);
+/// One part for each block of `all`: that of `some`, or else an empty one.
+std::vector<wanted_part> in_all_blocks(const std::vector<priced_part>& some, const std::vector<priced_part>& all);
 
 } // namespace sluice::domain

@@ -250,6 +250,8 @@ void seat_block::on(const moment&, const unpin_hold& t, effects& out) {
   if (auto sold = state_.fences.find(t.hold); sold != state_.fences.end()) {
     state_.holds.emplace(t.hold, block_hold{t.user, t.seats, {}, sold->second});
     state_.fences.erase(sold);
+  } else if (t.seats.empty()) { // a rebooking's part without seats leaves no fence
+    state_.holds.emplace(t.hold, block_hold{t.user, {}, {}, t.fence});
   }
   auto found = state_.holds.find(t.hold);
   SLUICE_ASSERT(found != state_.holds.end() && t.fence != 0 && found->second.fence == t.fence,
@@ -281,13 +283,16 @@ void seat_block::on(const moment&, const confirm_hold_part& t, effects& out) {
                 "confirming a pinned hold cannot fail");
   auto h = std::move(found->second);
   state_.holds.erase(found);
-  state_.fences.emplace(t.hold, t.fence);
+  if (!h.seats.empty())
+    state_.fences.emplace(t.hold, t.fence);
   for (auto s : h.seats)
     mark(s, seat_status::confirmed);
   record(t.hold, stock_move::confirmed, std::move(h.seats), out);
 }
 
 void seat_block::on(const moment&, const give_back& t, effects& out) {
+  if (t.seats.empty())
+    return record(t.hold, stock_move::returned, {}, out);
   auto known = state_.fences.find(t.hold);
   if (known == state_.fences.end() || known->second != t.fence)
     return;
@@ -363,7 +368,8 @@ void seat_block::free_seats(const block_hold& h) {
   }
 }
 
-void seat_block::record(const hold_id& hold, stock_move move, std::vector<seat_index> seats, effects& out) const {
+void seat_block::record(const hold_id& hold, stock_move move, std::vector<seat_index> seats, effects& out) {
+  stock_changed_ = true; // also by a part without seats
   out.push_back(fact{stock_moved{number_, hold, move, std::move(seats), 0}});
 }
 

@@ -87,7 +87,8 @@ private:
   void on(const moment& at, const release_hold_part& t, effects& out);
   void on(const moment& at, const confirm_hold_part& t, effects& out);
   void on(const moment& at, const give_back& t, effects& out);
-  void on(const moment& at, const replace_part& t, effects& out); // exchange/stock_exchange.cpp
+  void on(const moment& at, const replace_part& t, effects& out);   // exchange/stock_exchange.cpp
+  void on(const moment& at, const take_over_part& t, effects& out); // likewise
   void on(const moment& at, const withhold_part& t, effects& out);
   void on(const moment& at, const sale_stop& t, effects& out);
   void on(const moment& at, const track_seats& t, effects& out);
@@ -102,7 +103,7 @@ private:
   void mark(seat_index s, seat_status status);
   /// Ends a hold that is not confirmed; its seats are free again.
   void free_seats(const block_hold& h);
-  void record(const hold_id& hold, stock_move move, std::vector<seat_index> seats, effects& out) const;
+  void record(const hold_id& hold, stock_move move, std::vector<seat_index> seats, effects& out);
   static std::uint32_t& count_of(stock_counts& counts, seat_status status);
 
   event_number event_;

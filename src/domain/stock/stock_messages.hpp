@@ -194,14 +194,14 @@ struct give_back {
   bool is_partial = false;       // the hold keeps other seats in this block
 };
 
-using seat_block_message =
-    large_variant<std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
-                               extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
-                               sale_stop, book_lost_sale, hold_lost_sale, track_seats, replace_part, withhold_part>>;
+using seat_block_message = large_variant<
+    std::variant<pulse, define_seats, sale_window, sale_terms, ask_taken, definition_decided, hold_seats,
+                 extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back, sale_stop,
+                 book_lost_sale, hold_lost_sale, track_seats, replace_part, take_over_part, withhold_part>>;
 
 using area_message =
     large_variant<std::variant<pulse, define_area, sale_window, sale_terms, ask_taken, definition_decided, hold_places,
                                extend_hold_part, pin_hold, unpin_hold, release_hold_part, confirm_hold_part, give_back,
-                               sale_stop, book_lost_sale, hold_lost_sale, replace_part, withhold_part>>;
+                               sale_stop, book_lost_sale, hold_lost_sale, replace_part, take_over_part, withhold_part>>;
 
 } // namespace sluice::domain

@@ -58,7 +58,8 @@ std::vector<issued_ticket> tickets_of(const reservation& r) {
   return tickets;
 }
 
-std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan, std::uint32_t level) {
+std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan, std::uint32_t level,
+                                       const std::vector<wanted_part>& pinned) {
   auto* ticket = was_confirmed(r) ? r.tickets.find(r.parts, key) : nullptr;
   if (ticket == nullptr)
     return std::nullopt;
@@ -78,6 +79,11 @@ std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, ch
   if (was_refused) // the scan that it met was undone since
     return scan_reply{errc::scan_undone, false, shown};
   ticket->used = std::move(scan);
+  if (auto part = std::ranges::find(pinned, key.block, &wanted_part::block); part != pinned.end())
+    if (auto parts = divide(r.parts, {*part}); parts && r.tickets.would_void_used(r.parts, parts->kept)) {
+      ticket->used.reset();
+      return scan_reply{errc::ticket_being_rebooked, false, shown};
+    }
   return scan_reply{errc::ok, false, *ticket};
 }
 

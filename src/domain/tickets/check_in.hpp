@@ -16,7 +16,8 @@ bool was_confirmed(const reservation& r);
 std::vector<issued_ticket> tickets_of(const reservation& r);
 
 /// Checks the ticket in, unless it is void or another scan has done so. Empty: the booking never had this ticket.
-std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan, std::uint32_t level);
+std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, check_in scan, std::uint32_t level,
+                                       const std::vector<wanted_part>& pinned = {});
 
 /// Undoes the check-in by this scan. If another scan has checked the ticket in, that stays. Empty as above.
 std::optional<scan_reply> undo_scan(reservation& r, const ticket_key& key, const std::string& scan_id);

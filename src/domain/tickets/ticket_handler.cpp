@@ -1,6 +1,7 @@
 #include "domain/tickets/ticket_handler.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/session_context.hpp"
 #include "domain/tickets/check_in.hpp"
 #include "domain/tickets/contact_store.hpp"
@@ -50,8 +51,11 @@ void ticket_handler::on(const check_in_ticket& c) {
   if (!is_scan_id(c.scan_id))
     return ctx_.respond(bad_scan_id());
   auto by = clipped(c.by, reason_max);
+  auto pinned = ctx_.now.level >= pin_level ? pinned_items(buyer_, c.reservation) : std::nullopt;
   if (auto r = reservations_.open_or_refuse(ctx_, c.reservation))
-    conclude_scan(ctx_, admit_ticket(*r, c.ticket, {c.scan_id, by, ctx_.now.wall}, ctx_.now.level),
+    conclude_scan(ctx_,
+                  admit_ticket(*r, c.ticket, {c.scan_id, by, ctx_.now.wall}, ctx_.now.level,
+                               pinned.value_or(std::vector<wanted_part>{})),
                   {c.reservation, ctx_.user, c.ticket, {}, c.scan_id, by, false});
 }
 

@@ -7,10 +7,13 @@
 
 namespace sluice::domain {
 
+struct buyer_view;
+
 class ticket_handler {
 public:
-  ticket_handler(const session_context& ctx, reservation_table& reservations, contact_store& offers)
-      : ctx_{ctx}, reservations_{reservations}, offers_{offers} {}
+  ticket_handler(const session_context& ctx, const buyer_view& buyer, reservation_table& reservations,
+                 contact_store& offers)
+      : ctx_{ctx}, buyer_{buyer}, reservations_{reservations}, offers_{offers} {}
 
   void on(const check_in_ticket& c);
   void on(const undo_check_in& c);
@@ -18,6 +21,7 @@ public:
 
 private:
   const session_context& ctx_;
+  const buyer_view& buyer_;
   reservation_table& reservations_;
   contact_store& offers_;
 };

@@ -206,7 +206,7 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
   if (std::exchange(claimed_in_, ctx.entry()) != ctx.entry())
     claimed_.clear();
   const auto& allowed = t.wish.terms.allowed;
-  auto wanted = net_parts(taken, t.wish.gives);
+  auto wanted = net_parts(taken, t.wish.reusable());
   if (allowed.off_sale)
     wanted = without_off_sale(ctx.placed(), std::move(wanted));
   for (const auto& part : wanted) {

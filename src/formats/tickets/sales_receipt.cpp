@@ -1,7 +1,7 @@
 #include "formats/tickets/sales_receipt.hpp"
 
 #include "domain/billing/booking_number.hpp"
-#include "domain/billing/receipt_rule.hpp"
+#include "domain/billing/ledger.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/session/reservation.hpp"
@@ -29,6 +29,26 @@ std::string payment_words(const document_words& words, const domain::reservation
     return words("Online", "온라인 결제");
   return booking.box_office->paid_by == domain::tender::cash ? words("Cash", "현금")
                                                              : words("At the box office", "현장 결제");
+}
+
+/// A session knows when each refund was first paid, which is the line that has its receipt.
+std::vector<domain::payout> first_payouts(const std::vector<domain::refund_record>& refunds) {
+  std::vector<domain::payout> payouts;
+  for (const auto& refund : refunds)
+    if (refund.paid_at != wall_time{} && refund.amount > 0)
+      payouts.push_back({refund.paid_at, refund.number});
+    else if (payout_of(refund, false)) // below feature level 7
+      payouts.push_back({refund.payout ? refund.payout->at : refund.created, refund.number});
+  return payouts;
+}
+
+/// The same total can consist of other parts, after an exchange or an earlier refund of an amount.
+bool consists_of(const domain::taxed_amount& amount, const std::vector<domain::priced_part>& items) {
+  return domain::price_of(items) == amount.gross() &&
+         std::ranges::all_of(domain::shares_of(items), [&amount](const domain::amount_share& s) {
+           auto found = amount.shares.find({s.is_fee, s.tax_rate});
+           return found != amount.shares.end() && found->second == s.amount;
+         });
 }
 
 class receipt_printer {
@@ -208,27 +228,18 @@ private:
 
 std::vector<sales_receipt> receipts_of(const domain::booking_tickets& booked) {
   const auto& booking = booked.booking;
-  if (booked.tickets.empty() || booking.amount <= 0 || !domain::has_receipts(booking.method, booking.box_office))
+  if (booked.tickets.empty())
     return {};
-  auto statement = domain::statement_of(bought_in(booked), booking.amount, booking.refunds);
   std::vector<sales_receipt> receipts;
-  auto add = [&](std::uint32_t refund, wall_time at, domain::taxed_amount amount,
-                 const std::vector<domain::priced_part>& items) {
-    // The same total can consist of other parts, after an exchange or an earlier refund of an amount.
-    auto is_share = [&amount](const domain::amount_share& s) {
-      auto found = amount.shares.find({s.is_fee, s.tax_rate});
-      return found != amount.shares.end() && found->second == s.amount;
-    };
-    bool is_itemised =
-        domain::price_of(items) == amount.gross() && std::ranges::all_of(domain::shares_of(items), is_share);
-    receipts.push_back({refund, domain::receipt_number_of(booking.reservation, refund), at, std::move(amount),
-                        is_itemised ? items : std::vector<domain::priced_part>{}});
-  };
-  add(0, paid_at(booked), std::move(statement.payment), bought_in(booked));
-  for (std::size_t i = 0; i < booking.refunds.size(); ++i)
-    if (const auto& refund = booking.refunds[i]; refund.amount > 0 && refund.state <= domain::refund_state::succeeded)
-      add(refund.number, refund.payout ? refund.payout->at : refund.created, std::move(statement.refunds[i]),
-          refund.parts);
+  for (const auto& line : ledger_of(booking, bought_in(booked), paid_at(booked), first_payouts(booking.refunds))) {
+    if (line.receipt.empty())
+      continue;
+    auto& receipt = receipts.emplace_back(sales_receipt{line.refund, line.receipt, line.at, {}, {}});
+    receipt.amount.add(line.amount, line.refund == 0 ? 1 : -1);
+    if (const auto& items = line.refund == 0 ? bought_in(booked) : booking.refunds.at(line.refund - 1).parts;
+        consists_of(receipt.amount, items))
+      receipt.items = items;
+  }
   return receipts;
 }
 

@@ -18,8 +18,7 @@ struct sales_receipt {
   std::vector<domain::priced_part> items; // empty unless their prices add up to the amount
 };
 
-/// The payment's first. A refund has one unless it has failed. A free booking has none, and neither has one from an external
-/// checkout, where the shop is the seller.
+/// Those that the booking's ledger names, the payment's first. A refund has one once it is paid, and keeps it if it fails later.
 std::vector<sales_receipt> receipts_of(const domain::booking_tickets& booked);
 
 /// Blocks.

@@ -17,11 +17,12 @@ enum class sale_task : std::uint8_t {
   warm_up,
   rehearse,
   report,
-  deletion_check
+  deletion_check,
+  cancellation_refund // what cancelling the event would refund, as a number
 };
 
 constexpr bool is_known(sale_task t) {
-  return t <= sale_task::deletion_check;
+  return t <= sale_task::cancellation_refund;
 }
 
 /// What is empty or zero does not narrow it down.

@@ -44,6 +44,7 @@ void audit_jobs::run(const rpc::sale_request& request, const rpc::on_text& done)
   case rpc::sale_task::search:
   case rpc::sale_task::replay:
   case rpc::sale_task::report:
+  case rpc::sale_task::cancellation_refund:
     break;
   }
   parts_.feeds.read(
@@ -60,6 +61,8 @@ result<std::string> audit_jobs::search_or_replay(const indexing::event_feed& fee
     return search_reservations(archive{parts_.store, feed}, *plan, request);
   if (request.task == rpc::sale_task::report)
     return report_page(archive{parts_.store, feed}, plan->placed(), request);
+  if (request.task == rpc::sale_task::cancellation_refund)
+    return std::to_string(cancellation_refund(archive{parts_.store, feed}));
   return replay_sale(feed, history_, *plan, request);
 }
 

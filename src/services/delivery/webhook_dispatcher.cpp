@@ -227,6 +227,13 @@ private:
                           hosted_sender& s, const sender_time& at, const domain::reply& reply) {
       if (s.cancellations != cancellations)
         return;
+      if (awaits_receipt(reply, *order.line->for_customer, at.wall)) {
+        auto ask_again = [this, sender, order, cancellations](hosted_sender& later, const sender_time&) {
+          if (later.cancellations == cancellations)
+            send_with_enclosures(sender, later, order);
+        };
+        return delayed_send(this, milliseconds{200}, sender_input{sender, ask_again});
+      }
       auto addressed =
           address_notice(*order.line, true, contact_in(reply, *order.line->for_customer), s.budget, at.steady);
       if (auto* line = std::get_if<feed_line>(&addressed))

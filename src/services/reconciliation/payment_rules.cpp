@@ -217,7 +217,7 @@ bool has_unexplained_refund(const booking& b, const provider_payment& p) {
   for (const auto& r : b.refunds)
     if (r.source == domain::refund_source::provider && r.state != refund_state::failed)
       unexplained += r.amount;
-    else if (r.source == domain::refund_source::admin && r.amount == 0)
+    else if (r.source == domain::refund_source::admin && r.deducted() == 0)
       unexplained -= std::min(unexplained, domain::price_of(r.parts));
   return unexplained > 0 || missing_of(b, p) > refunds_of(b, true).most;
 }

@@ -17,6 +17,8 @@ void sale_records::take(wall_time at, const domain::fact& f) {
 }
 
 void sale_records::track_hold(const domain::stock_moved& moved) {
+  if (moved.seats.empty() && moved.quantity == 0)
+    return;
   if (moved.move == domain::stock_move::held || moved.move == domain::stock_move::unpinned) {
     open_holds[moved.hold].push_back({moved.block, moved.seats.empty(), moved.seats, moved.quantity});
   } else if (auto hold = open_holds.find(moved.hold); hold != open_holds.end()) {

@@ -3,7 +3,7 @@
 
 #include "base/core/hash/facts_seal.hpp"
 #include "domain/publications.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 
 #include <map>
 #include <memory>
@@ -13,6 +13,9 @@
 #include <vector>
 
 namespace sluice::reconciliation {
+
+using bookings::booking;
+using bookings::sale_book;
 
 /// Begins the detail of the "mismatch" record by which an event remembers that it may have payments that no provider
 /// lists. Stored in logs: never change it.

@@ -34,18 +34,6 @@ amounts spread_over(std::int64_t amount, const item_list& items) {
   return apportion(amount, std::move(weights));
 }
 
-item_list items_without(item_list items, const item_list& returned) {
-  for (auto gone : returned)
-    for (auto& item : items)
-      if (item.block == gone.block && item.seat == gone.seat && item.type == gone.type && item.price == gone.price) {
-        auto count = std::min(item.quantity, gone.quantity);
-        item.quantity -= count;
-        gone.quantity -= count;
-      }
-  std::erase_if(items, [](const auto& item) { return item.quantity == 0; });
-  return items;
-}
-
 bool is_cancellation(domain::reservation_state state) {
   using enum domain::reservation_state;
   return state == cancelled || state == refund_pending || state == refunded;
@@ -75,7 +63,8 @@ const reservation_id* history_of(const domain::fact& f) {
           [](const domain::ticket_scanned& m) { return &m.reservation; },
           [](const domain::tickets_requested& m) { return m.is_reissue ? &m.reservation : nullptr; },
           [](const domain::payment_noted& m) {
-            return m.what == "assigned" || m.what.starts_with("dispute") ? &m.reservation : nullptr;
+            return m.what == "assigned" || m.what == "received" || m.what.starts_with("dispute") ? &m.reservation
+                                                                                                 : nullptr;
           },
           [](const domain::items_exchanged& m) { return m.reservation ? &*m.reservation : nullptr; },
           [](const domain::contact_noted& m) { return m.reservation ? &*m.reservation : nullptr; },
@@ -85,6 +74,8 @@ const reservation_id* history_of(const domain::fact& f) {
 }
 
 void booking_history::take(wall_time at, const domain::fact& f) {
+  if (!was_confirmed() || !std::holds_alternative<domain::reservation_moved>(f))
+    view_.take(at, f);
   std::visit(
       [this, at](const auto& m) {
         if constexpr (requires { this->on(at, m); })
@@ -105,60 +96,79 @@ void booking_history::on(wall_time at, const domain::reservation_moved& m) {
     domain::refund_moved whole{
         .reservation = m.reservation, .user = {}, .currency = {}, .refund = {}, .is_new = true, .cancels = true};
     whole.refund.number = 1;
-    whole.refund.amount = booking_.amount;
+    whole.refund.amount = booking().amount;
     whole.refund.parts = domain::parts_of(items_);
     whole.refund.source = domain::refund_source::buyer;
     whole.refund.created = at;
-    on(at, whole);
+    take(at, whole);
     has_implied_refund_ = true;
   }
   if (!has_implied_refund_)
     return;
-  refunds_.front().state = state;
-  payouts_.follow_refund(at, refunds_.front(), false);
+  view_.refunds.front().state = state;
+  payouts_.follow_refund(at, refunds().front(), {});
 }
 
 void booking_history::confirm(wall_time at, const domain::reservation_moved& m) {
-  booking_ = m;
+  bought_ = m.parts;
   booked_at_ = at;
   items_ = domain::items_of(m.parts);
   if (m.currency.empty()) { // below feature level 4, which recorded no categories either
-    booking_.currency = placed_->definition.currency;
+    view_.last.currency = placed_->definition.currency;
     for (auto& item : items_) {
       const auto& block = placed_->blocks.at(item.block.value - 1);
       item.category = item.area ? block.category : block.seats.at(item.seat).category;
     }
+    view_.last.parts = domain::parts_of(items_);
   }
   auto shares = spread_over(m.amount, items_);
-  for (const auto& item : items_)
-    add(at, product_of(item), {.sold = item.quantity, .gross = std::exchange(shares[product_of(item)], 0)});
+  bool is_moved = m.box_office && m.box_office->paid_by == domain::tender::moved;
+  for (const auto& item : items_) {
+    sales_figures sale{.sold = item.quantity};
+    (is_moved ? sale.moved : sale.gross) = std::exchange(shares[product_of(item)], 0);
+    add(at, product_of(item), sale);
+  }
 }
 
 void booking_history::on(wall_time at, const domain::refund_moved& m) {
-  auto known = std::ranges::find(refunds_, m.refund.number, &domain::refund_record::number);
-  if (known == refunds_.end())
-    refunds_.push_back(m.refund);
-  else
-    *known = m.refund;
   has_implied_refund_ = false;
-  payouts_.follow_refund(at, m.refund, !m.by.empty());
+  payouts_.follow_refund(at, m.refund, m.by);
+  if (m.refund.is_forwarded && m.refund.state == domain::refund_state::succeeded) // it counts where it is paid
+    for (const auto& [of, share] :
+         spread_over(m.refund.amount, domain::items_of(m.refund.parts.empty() ? bought_ : m.refund.parts)))
+      add(at, of, {.refunded = -share, .moved = -share});
   if (!m.is_new)
     return;
   auto returned = m.cancels ? items_ : domain::items_of(m.refund.parts);
   for (const auto& item : returned)
     add(at, product_of(item), {.returned = item.quantity});
-  refund(at, m.refund.amount, returned.empty() ? given_up_ : value_of(returned));
+  deduct(at, m.refund, returned.empty() ? given_up_ : value_of(returned));
   given_up_.clear();
   if (!returned.empty())
-    set_items(items_without(items_, returned), domain::ticket_status::refunded);
+    set_items(m.cancels ? item_list{} : domain::items_of(booking().parts), domain::ticket_status::refunded);
 }
 
-void booking_history::refund(wall_time at, std::int64_t amount, const amounts& first) {
-  auto own = std::min(amount, sum_of(first));
-  for (const auto& [of, share] : apportion(own, first))
-    add(at, of, {.refunded = share});
-  for (const auto& [of, share] : apportion(amount - own, revenue_))
-    add(at, of, {.refunded = share});
+void booking_history::deduct(wall_time at, const domain::refund_record& refund, amounts first) {
+  auto take_as = [&](std::int64_t sales_figures::*column, std::int64_t sign, std::int64_t amount) {
+    auto add_shares = [&](const amounts& shares) {
+      for (const auto& [of, share] : shares) {
+        sales_figures figures;
+        figures.*column = sign * share;
+        add(at, of, figures);
+        first[of] = std::max<std::int64_t>(first[of] - share, 0);
+      }
+    };
+    if (amount == 0)
+      return;
+    auto own = std::clamp<std::int64_t>(amount, 0, sum_of(first));
+    add_shares(apportion(own, first));
+    add_shares(amount > 0 && sum_of(revenue_) > 0 ? apportion(amount - own, revenue_)
+                                                  : spread_over(amount - own, domain::items_of(bought_)));
+  };
+  take_as(&sales_figures::moved, -1, refund.moved);
+  take_as(payment() == word_of(domain::tender::moved) ? &sales_figures::moved : &sales_figures::gross, -1,
+          refund.credited);
+  take_as(&sales_figures::refunded, 1, refund.amount);
 }
 
 void booking_history::on(wall_time at, const domain::items_exchanged& m) {
@@ -191,21 +201,13 @@ void booking_history::on(wall_time, const domain::tickets_requested& m) {
 
 void booking_history::on(wall_time at, const domain::payment_noted& m) {
   payouts_.follow_dispute(at, m);
-  if (m.what == "assigned")
-    booking_.user = m.user;
-  else if (m.what.starts_with("dispute"))
-    is_disputed_ = m.what == "disputed" || m.what == "dispute_lost";
-}
-
-void booking_history::on(wall_time, const domain::contact_noted& m) {
-  contact_ = {m.email, false, m.name, m.claims};
 }
 
 booking_history::amounts booking_history::value_of(const item_list& items) const {
   auto value = prices_in(items);
   for (auto& [of, amount] : value) {
     auto left = revenue_.find(of);
-    amount = std::min(amount, left == revenue_.end() ? 0 : left->second);
+    amount = std::min(amount, left == revenue_.end() ? 0 : std::max<std::int64_t>(left->second, 0));
   }
   return value;
 }
@@ -224,13 +226,6 @@ void booking_history::add(wall_time at, const product& of, const sales_figures& 
   movements_.back().figures += figures;
 }
 
-std::string_view booking_history::payment() const {
-  if (booking_.box_office)
-    return word_of(booking_.box_office->paid_by);
-  bool is_unrecorded = booking_.method == domain::payment_method::free && booking_.amount > 0; // below feature level 5
-  return word_of(is_unrecorded ? domain::payment_method::card : booking_.method);
-}
-
 std::vector<domain::issued_ticket> booking_history::valid_tickets() const {
   auto all = tickets_.list(domain::parts_of(items_));
   std::erase_if(all, [](const auto& ticket) { return ticket.status != domain::ticket_status::valid; });
@@ -240,7 +235,7 @@ std::vector<domain::issued_ticket> booking_history::valid_tickets() const {
 std::vector<movement> booking_history::movements() const {
   auto all = movements_;
   for (const auto& [of, amount] : revenue_)
-    if (is_disputed_ && amount > 0)
+    if (forbids_refunds(view_.dispute) && amount > 0)
       all.push_back({booked_at(), of, {.disputed = amount}});
   return all;
 }

@@ -1,8 +1,8 @@
-// One reservation, replayed from its feed records.
+// What reports need of a booking beside its present state: when its tickets and its money came and went.
 #pragma once
 
-#include "domain/facts.hpp"
 #include "domain/publications.hpp"
+#include "services/bookings/booking.hpp"
 #include "services/reports/payout_log.hpp"
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct sales_figures {
   std::int64_t exchanged = 0; // taken minus given
   std::int64_t gross = 0;
   std::int64_t refunded = 0;
-  std::int64_t moved = 0;    // by exchanges, into this category and ticket type
+  std::int64_t moved = 0;    // by exchanges and moves, into this category and ticket type
   std::int64_t disputed = 0; // the part of the revenue whose dispute is open or lost
 
   std::int64_t tickets() const { return sold - returned + exchanged; }
@@ -56,20 +56,22 @@ public:
 
   bool was_confirmed() const { return booked_at_.has_value(); }
 
-  /// The record of its confirmation, with its present owner. This and the next two need `was_confirmed`.
-  const domain::reservation_moved& booking() const { return booking_; }
+  /// This and the next three need `was_confirmed`.
+  const domain::reservation_moved& booking() const { return view_.last; }
 
   wall_time booked_at() const { return booked_at_.value_or(wall_time{}); }
 
   /// "card", "redirect", "external" or "free", or how it was paid at the box office.
-  std::string_view payment() const;
+  std::string_view payment() const { return payment_word(booking().method, booking().box_office, booking().amount); }
 
-  const domain::buyer_contact& contact() const { return contact_; }
+  std::vector<domain::ledger_line> ledger() const {
+    return ledger_of(view_.describe(), bought_, booked_at(), payouts_.entries());
+  }
+
+  const domain::buyer_contact& contact() const { return view_.contact; }
 
   /// Oldest first. A cancellation from before feature level 5 has one too.
-  const std::vector<domain::refund_record>& refunds() const { return refunds_; }
-
-  const payout_log& payouts() const { return payouts_; }
+  const std::vector<domain::refund_record>& refunds() const { return view_.refunds; }
 
   /// What it has now; nothing once it is cancelled.
   const std::vector<domain::line_item>& items() const { return items_; }
@@ -86,28 +88,25 @@ private:
   void on(wall_time at, const domain::ticket_scanned& m);
   void on(wall_time at, const domain::tickets_requested& m);
   void on(wall_time at, const domain::payment_noted& m);
-  void on(wall_time at, const domain::contact_noted& m);
 
   void confirm(wall_time at, const domain::reservation_moved& m);
-  /// Takes `amount` from the products in `first`, as far as they have it, and the rest from all in proportion.
-  void refund(wall_time at, std::int64_t amount, const amounts& first);
+  /// Takes the refund from the products in `first`, as far as they have it, and the rest from all in proportion.
+  void deduct(wall_time at, const domain::refund_record& refund, amounts first);
   /// The prices of these items, but at most what their products have left.
   amounts value_of(const std::vector<domain::line_item>& items) const;
   void set_items(std::vector<domain::line_item> items, domain::ticket_status of_removed);
   void add(wall_time at, const product& of, const sales_figures& figures);
 
   const domain::placed_event* placed_;
-  domain::reservation_moved booking_;
+  bookings::booking view_;
+  std::vector<domain::priced_part> bought_;
   std::optional<wall_time> booked_at_;
-  domain::buyer_contact contact_;
   std::vector<domain::line_item> items_;
   domain::ticket_ledger tickets_;
-  std::vector<domain::refund_record> refunds_;
   payout_log payouts_;
   std::vector<movement> movements_;
-  amounts revenue_;  // never below 0
-  amounts given_up_; // what the last exchange left for its refund
-  bool is_disputed_ = false;
+  amounts revenue_;
+  amounts given_up_;                // what the last exchange left for its refund
   bool has_implied_refund_ = false; // its only refund has no record
 };
 

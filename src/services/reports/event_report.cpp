@@ -7,7 +7,6 @@
 #include "domain/seating/places.hpp"
 #include "domain/session/reservation.hpp"
 #include "platform/views/json/claims_view.hpp"
-#include "services/reports/ledger.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -27,20 +26,24 @@ std::string cursor_at(const list_position& at) {
          std::to_string(at.place.booking) + '.' + std::to_string(at.nth);
 }
 
+void read_numbers(std::string_view text, auto&... numbers) {
+  auto read = [&text](auto& number) {
+    auto end = std::min(text.find('.'), text.size());
+    std::from_chars(text.data(), text.data() + end, number);
+    text.remove_prefix(std::min(end + 1, text.size()));
+  };
+  (read(numbers), ...);
+}
+
+error bad_cursor() {
+  return {errc::bad_value, "after must be the `next` of an earlier page of this report"};
+}
+
 std::optional<list_position> position_in(std::string_view cursor) {
   list_position at;
   if (cursor.empty())
     return at;
-  auto rest = cursor;
-  auto read = [&rest](auto& number) {
-    auto end = std::min(rest.find('.'), rest.size());
-    std::from_chars(rest.data(), rest.data() + end, number);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-  };
-  read(at.place.block.value);
-  read(at.place.seat);
-  read(at.place.booking);
-  read(at.nth);
+  read_numbers(cursor, at.place.block.value, at.place.seat, at.place.booking, at.nth);
   return cursor_at(at) == cursor ? std::optional{at} : std::nullopt;
 }
 
@@ -167,11 +170,12 @@ result<page> sales_page(const booking_source& bookings, const event_names& names
 
 row refund_row(const booking_history& h, const domain::refund_record& refund, const event_names& names) {
   const auto& b = h.booking();
-  bool is_replaced = refund.replaced_by != 0; // its amount is in the row of that refund
+  bool is_replaced = refund.replaced_by != 0;                     // its amount is in the row of that refund
+  bool is_forwarded = refund.is_forwarded && !refund.is_unpaid(); // likewise
   row made{{names.id(), domain::refund_id(b.reservation, refund), names.time(refund.created),
             std::string{word_of(refund.state)}, std::string{word_of(refund.source)}, std::string{h.payment()},
-            std::int64_t{domain::count_of(refund.parts)}, b.currency, is_replaced ? 0 : refund.amount, refund.reason,
-            refund.by, is_replaced ? domain::replacement_id(b.reservation, refund) : std::string{}}};
+            std::int64_t{domain::count_of(refund.parts)}, b.currency, is_replaced || is_forwarded ? 0 : refund.amount,
+            refund.reason, refund.by, is_replaced ? domain::replacement_id(b.reservation, refund) : std::string{}}};
   add_buyer(made, h);
   return made;
 }
@@ -194,7 +198,8 @@ page refunds_page(const booking_source& bookings, const event_names& names, cons
 
 // ---- ledger ---------------------------------------------------------------------------------------------------------
 
-row ledger_row(const booking_history& h, const ledger_line& line, const event_names& names, const report_query& query) {
+row ledger_row(const booking_history& h, const domain::ledger_line& line, const event_names& names,
+               const report_query& query) {
   const auto& b = h.booking();
   auto by_rate = line.amount.gross_by_rate();
   auto taxes = line.amount.taxes;
@@ -203,30 +208,61 @@ row ledger_row(const booking_history& h, const ledger_line& line, const event_na
             line.amount.tax(), by_rate[0]}};
   for (auto rate : query.tax_rates)
     made.cells.insert(made.cells.end(), {by_rate[rate], taxes[rate]});
-  auto account = domain::is_paid_outside(b.method) || line.payment == "other" ? ""
-                 : b.account.name.empty()                                     ? "default"
-                                                                              : b.account.name;
+  auto account = domain::is_paid_outside(b.method) || line.payment != h.payment() ? ""
+                 : b.account.name.empty()                                         ? "default"
+                                                                                  : b.account.name;
   std::string note = b.account.mode == domain::account_mode::test ? "test" : b.restored ? "reconstructed" : "";
   made.cells.insert(made.cells.end(), {line.amount.fees(), names.id(), names.starts(), std::move(account),
                                        line.provider_id, to_text(b.reservation), b.order_id, std::move(note)});
   return made;
 }
 
-result<page> ledger_page(const booking_source& bookings, const event_names& names, const report_query& query,
-                         const list_position& from, std::size_t count) {
-  if (!std::ranges::includes(query.tax_rates, names.placed().tax_rates))
-    return error{errc::node_not_ready, "the event has a tax rate that this node does not know yet; try again"};
-  auto is_in_period = [&](wall_time at) {
-    if (query.from.empty() && query.until.empty())
-      return true;
-    auto day = json::local_date(at, names.placed().definition.time_zone);
-    return day >= query.from && (query.until.empty() || day <= query.until);
-  };
+bool is_wanted(const domain::ledger_line& line, const event_names& names, const report_query& query) {
+  if (!query.payment.empty() && line.payment != query.payment)
+    return false;
+  if (query.from.empty() && query.until.empty())
+    return true;
+  auto day = json::local_date(line.at, names.placed().definition.time_zone);
+  return day >= query.from && (query.until.empty() || day <= query.until);
+}
+
+/// Reads all bookings, and keeps the earliest lines from the cursor on.
+result<page> ledger_page_by_time(const booking_source& bookings, const event_names& names, const report_query& query,
+                                 std::string_view cursor, std::size_t count) {
+  using position = std::vector<std::int64_t>; // the time, the event, the booking, and which of its lines
+  position from(4);
+  read_numbers(cursor, from[0], from[1], from[2], from[3]);
+  if (!cursor.empty() && cursor_of({{}, from}) != cursor)
+    return bad_cursor();
+  std::map<position, std::vector<cell>> earliest; // one more than the page has
+  bookings.each(0, [&](std::uint64_t number, const booking_history& h) {
+    std::int64_t nth = 0;
+    for (const auto& line : h.ledger()) {
+      position at{to_ms(line.at), names.placed().number.value, static_cast<std::int64_t>(number), nth++};
+      if (at < from || (earliest.size() > count && at > earliest.rbegin()->first) || !is_wanted(line, names, query))
+        continue;
+      earliest.emplace(std::move(at), ledger_row(h, line, names, query).cells).first->second.emplace_back(line.by);
+      if (earliest.size() > count + 1)
+        earliest.erase(std::prev(earliest.end()));
+    }
+    return true;
+  });
+  page made;
+  for (auto& [at, cells] : earliest)
+    if (made.rows.size() < count)
+      made.rows.push_back({std::move(cells), at});
+    else
+      made.next = cursor_of({{}, at});
+  return made;
+}
+
+page ledger_page(const booking_source& bookings, const event_names& names, const report_query& query,
+                 const list_position& from, std::size_t count) {
   page made;
   bookings.each(from.place.booking, [&](std::uint64_t number, const booking_history& h) {
-    auto lines = ledger_of(h);
+    auto lines = h.ledger();
     for (auto nth = number == from.place.booking ? from.nth : 0; nth < lines.size(); ++nth) {
-      if (!is_in_period(lines[nth].at))
+      if (!is_wanted(lines[nth], names, query))
         continue;
       if (made.rows.size() == count) {
         made.next = cursor_at({{{}, 0, number}, nth});
@@ -339,10 +375,14 @@ result<page> event_report(const booking_source& bookings, const domain::placed_e
   event_names names{event};
   if (query.kind == report_kind::sales)
     return sales_page(bookings, names, query);
+  if (query.kind == report_kind::ledger && !std::ranges::includes(query.tax_rates, event.tax_rates))
+    return error{errc::node_not_ready, "the event has a tax rate that this node does not know yet; try again"};
+  count = std::min(count, rows_max);
+  if (query.is_by_time)
+    return ledger_page_by_time(bookings, names, query, cursor, count);
   auto from = position_in(cursor);
   if (!from)
-    return error{errc::bad_value, "after must be the `next` of an earlier page of this report"};
-  count = std::min(count, rows_max);
+    return bad_cursor();
   if (query.kind == report_kind::refunds)
     return refunds_page(bookings, names, *from, count);
   if (query.kind == report_kind::ledger)

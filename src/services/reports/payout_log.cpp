@@ -1,19 +1,16 @@
 #include "services/reports/payout_log.hpp"
 
-#include "domain/session/reservation.hpp"
-
 #include <algorithm>
 
 namespace sluice::reports {
 
-void payout_log::follow_refund(wall_time at, const domain::refund_record& refund, bool is_by_operator) {
-  bool is_settled = is_by_operator && refund.state == domain::refund_state::resolved && refund.replaced_by == 0;
-  bool is_paid = is_settled || (refund.amount > 0 && refund.state == domain::refund_state::succeeded);
+void payout_log::follow_refund(wall_time at, const domain::refund_record& refund, const std::string& by) {
+  auto paid = payout_of(refund, !by.empty());
   const auto* earlier = standing(refund.number);
-  if (earlier != nullptr && !is_paid)
+  if (earlier != nullptr && !paid)
     reverse(at, *earlier);
-  else if (earlier == nullptr && is_paid) // an operator who settles an uncertain refund has seen it at the provider
-    entries_.push_back({at, refund.number, false, is_settled && refund.failure != domain::uncertain_failure});
+  else if (earlier == nullptr && paid)
+    entries_.push_back({at, refund.number, false, paid->is_by_hand, 0, by.empty() ? refund.by : by});
 }
 
 void payout_log::follow_dispute(wall_time at, const domain::payment_noted& noted) {

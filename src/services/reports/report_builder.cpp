@@ -26,12 +26,14 @@ void add_figures(row& sum, const row& more, std::size_t first) {
 } // namespace
 
 report_builder::report_builder(const report_query& query, std::vector<event_number> events, std::size_t limit)
-    : made_{query.kind, columns_of(query)}, events_{std::move(events)}, limit_{limit} {}
+    : made_{query.kind, columns_of(query)}, events_{std::move(events)}, limit_{limit}, is_by_time_{query.is_by_time} {}
 
 result<report_builder> report_builder::begin(const report_query& query, std::vector<event_number> events,
                                              std::string_view after, std::size_t limit) {
   report_builder builder{query, std::move(events), limit};
-  if (after.empty())
+  if (query.is_by_time)
+    builder.cursor_ = builder.after_ = after;
+  if (after.empty() || query.is_by_time)
     return builder;
   auto date = std::ranges::find_if(builder.events_, [&](auto e) { return after.starts_with(cursor_prefix(e)); });
   if (date == builder.events_.end())
@@ -44,6 +46,8 @@ result<report_builder> report_builder::begin(const report_query& query, std::vec
 std::optional<report_builder::page_request> report_builder::wanted() const {
   if (date_ == events_.size() || !made_.next.empty())
     return std::nullopt;
+  if (is_by_time_)
+    return page_request{events_[date_], cursor_, limit_ + 1};
   // A full page still asks for no rows, to learn whether there are more.
   return page_request{events_[date_], cursor_, limit_ - std::min(limit_, made_.rows.size())};
 }
@@ -52,6 +56,10 @@ std::optional<error> report_builder::take(std::string_view encoded) {
   auto taken = decode_page(encoded, made_.columns.size());
   if (!taken)
     return taken.why();
+  if (is_by_time_) {
+    merge_by_time(std::move(*taken));
+    return std::nullopt;
+  }
   for (auto& r : taken->rows)
     if (made_.kind == report_kind::sales)
       add_sales(std::move(r));
@@ -83,7 +91,40 @@ void report_builder::add_sales(row r) {
     add_figures(group->second, r, currency + 1);
 }
 
+/// Keeps one row more than the limit, at which the next page begins.
+void report_builder::merge_by_time(page taken) {
+  auto& rows = made_.rows;
+  auto last = taken.rows.empty() ? std::vector<std::int64_t>{} : taken.rows.back().order;
+  auto middle = rows.insert(rows.end(), std::move_iterator{taken.rows.begin()}, std::move_iterator{taken.rows.end()});
+  std::ranges::inplace_merge(rows, middle, {}, &row::order);
+  rows.resize(std::min(rows.size(), limit_ + 1));
+  bool needs_more = !taken.next.empty() && (rows.size() <= limit_ || last < rows.back().order);
+  cursor_ = needs_more ? taken.next : after_;
+  date_ += needs_more ? 0 : 1;
+}
+
+void report_builder::finish_by_time() {
+  if (made_.rows.size() > limit_) {
+    made_.next = cursor_of(made_.rows.back());
+    made_.rows.pop_back();
+  }
+  for (auto r : made_.rows) {
+    std::vector<cell> labels;
+    for (std::size_t i = 0; i < r.cells.size(); ++i)
+      if (const auto& c = made_.columns[i]; c.key == "payment" || c.key == "currency" || c.key == "by")
+        labels.push_back(r.cells[i]);
+      else if (c.type != column_type::money)
+        r.cells[i] = cell{};
+    if (auto [group, is_new] = groups_.try_emplace(std::move(labels), r); !is_new)
+      add_figures(group->second, r, 0);
+  }
+  for (auto& [labels, total] : groups_)
+    made_.totals.push_back(std::move(total));
+}
+
 report report_builder::finish() && {
+  if (is_by_time_)
+    finish_by_time();
   if (made_.kind != report_kind::sales)
     return std::move(made_);
   for (auto& [labels, r] : groups_)

@@ -1,4 +1,4 @@
-// Joins the pages of one event, or of all dates of a series, into one answer.
+// Joins the pages of one or more events into one answer.
 #pragma once
 
 #include "base/core/ids.hpp"
@@ -13,7 +13,8 @@ struct report {
   report_kind kind{};
   std::vector<column> columns;
   std::vector<row> rows = {};
-  std::vector<row> totals = {}; // of sales: one for each currency, with only that and the figures
+  std::vector<row> totals =
+      {}; // of sales: one for each currency, with only that and the figures; of a ledger by time: likewise, for each payment and clerk
   std::string next = {};
 };
 
@@ -39,10 +40,14 @@ private:
   report_builder(const report_query& query, std::vector<event_number> events, std::size_t limit);
 
   void add_sales(row r);
+  void merge_by_time(page taken);
+  void finish_by_time();
 
   report made_;
   std::vector<event_number> events_;
   std::size_t limit_;
+  bool is_by_time_;
+  std::string after_;                       // with that: where the page begins, in every event
   std::size_t date_ = 0;                    // index into `events_`
   std::string cursor_;                      // within that event
   std::map<std::vector<cell>, row> groups_; // of sales, by the cells before the figures

@@ -105,7 +105,7 @@ std::vector<column> of_attendees(const report_query& query) {
   return all;
 }
 
-std::vector<column> of_ledger(const std::vector<std::uint32_t>& rates) {
+std::vector<column> of_ledger(const report_query& query) {
   std::vector<column> all{{"at", time, "Time", "거래 일시"},
                           {"kind", text, "Kind", "구분"},
                           booking_number,
@@ -116,7 +116,7 @@ std::vector<column> of_ledger(const std::vector<std::uint32_t>& rates) {
                           {"net", money, "Net", "공급가액"},
                           {"tax", money, "Tax", "세액"},
                           {"untaxed", money, "Tax-free amount", "비과세 금액"}};
-  for (auto rate : rates) {
+  for (auto rate : query.tax_rates) {
     auto percent = domain::tax_rate_text(rate);
     all.push_back({"amountAt" + percent, money, "Amount at " + percent + " %", "금액 (" + percent + "%)"});
     all.push_back({"taxAt" + percent, money, "Tax at " + percent + " %", "세액 (" + percent + "%)"});
@@ -129,6 +129,8 @@ std::vector<column> of_ledger(const std::vector<std::uint32_t>& rates) {
                          reservation,
                          order,
                          {"note", text, "Note", "비고"}});
+  if (query.is_by_time)
+    all.push_back({"by", text, "By", "처리자"});
   return all;
 }
 
@@ -167,6 +169,9 @@ result<report_query> with_ledger_options(report_query query, std::string_view op
       return error{errc::bad_value, "from and until must be days such as 2030-06-21"};
   if (!query.until.empty() && query.until < query.from)
     return error{errc::bad_value, "until must not be before from"};
+  query.is_by_time = options.starts_with('=');
+  if (query.is_by_time)
+    query.payment = next().substr(1);
   while (!options.empty())
     query.tax_rates.push_back(domain::tax_rate_from(next()).value_or(0));
   return query;
@@ -220,7 +225,7 @@ result<report_query> read_query(std::string_view report, std::string_view by, st
 }
 
 std::string ledger_options(const report_query& query) {
-  auto text = query.from + ',' + query.until;
+  auto text = query.from + ',' + query.until + (query.is_by_time ? ",=" + query.payment : "");
   for (auto rate : query.tax_rates)
     text.append(",").append(domain::tax_rate_text(rate));
   return text;
@@ -240,7 +245,7 @@ std::string attendee_options(const report_query& query) {
 
 std::vector<column> columns_of(const report_query& query) {
   if (query.kind == report_kind::ledger)
-    return heading::of_ledger(query.tax_rates);
+    return heading::of_ledger(query);
   if (query.kind == report_kind::refunds)
     return {heading::refunds.begin(), heading::refunds.end()};
   if (query.kind == report_kind::attendees)
@@ -251,6 +256,13 @@ std::vector<column> columns_of(const report_query& query) {
       all.push_back(c);
   all.insert(all.end(), heading::figures.begin(), heading::figures.end());
   return all;
+}
+
+std::string cursor_of(const row& r) {
+  std::string text;
+  for (auto rank : r.order)
+    text.append(text.empty() ? "" : ".").append(std::to_string(rank));
+  return text;
 }
 
 column booking_number_column() {

@@ -24,6 +24,8 @@ struct report_query {
   std::string from = {}; // its first and last local day, as "2030-06-21"; empty: no limit
   std::string until = {};
   std::vector<std::uint32_t> tax_rates = {}; // above 0, ascending; each has its columns
+  bool is_by_time = false;  // across events, and with the column `by`; otherwise in the order of the bookings
+  std::string payment = {}; // with `is_by_time`; empty: all
   // Of attendees:
   attendee_form form = attendee_form::tickets;
   std::vector<std::string> claims = {}; // each has its column
@@ -35,7 +37,7 @@ std::string_view word_of(report_kind kind);
 /// and that of attendees `attendee_options`.
 result<report_query> read_query(std::string_view report, std::string_view by, std::string_view area);
 
-/// The ledger's days and rates as one text, for the way to the events' leaders.
+/// The ledger's settings as one text, for the way to the events' leaders.
 std::string ledger_options(const report_query& query);
 
 /// Likewise for the form and the claims of attendees. Empty for tickets without claims.
@@ -43,6 +45,9 @@ std::string attendee_options(const report_query& query);
 
 /// In a sales report, `currency` is the last column before the figures.
 std::vector<column> columns_of(const report_query& query);
+
+/// The cursor of a row of a ledger by time.
+std::string cursor_of(const row& r);
 
 column booking_number_column();
 

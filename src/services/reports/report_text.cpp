@@ -68,7 +68,7 @@ std::string json_of(const report& r, std::string_view time_zone, const text_opti
     w.field("title", title_of(c, options)).end_object();
   }
   write_json_rows(w.end_array().key("rows"), r.columns, r.rows);
-  if (r.kind == report_kind::sales)
+  if (r.kind == report_kind::sales || !r.totals.empty())
     write_json_rows(w.key("totals"), r.columns, r.totals);
   if (!r.next.empty())
     w.field("next", r.next);

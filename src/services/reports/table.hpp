@@ -32,7 +32,7 @@ using cell = std::variant<std::string, std::int64_t>;
 
 struct row {
   std::vector<cell> cells;
-  std::vector<std::int64_t> order = {}; // of sales: rows are sorted by this
+  std::vector<std::int64_t> order = {}; // of sales, and of a ledger by time: rows are sorted by this
 
   friend bool operator==(const row&, const row&) = default;
 };

@@ -3,7 +3,7 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/hash/sha256.hpp"
 #include "base/core/text/ascii.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 #include "services/support/search_terms.hpp"
 
 #include <algorithm>
@@ -72,7 +72,7 @@ record_pointer pointer_in(std::string_view value) {
 }
 
 void add_terms(const indexing::feed_item& item, index_entries& entries) {
-  const auto* reservation = reconciliation::reservation_in(item.what);
+  const auto* reservation = bookings::reservation_in(item.what);
   for (const auto& term : terms_of(item.what)) {
     auto key = term_prefix(term.text);
     append_be(key, item.event.value);
@@ -122,7 +122,7 @@ index_entries entries_of(std::span<const indexing::feed_item> items) {
   for (std::size_t at = 0; at < items.size(); ++at) {
     const auto& item = items[at];
     add_terms(item, entries);
-    if (const auto* id = reconciliation::reservation_in(item.what))
+    if (const auto* id = bookings::reservation_in(item.what))
       if (auto key = key_for_change(item, *id); !key.empty())
         add_parts(item, *id, std::move(key), parts_given(items, at), entries);
   }

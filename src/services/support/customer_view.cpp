@@ -7,6 +7,7 @@
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <algorithm>
 
@@ -127,6 +128,7 @@ struct history_writer {
     w.begin_object().field("id", domain::refund_id(reservation, r)).field("state", word_of(r.state));
     w.field("number", r.number).field("amount", r.amount).field("source", word_of(r.source));
     items("items", r.parts);
+    views::write_other_amounts(w, r);
     write_text(w, "reason", r.reason);
     write_text(w, "by", r.by);
     write_text(w, "failure", r.failure);
@@ -134,7 +136,7 @@ struct history_writer {
     w.field("createdAt", json::to_text(r.created)).end_object();
   }
 
-  void reservation(const reconciliation::booking& b, const customer_contact* contact) const {
+  void reservation(const bookings::booking& b) const {
     const auto& r = b.last;
     w.begin_object().field("reservationId", to_text(r.reservation)).field("state", word_of(r.state));
     w.field("bookingNumber", domain::booking_number_of(r.reservation));
@@ -142,16 +144,13 @@ struct history_writer {
     items("items", r.parts, true);
     w.field("amount", r.amount);
     currency(r.currency);
-    bool can_refund = r.state == domain::reservation_state::confirmed || !b.refunds.empty();
-    w.field("refundableAmount", can_refund ? b.left() : 0);
+    views::write_split(w, b.split());
     views::write_payment_fields(w, r);
     if (b.dispute != domain::dispute_state::none)
       w.field("dispute", word_of(b.dispute));
-    if (contact != nullptr) {
-      write_text(w, "email", contact->email);
-      write_text(w, "name", views::shown_name(*contact));
-      views::write_claims(w, contact->claims);
-    }
+    write_text(w, "email", b.contact.email);
+    write_text(w, "name", views::shown_name(b.contact));
+    views::write_claims(w, b.contact.claims);
     w.key("refunds").begin_array();
     for (const auto& one : b.refunds)
       refund(r.reservation, one);
@@ -225,7 +224,7 @@ std::string history_json(const customer_history& history, const std::string& eve
   }
   w.key("reservations").begin_array();
   for (const auto& b : history.bookings())
-    write.reservation(b, history.contact_of(b.last.reservation));
+    write.reservation(b);
   w.end_array().key("history").begin_array();
   for (const auto& entry : history.entries())
     write.entry(entry);

@@ -54,7 +54,7 @@ void customer_history::survey(const domain::fact& f) {
   if (!names_user(f, user_))
     return;
   is_known_ = true;
-  if (const auto* id = reconciliation::reservation_in(f))
+  if (const auto* id = bookings::reservation_in(f))
     reservations_.insert(*id);
   if (const auto* moved = std::get_if<domain::reservation_moved>(&f))
     holds_.insert(moved->hold);
@@ -66,9 +66,11 @@ void customer_history::take(log_index index, wall_time at, const domain::fact& f
   index_ = index;
   at_ = at;
   survey(f); // it may be newer than the first pass
-  const auto* id = reconciliation::reservation_in(f);
+  const auto* id = bookings::reservation_in(f);
   const auto* stock = std::get_if<domain::stock_moved>(&f);
-  if ((id != nullptr && reservations_.contains(*id)) || (stock != nullptr && holds_.contains(stock->hold)))
+  const auto* contact = std::get_if<domain::contact_noted>(&f);
+  if ((id != nullptr && reservations_.contains(*id)) || (contact != nullptr && contact->user == user_) ||
+      (stock != nullptr && holds_.contains(stock->hold)))
     book_.take(at, f);
   std::visit(
       [this](const auto& m) {
@@ -82,15 +84,10 @@ void customer_history::take(log_index index, wall_time at, const domain::fact& f
       f);
 }
 
-std::vector<reconciliation::booking> customer_history::bookings() const {
+std::vector<bookings::booking> customer_history::bookings() const {
   auto own = book_.all();
   std::erase_if(own, [this](const auto& b) { return b.last.user != user_; });
   return own;
-}
-
-const customer_contact* customer_history::contact_of(const reservation_id& id) const {
-  auto found = contacts_.find(id);
-  return found == contacts_.end() ? nullptr : &found->second;
 }
 
 history_entry& customer_history::add(std::string code) {
@@ -204,7 +201,7 @@ void customer_history::follow(const domain::stock_moved& m) {
                      : m.move == move::released ? "hold.released"
                      : m.move == move::lapsed   ? "hold.lapsed"
                                                 : nullptr;
-  if (code == nullptr)
+  if (code == nullptr || (m.seats.empty() && m.quantity == 0))
     return;
   if (m.move == move::held)
     held_in_[m.hold] = index_;
@@ -280,8 +277,12 @@ void customer_history::tell(const domain::payment_noted& m) {
   added.reservation = m.reservation;
   added.reason = m.detail;
   added.by = m.by;
-  if (const auto* booking = book_.find(m.reservation);
-      booking != nullptr && booking->last.state == domain::reservation_state::confirmed)
+  const auto* booking = book_.find(m.reservation);
+  if (booking != nullptr && m.what == "received") {
+    added.amount = m.amount;
+    added.currency = booking->last.currency;
+  }
+  if (booking != nullptr && booking->last.state == domain::reservation_state::confirmed)
     confirmed_.insert(m.reservation);
 }
 
@@ -325,8 +326,6 @@ void customer_history::tell(const domain::tickets_requested& m) {
 }
 
 void customer_history::tell(const domain::contact_noted& m) {
-  if (m.reservation)
-    contacts_[*m.reservation] = {m.email, m.name, m.claims};
   // A booking gets its claims by a second record of the same log entry.
   auto is_same = [&](const history_entry& e) { return e.code == "contact.noted" && e.reservation == m.reservation; };
   auto same =

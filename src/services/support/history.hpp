@@ -1,7 +1,7 @@
 // One customer's history in one event, rebuilt from the event's feed records. Pure.
 #pragma once
 
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 
 #include <set>
 #include <string>
@@ -31,12 +31,6 @@ struct history_entry {
   wall_time until{}; // the deadline of a turn or an offer; the new start of an event
 };
 
-struct customer_contact {
-  std::string email;
-  std::string name;
-  std::vector<domain::claim_value> claims;
-};
-
 /// Needs two passes, because a hold's records precede the first one that ties the hold to its buyer.
 class customer_history {
 public:
@@ -61,9 +55,7 @@ public:
   bool is_truncated() const { return is_truncated_; }
 
   /// Those that the user owns now, oldest first.
-  std::vector<reconciliation::booking> bookings() const;
-  /// The latest that was given for the reservation; null if none was.
-  const customer_contact* contact_of(const reservation_id& id) const;
+  std::vector<bookings::booking> bookings() const;
 
 private:
   struct queue_place {
@@ -113,8 +105,7 @@ private:
   std::map<ticket_number, queue_place> queue_;
   std::map<hold_id, log_index> held_in_;
   std::set<reservation_id> confirmed_;
-  reconciliation::sale_book book_;
-  std::map<reservation_id, customer_contact> contacts_;
+  bookings::sale_book book_;
   std::vector<history_entry> entries_;
   bool is_truncated_ = false;
   history_entry beyond_limit_;

@@ -2,7 +2,7 @@
 
 #include "domain/payment/refund_messages.hpp"
 #include "formats/codec/fact.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 
 #include <algorithm>
 #include <map>
@@ -12,27 +12,14 @@ namespace sluice::support {
 
 namespace {
 
-domain::reservation_reply reply_for(const reconciliation::booking& b) {
-  const auto& r = b.last;
-  domain::reservation_reply reply{r.reservation, r.hold,     r.state,   r.reason, r.parts,
-                                  r.amount,      r.currency, b.created, b.changed};
-  reply.method = r.method;
-  reply.order_id = r.order_id;
-  reply.refunds = b.refunds;
-  reply.dispute = b.dispute;
-  reply.restored = r.restored;
-  reply.box_office = r.box_office;
-  return reply;
-}
-
 class event_holdings {
 public:
   explicit event_holdings(event_number event) : event_{event} {}
 
   void take(wall_time at, const domain::fact& f) {
     book_.take(at, f);
-    if (const auto* contact = std::get_if<domain::contact_noted>(&f))
-      (contact->reservation ? emails_[*contact->reservation] : of(contact->user).offer_email) = contact->email;
+    if (const auto* contact = std::get_if<domain::contact_noted>(&f); contact != nullptr && !contact->reservation)
+      of(contact->user).offer_email = contact->email;
     else if (const auto* entry = std::get_if<domain::waiting_entry_moved>(&f))
       entries_.insert_or_assign(entry->entry, *entry);
     else if (const auto* saved = std::get_if<domain::selection_saved>(&f))
@@ -47,7 +34,7 @@ public:
       if (b->last.state == domain::reservation_state::failed)
         continue;
       auto& own = of(b->last.user);
-      own.bookings.push_back({reply_for(*b), emails_[b->last.reservation]});
+      own.bookings.push_back({b->describe(), b->contact.email});
       if (own.offer_email.empty()) // as the session does
         own.offer_email = own.bookings.back().email;
     }
@@ -65,8 +52,7 @@ private:
   }
 
   event_number event_;
-  reconciliation::sale_book book_;
-  std::map<reservation_id, std::string> emails_;
+  bookings::sale_book book_;
   std::map<domain::entry_number, domain::waiting_entry_moved> entries_;
   std::map<std::string, domain::buyer_holdings> users_;
 };

@@ -6,7 +6,7 @@
 #include "platform/indexing/feed_records.hpp"
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 #include "services/support/search_terms.hpp"
 
 #include <algorithm>
@@ -46,7 +46,7 @@ public:
         for (const auto& term : terms_of(item.what))
           if (query_.is_user ? term.kind == "userId" && term.text == query_.text
                              : ascii_lower_case(term.text) == wanted)
-            add(item, term.kind, term.is_personal ? nullptr : reconciliation::reservation_in(item.what));
+            add(item, term.kind, term.is_personal ? nullptr : bookings::reservation_in(item.what));
       return !found.is_truncated;
     });
   }
@@ -71,7 +71,7 @@ public:
       auto items = facts_at(pointer);
       for (std::size_t at = 0; at < items.size(); ++at)
         if (has_seat(parts_given(items, at), seat))
-          add(items[at], "seat", reconciliation::reservation_in(items[at].what));
+          add(items[at], "seat", bookings::reservation_in(items[at].what));
       return !found.is_truncated;
     });
   }
@@ -100,7 +100,7 @@ private:
   std::optional<indexing::feed_item> latest_fact(const indexed_reservation& r) {
     auto items = facts_at(r.latest);
     auto last = std::find_if(items.rbegin(), items.rend(), [&](const auto& item) {
-      const auto* id = reconciliation::reservation_in(item.what);
+      const auto* id = bookings::reservation_in(item.what);
       return id != nullptr && *id == r.id;
     });
     return last == items.rend() ? std::nullopt : std::optional{std::move(*last)};

@@ -46,7 +46,7 @@ public:
 
 private:
   std::uint32_t feature_level_at_start() {
-    return dice_.chance(50) ? domain::feature_level() : dice_.chance(60) ? 5 : 1 + dice_.below(4);
+    return dice_.chance(50) ? domain::feature_level() : dice_.chance(60) ? 5 + dice_.below(2) : 1 + dice_.below(4);
   }
 
   void pass_time() {

@@ -217,8 +217,10 @@ void sale_clients::hold() {
   case 1:
     return to_session(release_hold{buyer_->admission, some_hold().hold});
   default:
-    return to_session(
-        request_hold{{new_key()}, buyer_->admission, new_id<hold_id>(), some_parts(), some_best(), some_replaced({})});
+    request_hold c{{new_key()}, buyer_->admission, new_id<hold_id>(), some_parts(), some_best(), some_replaced({})};
+    if (c.replaces && dice_.chance(50))
+      c.parts = c.replaces->parts;
+    return to_session(c);
   }
 }
 
@@ -366,8 +368,11 @@ void sale_clients::refund() {
   if (!has_booking() && dice_.chance(90))
     return pay();
   auto r = some_reservation();
-  if (auto owed = std::ranges::find_if(r.refunds, &refund_record::is_owed); owed != r.refunds.end() && dice_.chance(50))
+  if (auto owed = std::ranges::find_if(r.refunds, &refund_record::is_unpaid);
+      owed != r.refunds.end() && dice_.chance(50))
     return to_session(resolve_refund{r.reservation, owed->number, dice_.chance(50)});
+  if (r.box_office && now_.level >= payment_split_level && dice_.chance(20))
+    return to_session(record_payment{r.reservation, dice_.one_of<std::int64_t>({0, r.amount / 2, r.amount})});
   switch (dice_.below(8)) {
   case 0:
     return to_session(cancel_reservation{r.reservation, dice_.chance(50)});
@@ -429,6 +434,18 @@ void sale_clients::book_at_box_office() {
   c.is_after_restore = dice_.chance(50);
   c.change = some_terms(true);
   c.replaces = some_replaced("admin");
+  if (c.replaces && dice_.chance(50))
+    c.parts = c.replaces->parts;
+  if (c.replaces && now_.level >= pin_level && dice_.chance(50)) {
+    c.sale.paid_by = tender::moved;
+    c.replaces->moved = 0;
+    c.replaces->refund = some_reservation().amount;
+  }
+  if (c.replaces && now_.level >= pin_level && dice_.chance(30)) { // for another guest
+    c.replaces->pin = {dice_.below(3), event_, c.reservation, now_.wall + pin_ref::interval};
+    to_event(pin_items{*c.replaces, some_user()});
+    return out_.add(entity_ref::of_session(event_, some_user()), c);
+  }
   to_session(c);
 }
 

@@ -1,6 +1,5 @@
-// A purchase that replaces items of another booking. The simulator runs it across events.
-#include "base/core/slot.hpp"
-#include "domain/exchange/counter_sale.hpp"
+// A purchase that replaces items of another booking, at feature level 6. The simulator runs it across events.
+#include "domain/exchange/upgrade_sale.hpp"
 #include "domain/rebooking/rebooking_handler.hpp"
 
 namespace rebooking_test {
@@ -8,53 +7,6 @@ namespace rebooking_test {
 using namespace sluice;
 using namespace sluice::test;
 using parts = std::vector<wanted_part>;
-
-namespace {
-
-/// Ann has a free seat, which is all that her limit allows.
-struct upgrade : counter_sale {
-  reservation_id old;
-
-  upgrade() {
-    file.limit_per_user = 1;
-    apply();
-    enter("ann");
-    old = book("ann", holds("ann", {seats(2, {0})}));
-  }
-
-  /// Events find a booking's owner by the queue entry in its id.
-  reservation_id book(const std::string& user, const hold_reply& h, bool is_paid = true) {
-    std::array<std::uint8_t, 14> random{static_cast<std::uint8_t>(++ids_made)};
-    auto id = make_routed_id<reservation_id>(slot_of(number), number, random, visits.at(user).ticket);
-    auto method = h.amount == 0 ? payment_method::free : payment_method::card;
-    get<reservation_reply>(
-        session_of(user), pay_hold{{"pay-" + std::to_string(ids_made)}, visits.at(user).id, h.hold, id, method, "tok"});
-    if (h.amount > 0 && is_paid)
-      completes_payment();
-    return id;
-  }
-
-  void completes_payment() {
-    settle("ann", charge_step::authorise, charge_outcome::done);
-    settle("ann", charge_step::capture, charge_outcome::done);
-  }
-
-  request_hold replacing(std::vector<wanted_part> wanted, event_number of = number) {
-    auto c = wish("ann", std::move(wanted));
-    c.replaces = replaced_items{old, of, {seats(2, {0})}};
-    return c;
-  }
-
-  hold_reply holds_instead(std::vector<wanted_part> wanted, event_number of = number) {
-    return get<hold_reply>(session_of("ann"), replacing(std::move(wanted), of));
-  }
-
-  rebooking saga(const reservation_id& id) { return booking("ann", id).replaces.value(); }
-
-  reservation_state old_state() { return booking("ann", old).state; }
-};
-
-} // namespace
 
 TEST_CASE_METHOD(upgrade, "rebooking: the old seat is returned when the new one is paid for", "[domain][rebooking]") {
   CHECK(is_refused("ann", {seats(1, {0})}).why == errc::limit_per_user);

@@ -59,13 +59,15 @@ struct booking {
   bool was_confirmed = false;
   bool is_cancelled = false; // by a refund record
   bool is_restored = false;
-  sale_totals counted; // in its event's totals
+  bool is_unpaid = false;
+  bool is_incomplete = false; // its rebooking has failed, so it is to be cancelled
+  sale_totals counted;        // in its event's totals
 
   /// What no refund has claimed.
   std::int64_t left() const {
     auto rest = amount;
     for (const auto& refund : refunds)
-      rest -= refund.replaced_by == 0 ? refund.amount : 0;
+      rest -= (refund.replaced_by == 0 ? refund.amount : 0) + refund.moved + refund.credited;
     return rest;
   }
 

@@ -20,7 +20,7 @@ void accounts_checker::at_the_end() {
   for (const auto& [id, history] : histories_) {
     if (!history.was_confirmed() || lines_.removed(id.event()))
       continue;
-    auto all = reports::ledger_of(history);
+    auto all = history.ledger();
     run_.counts[deed::taxed_refund] +=
         std::ranges::count_if(all, [](const auto& line) { return line.amount.tax() < 0; });
     auto difference = differs_in_tax(history, all);
@@ -34,7 +34,7 @@ void accounts_checker::at_the_end() {
 std::string accounts_checker::differs_in_tax(const reports::booking_history& history, const ledger_lines& all) {
   // Where a refund is skipped or undone, the later ones keep the tax of their receipts.
   if (all.size() != 1 + history.refunds().size() ||
-      std::ranges::count(all, "refund", &reports::ledger_line::kind) != std::ssize(history.refunds()))
+      std::ranges::count(all, "refund", &domain::ledger_line::kind) != std::ssize(history.refunds()))
     return {};
   domain::taxed_amount kept;
   for (const auto& line : all)
@@ -53,7 +53,7 @@ std::string accounts_checker::differs_from(const payment& p, const reports::book
   for (const auto& line : all)
     if (line.kind.starts_with("dispute"))
       lost += line.kind == "dispute" ? 1 : -1;
-    else if (line.payment != "other")
+    else if (line.payment != "other" && line.kind != "move")
       kept += line.amount.gross();
   if (lost != (p.dispute == domain::dispute_state::lost ? 1 : 0))
     return "the dispute is not " + std::string{word_of(p.dispute)};

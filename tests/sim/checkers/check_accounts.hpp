@@ -5,7 +5,7 @@
 #include "sim/provider/sim_provider.hpp"
 #include "sim/scene.hpp"
 
-#include "services/reports/ledger.hpp"
+#include "services/reports/booking_history.hpp"
 
 #include <map>
 
@@ -20,7 +20,7 @@ public:
   void at_the_end();
 
 private:
-  using ledger_lines = std::vector<reports::ledger_line>;
+  using ledger_lines = std::vector<domain::ledger_line>;
 
   /// These two return the difference; empty: there is none.
   static std::string differs_in_tax(const reports::booking_history& history, const ledger_lines& all);

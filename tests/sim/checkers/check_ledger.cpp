@@ -91,7 +91,7 @@ std::string money_checker::differs_paid(const booking& b, const payment& p) cons
       paid_out += refund.amount;
   }
   // A refund in the dashboard that overlaps one that is owed, or was paid in another way, has no record of its own.
-  auto claimed = is_refunded_whole ? b.amount : b.amount - b.left();
+  auto claimed = is_refunded_whole ? b.amount : refunded_amount(b.refunds);
   if (p.refunded() < paid_out || p.refunded() > claimed)
     return "the provider has refunded " + std::to_string(p.refunded()) + ", Sluice counts " + std::to_string(paid_out) +
            " as paid and " + std::to_string(claimed - paid_out) + " as owed or resolved";

@@ -89,11 +89,37 @@ void limit_checker::on(const entry_stamp& at, event_number event, const domain::
   }
 }
 
-/// `stock_checker` compares a rebooking with the limit.
+/// Until it is booked, a rebooking counts only what it adds.
 void limit_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
   auto& s = sales_[event];
-  if (auto found = s.purchases.find(f.hold); found != s.purchases.end() && !f.replaces.empty())
-    found->second.is_unlimited = true;
+  auto found = s.purchases.find(f.hold);
+  if (found == s.purchases.end() || f.replaces.empty())
+    return;
+  auto& p = found->second;
+  p.shared = static_cast<std::uint32_t>(items_in(f.parts).size()) - p.seats;
+  p.replaced = static_cast<std::uint32_t>(items_in(f.replaces).size());
+  p.is_unlimited = !f.takes_over; // below feature level 7, a rebooking can exceed the limit
+  if (p.seats + p.shared <= p.replaced)
+    s.begun.erase(f.hold);
+}
+
+/// The new seats count against the people who had the old ones.
+void limit_checker::on(const entry_stamp&, event_number event, const domain::refund_moved& f) {
+  auto& purchases = sales_[event].purchases;
+  auto next = f.is_new && f.refund.rebooked_to ? purchases.find(hold_of_[*f.refund.rebooked_to]) : purchases.end();
+  if (next == purchases.end() || std::exchange(next->second.replaced, 0) == 0)
+    return;
+  auto& p = next->second;
+  p.seats += std::exchange(p.shared, 0);
+  auto old = purchases.find(hold_of_[f.reservation]);
+  if (old == purchases.end() || old->second.is_unlimited) { // by an override or a restore
+    p.is_unlimited = true;
+    return;
+  }
+  p.limit = std::max(p.limit, old->second.limit);
+  for (const auto& person : old->second.people)
+    if (std::ranges::count(p.people, person) == 0)
+      p.people.push_back(person);
 }
 
 /// The buyer alone is charged for what an exchange adds, under the limit of the moment.
@@ -118,6 +144,7 @@ void limit_checker::on(const entry_stamp&, event_number event, const part_replac
 void limit_checker::on(const entry_stamp&, event_number event, const domain::reservation_moved& f) {
   if (f.state != domain::reservation_state::confirmed)
     return;
+  hold_of_[f.reservation] = f.hold;
   const auto* visit = lines_.find(event, lines_.last_visit_of(event, f.user).value_or(ticket_number{}));
   sales_[event].buyers_max += visit == nullptr ? 1 : 1 + visit->party.size();
 }
@@ -191,10 +218,10 @@ bool limit_checker::is_exempt(const sale& s, const purchase& p) {
 }
 
 std::uint32_t limit_checker::counted(event_number event, const purchase& p) const {
-  auto count = p.seats;
+  auto count = p.seats + p.shared;
   for (const auto& [area, places] : p.places)
     count -= stock_.was_cancelled(event, area) ? places : 0;
-  return count;
+  return count - std::min(count, p.replaced);
 }
 
 bool limit_checker::fits(event_number event, const sale& s, const purchase& added) const {

@@ -29,6 +29,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void on(const entry_stamp& at, event_number event, const domain::items_held& f);
+  void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void on(const entry_stamp& at, event_number event, const part_replaced& f);
   /// Checks the holds that the entry made.
@@ -52,7 +53,9 @@ private:
     std::uint32_t seats = 0;
     std::uint32_t limit = 0; // per person, when it was held
     bool was_confirmed = false;
-    bool is_unlimited = false;                    // by an override, or since it replaces other seats
+    bool is_unlimited = false;                    // by an override
+    std::uint32_t replaced = 0;                   // seats that its booking will return
+    std::uint32_t shared = 0;                     // of those, the ones that it then has beside `seats`
     std::map<block_number, std::uint32_t> places; // of `seats`, those in areas
   };
 
@@ -80,6 +83,7 @@ private:
   const chair_checker& chairs_;
   const stock_checker& stock_;
   std::map<event_number, sale> sales_;
+  std::map<reservation_id, hold_id> hold_of_;
 };
 
 } // namespace sluice::simulation

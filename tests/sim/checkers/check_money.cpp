@@ -33,6 +33,7 @@ bool is_sale_of(const asked_hold& asked, const domain::reservation_moved& f) {
   auto sale = asked.booking->sale;
   sale.overrides = f.box_office ? f.box_office->overrides : domain::override_set{};
   sale.ignores_limits = sale.ignores_limits || sale.overrides.limits;
+  sale.is_unpaid = f.box_office && f.box_office->is_unpaid;
   return sale == f.box_office;
 }
 
@@ -185,6 +186,8 @@ void money_checker::confirm(const entry_stamp& at, const domain::reservation_mov
   ++run_.counts[f.restored ? deed::restored : f.amount == 0 ? deed::paid_free : deed::confirmed];
   if (b.method == payment_method::box_office) {
     ++run_.counts[deed::booked_at_box_office];
+    b.is_unpaid =
+        f.box_office && f.box_office->paid_by >= domain::tender::invoice && at.level >= domain::payment_split_level;
     return;
   }
   if (b.method == payment_method::external) {
@@ -218,7 +221,14 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
       return fail(at, f.reservation, "its buyer gets a second link, or one to no page");
     note_link_wait(at, b);
   } else if (f.replaces) {
-    return; // see rebooking_checker
+    b.is_incomplete = f.what == "rebooking_resolved" && f.by.empty(); // rebooking_checker checks the cause
+    return;
+  } else if (f.what == "received") {
+    run_.counts[deed::invoice_paid] += f.detail.empty() ? 0 : 1;
+    if (!std::exchange(b.is_unpaid, false) || f.amount < b.left() || f.amount > b.amount)
+      return fail(at, f.reservation, "it is paid twice, or with another amount than is due");
+    if (f.amount > b.left())
+      entry_[event].exchanged[f.reservation] = f.amount - b.left();
   } else if (f.what == "rejected") {
     ++run_.counts[deed::payment_rejected];
   } else if (f.what == "assigned") {
@@ -261,7 +271,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
   auto took = items_in(f.took);
   auto difference = total_price(gave) - total_price(took);
   bool is_withheld = f.refund == 0 && f.source == domain::refund_source::admin && may_have_frozen_.contains(event);
-  if (difference < 0 || (f.refund != std::min(difference, b.left()) && !is_withheld))
+  auto due = std::min(difference, std::max<std::int64_t>(b.left(), 0));
+  if (difference < 0 || (f.refund != (b.is_unpaid ? 0 : due) && !is_withheld))
     return fail(at, id,
                 "its exchange refunds " + std::to_string(f.refund) + " of a difference of " +
                     std::to_string(difference));
@@ -270,8 +281,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
     return fail(at, id, "its buyer exchanges it without the shop or the box office");
   if (is_by_buyer && (difference > 0 || took.size() < gave.size()))
     entry_[event].cancelled_by_buyers.push_back(id);
-  if (f.refund > 0)
-    entry_[event].exchanged[id] = f.refund;
+  if (f.refund > 0 || (b.is_unpaid && due > 0))
+    entry_[event].exchanged[id] = due;
   b.parts = f.parts;
   b.seats = static_cast<std::uint32_t>(items_in(f.parts).size());
   changed(at, id, b);

@@ -77,7 +77,9 @@ void money_checker::add_refund(const entry_stamp& at, const domain::refund_moved
     return fail(at, f.reservation, "refund " + std::to_string(f.refund.number) + " is not what anybody asked for");
   if (f.is_new && f.refund.source == refund_source::event && f.refund.amount == 0 &&
       b.dispute == domain::dispute_state::lost)
-    b.withheld += f.cancels ? b.left() : total_price(items_in(f.refund.parts));
+    b.withheld += f.cancels && run_.options.level_max < domain::payment_split_level
+                      ? b.left()
+                      : total_price(items_in(f.refund.parts));
   else if (is_owed_after_appeal(f, b))
     b.withheld -= std::min(b.withheld, f.refund.amount);
   b.refunds.push_back(f.refund);
@@ -107,14 +109,26 @@ bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved&
   const auto& refund = f.refund;
   if (is_owed_after_appeal(f, b))
     return std::ranges::any_of(b.refunds, [&](const auto& r) { return r.amount == 0 && r.source == refund.source; });
-  bool returns_all = f.cancels && (refund.amount == b.left() || b.dispute == domain::dispute_state::lost);
+  auto value = b.is_unpaid ? refund.credited : refund.amount;
+  if (b.is_unpaid && refund.amount > 0)
+    return false;
   if (auto exchange = entry_[b.event].exchanged.extract(f.reservation))
-    return refund.parts.empty() && refund.amount == exchange.mapped();
+    return refund.parts.empty() && value == exchange.mapped();
   auto returned = items_in(refund.parts);
-  bool returns_items = !returned.empty() && (refund.amount == std::min(total_price(returned), b.left()) ||
-                                             (refund.amount == 0 && b.dispute == domain::dispute_state::lost));
-  if (refund.rebooked_to)
-    return returns_items; // see rebooking_checker
+  if (returned.empty() && (!refund.forwarded_from.empty() || (value == 0 && !refund.given_up.empty())))
+    return refund.deducted() <= 0; // rebooking_checker follows moved value; an exchange can shift tax without money
+  auto left = b.left();
+  for (const auto& earlier : b.refunds)
+    left -= earlier.withheld;
+  left = std::max<std::int64_t>(left, 0);
+  bool is_lost = value == 0 && b.dispute == domain::dispute_state::lost;
+  // A restored booking can have cost more than the prices that it was given.
+  bool is_for_rest = f.cancels && b.is_restored && value + refund.moved >= total_price(returned) && value <= left;
+  bool returns_items =
+      !returned.empty() && (value + refund.moved == std::min(total_price(returned), left) || is_lost || is_for_rest);
+  bool returns_all = f.cancels && (at.level >= domain::payment_split_level ? returns_items : value == left || is_lost);
+  if (refund.rebooked_to || (b.is_incomplete && returns_all))
+    return returns_items; // rebooking_checker knows who has asked for it
   auto is_cancelled = [&](const item& i) { return stock_.was_cancelled(b.event, i.block); };
   switch (refund.source) {
   case refund_source::buyer:
@@ -138,7 +152,8 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
   bool is_resolved = f.refund.state == refund_state::resolved;
   run_.counts[deed::refund_resolved] += is_resolved ? 1 : 0;
   bool is_paid_by_hand =
-      domain::is_settled_by_dispute(known.failure) && !domain::is_settled_by_dispute(f.refund.failure);
+      (known.state == refund_state::resolved && f.refund.replaced_by != 0) || // in the dashboard
+      (domain::is_settled_by_dispute(known.failure) && !domain::is_settled_by_dispute(f.refund.failure));
   bool goes_back = (is_resolved && !known.is_owed() && !is_paid_by_hand) || known.replaced_by != 0 ||
                    (known.state == refund_state::succeeded && f.refund.state == refund_state::pending);
   if (f.is_new || goes_back || f.refund.amount > known.amount || f.refund.parts != known.parts)
@@ -149,8 +164,11 @@ void money_checker::move_refund(const entry_stamp& at, const domain::refund_move
 }
 
 void money_checker::check_refunds(const entry_stamp& at, const reservation_id& id, const booking& b) {
-  if (b.left() < 0)
-    return fail(at, id, "its refunds exceed its payment by " + std::to_string(-b.left()));
+  // The provider's dashboard knows nothing of value that has moved.
+  bool has_dashboard_refund =
+      std::ranges::count(b.refunds, refund_source::provider, &domain::refund_record::source) > 0;
+  if (auto left = has_dashboard_refund ? b.amount - refunded_amount(b.refunds) : b.left(); left < 0)
+    return fail(at, id, "its refunds exceed its payment by " + std::to_string(-left));
   if (b.dispute == domain::dispute_state::lost && b.dispute_level >= domain::appeals_level && b.owes_money())
     return fail(at, id, "it owes money that the buyer has got from a lost dispute");
   if (!b.is_cancelled)

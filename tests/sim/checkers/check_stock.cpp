@@ -74,13 +74,27 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
 }
 
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_held& f) {
-  itemized_[f.hold] = domain::wanted_of(f.parts);
+  auto own = f.takes_over ? domain::net_parts(f.parts, f.replaces) : f.parts;
+  itemized_[f.hold] = domain::in_all_blocks(own, f.parts);
+  takeovers_.erase(f.hold);
+  if (own != f.parts)
+    takeovers_[f.hold] = {std::nullopt, f.hold, f.user, {}, domain::net_parts(f.parts, own), f.parts};
   changes_[event].holds.insert(f.hold);
   run_.counts[deed::booked_late] += f.purpose == domain::hold_purpose::booking && !asked_.hold(f.hold)->booking ? 1 : 0;
   auto replaced = items_in(f.replaces).size();
   if (asked_.hold(f.hold)->ignores_limits() || items_in(f.parts).size() <= replaced)
     changes_[event].got_bookings.insert(f.user);
-  changes_[event].replaced[f.user] += replaced;
+  changes_[event].replaced[f.user] += replaced + items_in(own).size() - items_in(f.parts).size();
+}
+
+std::optional<domain::items_exchanged> stock_checker::take_over(const reservation_id& booking, const hold_id& hold) {
+  auto found = takeovers_.extract(hold);
+  if (!found)
+    return std::nullopt;
+  ++run_.counts[deed::taken_over];
+  itemized_[found.key()] = domain::wanted_of(found.mapped().parts);
+  found.mapped().reservation = booking;
+  return std::move(found.mapped());
 }
 
 void stock_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
@@ -116,6 +130,11 @@ void stock_checker::on(const entry_stamp& at, event_number event, const part_rep
   if (parts.empty()) // until another block has its new items
     s.holds.erase(f.hold);
   changes_[event].blocks.insert(f.block);
+}
+
+void stock_checker::on(const entry_stamp& at, event_number event, const domain::ticket_ended& f) {
+  if (f.state == domain::ticket_state::expired && at.level >= domain::lasting_hold_level)
+    expired_visits_.emplace(event, f.ticket);
 }
 
 void stock_checker::offered(const hold_id& hold, log_time deadline) {
@@ -356,6 +375,8 @@ void stock_checker::check_release(const entry_stamp& at, event_number event, con
       asked_.released(hold, asked->user))
     return; // a block refused, lapsed or is stopped, or its owner wished it
   bool needs_visit = asked->purpose != domain::hold_purpose::offer;
+  if (expired_visits_.contains({event, hold.queue_entry()}))
+    needs_visit = !promises_.contains(hold) || promises_.at(hold) <= at.log;
   if ((needs_visit && lines_.visit_changed(event, asked->user, at.index)) || lines_.cancelled_at(event) ||
       has_reason_to_end(hold))
     return;

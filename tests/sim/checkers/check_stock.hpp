@@ -30,6 +30,9 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::stock_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
   void on(const entry_stamp& at, event_number event, const domain::items_held& f);
+  void on(const entry_stamp& at, event_number event, const domain::ticket_ended& f);
+  /// The booking has replaced another. Returns the stock that it gains from that, as an exchange.
+  std::optional<domain::items_exchanged> take_over(const reservation_id& booking, const hold_id& hold);
   void on(const entry_stamp& at, event_number event, const domain::items_exchanged& f);
   void on(const entry_stamp& at, event_number event, const part_replaced& f);
 
@@ -193,6 +196,8 @@ private:
   std::map<hold_id, beginning> begun_;
   std::set<hold_id> prolonged_;
   std::set<hold_id> withdrawn_;
+  std::set<std::pair<event_number, ticket_number>> expired_visits_; // their holds last
+  std::map<hold_id, domain::items_exchanged> takeovers_;            // that are yet to come
   std::map<hold_id, std::vector<domain::wanted_part>>
       itemized_;                            // by the session; otherwise a hold has what was asked for
   std::map<hold_id, std::string> assigned_; // to somebody else than who asked for them

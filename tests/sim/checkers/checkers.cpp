@@ -159,8 +159,13 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
     } else {
       if (const auto* exchanged = std::get_if<domain::items_exchanged>(&rest.front()))
         exchanges.on(*exchanged);
-      if (const auto* refund = std::get_if<domain::refund_moved>(&rest.front()))
+      if (const auto* refund = std::get_if<domain::refund_moved>(&rest.front())) {
         exchanges.on(*refund);
+        const auto& id = refund->refund.rebooked_to;
+        const auto* next = refund->is_new && id ? money.find(*id) : nullptr;
+        if (auto gained = next != nullptr ? stock.take_over(*id, next->hold) : std::nullopt)
+          exchanges.on(*gained);
+      }
       tell(at, event, rest.front());
       rest = rest.subspan(1);
     }

@@ -17,7 +17,7 @@ bool has_dashboard_refund(const payment& p) {
   return std::ranges::any_of(p.refunds, [](const auto& r) { return r.report.number == 0; });
 }
 
-bool has_recorded(const reconciliation::booking& b, const payment& p) {
+bool has_recorded(const bookings::booking& b, const payment& p) {
   auto has_record = [&b](const provider_refund& refund) {
     const auto& theirs = refund.report;
     return theirs.number == 0 || !refund.is_itemised || std::ranges::any_of(b.refunds, [&](const auto& own) {

@@ -124,8 +124,11 @@ void operator_client::define(std::size_t which, domain::event_definition d, bool
   auto seed = run_.dice.next();
   net_.call(
       entity_ref::of_event(number),
-      [d, seed, force] {
-        return domain::define_event{d, seed, "operator", {}, force};
+      [this, d, seed, force] {
+        domain::define_event command{d, seed, "operator", {}, force};
+        if (run_.options.level_max >= domain::pin_level && run_.settings.level_5_from == 0)
+          command.definition.series = {"season", "Season"}; // buyers rebook only within a series
+        return command;
       },
       [this, which, number, d, force](const outcome& o) {
         auto& s = shows_[which];

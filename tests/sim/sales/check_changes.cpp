@@ -14,8 +14,8 @@ void change_checker::compare(const entry_stamp& at, event_number event, const st
   const auto& [preview, terms] = known.mapped();
   ++run_.counts[deed::committed_as_previewed];
   run_.counts[deed::overridden] += done.overrides.empty() ? 0 : 1;
-  if (done.gave != items_in(preview.gives) || done.took != items_in(preview.takes) || done.charge != preview.charge ||
-      done.refund != preview.refund)
+  if (done.gave != items_in(preview.gives) || done.took != items_in(preview.takes) ||
+      done.charge != preview.charge + preview.moved || (!preview.gives.empty() && done.refund != preview.refund))
     return fail_at(run_, "changes", at, event, reason + " did something else than its preview showed");
   auto given = terms.allowed();
   if (auto all = given; (all |= done.overrides) != given)
@@ -68,7 +68,7 @@ void change_checker::end_entry(const entry_stamp& at, event_number event, const 
 
 void change_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::resolve_refund& m,
                               const domain::reservation_reply&) {
-  if (m.request == 0)
+  if (m.request == 0 || m.retry)
     return;
   auto [first, is_new] = payouts_.try_emplace({m.reservation, m.number}, m.request);
   run_.counts[deed::paid_out] += is_new ? 1 : 0;

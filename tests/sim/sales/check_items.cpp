@@ -106,7 +106,8 @@ void item_checker::check_rules(const entry_stamp& at, event_number event, const 
   auto groups = model_.most_groups(at, event, a.user);
   if (a.groups && !std::ranges::all_of(*a.groups, [&groups](const auto& id) { return is_admissible({id}, groups); }))
     return fail_at(run_, "rules", at, event, a.user + " is in a buyer group without its code or claim");
-  auto has = beyond(model_.items_of_user(event, a.user), a.replaces);
+  auto has = beyond(model_.items_of_user(event, a.user),
+                    at.level < domain::pin_level ? a.replaces : model_.items_being_replaced(event, a.user));
   auto broken = rules.broken(has, a.took, merged(a.gave, a.replaces), a.groups.value_or(groups),
                              a.groups ? known_groups::exactly : known_groups::at_most);
   if (!broken.empty())
@@ -121,7 +122,8 @@ void item_checker::check_quotas(const entry_stamp& at, event_number event, const
                                 const naive_rules& rules) {
   for (const auto& type : rules.definition().ticket_types) {
     bool adds = std::ranges::count(a.took, type.id, &item::type) > std::ranges::count(a.gave, type.id, &item::type);
-    if (adds && type.quota && model_.count_of_type(event, type.id) > *type.quota)
+    auto leaving = std::ranges::count(model_.items_being_replaced(event), type.id, &item::type);
+    if (adds && type.quota && std::cmp_greater(model_.count_of_type(event, type.id), *type.quota + leaving))
       return fail_at(run_, "rules", at, event, "hold " + to_text(a.hold) + " exceeds the quota of " + type.id);
   }
 }

@@ -1,5 +1,6 @@
 // A rebooking never leaves the buyer without a seat: the old items are returned once, and only for a new booking that is paid
-// for and that no earlier cancellation takes away. Every rebooking ends, and says truly how.
+// for and that no earlier cancellation takes away. Every rebooking ends, and says truly how. With pinned items, only a
+// cancellation, a deletion or a restore stops it. Value that has moved arrives whole, and is refunded at most once.
 #pragma once
 
 #include "sim/checkers/check_money.hpp"
@@ -19,8 +20,16 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
+  void answered(const entry_stamp& at, const entity_ref& to, const domain::check_in_ticket& m,
+                const domain::scan_reply& r);
+
+  /// A client is about to pin these items.
+  void expect_pin(const domain::replaced_items& old) { pinned_.emplace(old.reservation, old.parts); }
+
   void compare(const entry_stamp& at, const domain::board_update& board);
   void at_the_end(event_number event);
+
+  bool has_moved_value(const reservation_id& id) const { return all_.contains(id) && all_.at(id).moved > 0; }
 
   bool has_failed(const reservation_id& id) const {
     auto found = all_.find(id);
@@ -33,19 +42,28 @@ private:
     event_number event;
     domain::replaced_items old;
     bool is_doomed = false; // the new date or area was cancelled before
+    bool is_pinned = false;
+    std::int64_t moved = 0; // from the old booking
     bool has_returned = false;
     domain::rebooking_state state = domain::rebooking_state::pending;
   };
 
   void fail(const entry_stamp& at, event_number event, const reservation_id& id, const std::string& what);
 
+  void follow_forwarding(const entry_stamp& at, event_number event, const domain::refund_moved& f);
+  bool may_fail(const saga& s, const std::string& failure) const;
+
   scene& run_;
   const history& asked_;
   const line_checker& lines_;
   const sale_model& model_;
   const money_checker& money_;
-  std::map<reservation_id, saga> all_; // by the new booking
-  std::set<hold_id> booked_late_;      // a rebooking ends with its hold, so these replace nothing
+  std::map<reservation_id, saga> all_;                                        // by the new booking
+  std::multimap<reservation_id, std::vector<domain::wanted_part>> pinned_;    // at any time
+  std::set<hold_id> pinning_;                                                 // within their own session
+  std::map<std::string, std::pair<reservation_id, std::int64_t>> forwarding_; // by refund id: its booking and amount
+  std::set<std::string> forwarded_;                                           // the old booking has refunded them
+  std::set<hold_id> booked_late_; // a rebooking ends with its hold, so these replace nothing
 };
 
 } // namespace sluice::simulation

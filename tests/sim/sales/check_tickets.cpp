@@ -171,7 +171,8 @@ void ticket_checker::answered(const entry_stamp& at, const entity_ref&, const do
     t->refused.insert(m.scan_id);
   bool is_new = !t->scans.contains(m.scan_id) && !t->refused.contains(m.scan_id);
   bool should_admit = t->used_by == m.scan_id || (t->is_valid && t->used_by.empty() && is_new);
-  if (t->changed_at < at.index && should_admit != (r.why == errc::ok))
+  // rebooking_checker knows which tickets are pinned.
+  if (t->changed_at < at.index && should_admit != (r.why == errc::ok || r.why == errc::ticket_being_rebooked))
     fail(at, m.reservation, "scan " + m.scan_id + " is answered with " + std::string{code_of(r.why)});
 }
 

@@ -38,6 +38,8 @@ void counter_clerk::begin() {
 }
 
 void counter_clerk::act(const domain::placed_event& plan) {
+  if (run_.level() >= domain::payment_split_level)
+    follow_up();
   auto choice = dice_.below(100);
   const auto* known = some_booking();
   if (choice < 8) {
@@ -81,6 +83,9 @@ template <class Command>
 void counter_clerk::preview_and_commit(const entity_ref& session, Command command) {
   auto trial = command;
   trial.change = {.is_preview = true};
+  if constexpr (requires { trial.replaces; })
+    if (trial.replaces)
+      trial.replaces->pin.reset();
   send(session, trial, [this, session, command](const outcome& o) mutable {
     const auto* preview = o.as<domain::change_preview>();
     if (preview == nullptr || !run_.stormy)
@@ -113,8 +118,54 @@ void counter_clerk::book(const domain::placed_event& plan, const known_booking* 
     wish.replaces->by = clerk;
     wish.replaces->is_paid_out = dice_.coin();
     user = b.is_restored ? user : b.user;
+    checkers_.sales.rebookings.expect_pin(*wish.replaces);
+    if (run_.level() >= domain::pin_level)
+      return rebook(entity_ref::of_session(plan.number, user), std::move(wish), b);
   }
   preview_and_commit(entity_ref::of_session(plan.number, user), std::move(wish));
+}
+
+/// Most of these move the old items' value. The pin lasts while the clerk reads the preview, so that colleagues meet it.
+void counter_clerk::rebook(const entity_ref& session, domain::book_at_box_office wish, const booking& old) {
+  auto& replaced = wish.replaces.value();
+  if (dice_.below(3) > 0) {
+    wish.sale.paid_by = domain::tender::moved;
+    replaced.moved = 0;
+  }
+  if (session != entity_ref::of_session(old.event, old.user))
+    replaced.pin = {dice_.next(), session.event, wish.reservation, run_.wall() + domain::pin_ref::interval};
+  else if (dice_.coin())
+    wish.parts = wishes_.some_of(items_in(old.parts));
+  wish.request_digest = dice_.next();
+  send(entity_ref::of_event(old.event), domain::pin_items{replaced, old.user},
+       [this, session, wish](const outcome& o) mutable {
+         if (const auto* preview = o.as<domain::change_preview>(); preview != nullptr && run_.stormy) {
+           wish.replaces.value().refund = preview->refund;
+           wish.replaces.value().currency = preview->currency;
+           preview_and_commit(session, wish);
+         }
+       });
+}
+
+/// Records the payment of invoices, and returns moved bookings to their original payments.
+void counter_clerk::follow_up() {
+  auto ignore = [](const outcome&) {};
+  for (const auto& [id, b] : checkers_.money.bookings()) {
+    auto session = entity_ref::of_session(b.event, b.user);
+    if (b.is_unpaid && b.amount > 0 && dice_.below(8) == 0)
+      send(session, domain::record_payment{id, dice_.coin() ? b.amount : b.left(), "paid", clerk, ++keys_made_},
+           ignore);
+    if (!checkers_.sales.rebookings.has_moved_value(id))
+      continue;
+    if (dice_.below(3) == 0 && b.left() > 1)
+      send(session,
+           domain::refund_reservation{.reservation = id, .key = fresh_key(), .amount = b.left() / 2, .by = clerk},
+           ignore);
+    for (const auto& owed : b.refunds)
+      for (int clerks = 0; clerks < 2 && owed.state == domain::refund_state::payout_due; ++clerks)
+        send(session, domain::resolve_refund{id, owed.number, dice_.below(4) > 0, "asked", clerk, ++keys_made_},
+             ignore);
+  }
 }
 
 void counter_clerk::exchange(const known_booking& known) {

@@ -23,6 +23,8 @@ private:
 
   void act(const domain::placed_event& plan);
   void book(const domain::placed_event& plan, const known_booking* old);
+  void rebook(const entity_ref& session, domain::book_at_box_office wish, const booking& old);
+  void follow_up();
   void exchange(const known_booking& known);
   void refund(const known_booking& known);
   void settle();

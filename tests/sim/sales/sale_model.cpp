@@ -65,7 +65,7 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::ite
   s.acquired.push_back({f.hold, f.user, f.purpose, items_in(f.parts), {}, true, f.groups});
   auto& a = s.acquired.back();
   a.overrides = asked->overrides;
-  a.replaces = items_in(f.replaces);
+  (f.takes_over ? a.gave : a.replaces) = s.holdings.at(f.hold).replaces = items_in(f.replaces);
   a.is_late_order = is_late_order;
   if (asked->booking) {
     a.source = domain::refund_source::admin;
@@ -122,6 +122,8 @@ void sale_model::on(const entry_stamp& at, event_number event, const domain::res
   if (auto known = s.holdings.find(f.hold);
       known != s.holdings.end() && known->second.is_priced && known->second.all != booked.all)
     return fail(at, f.hold, "is booked with other items, ticket types or prices than it was held with");
+  if (auto known = s.holdings.find(f.hold); known != s.holdings.end() && f.state == domain::reservation_state::paying)
+    booked.replaces = known->second.replaces;
   s.holdings.insert_or_assign(f.hold, std::move(booked));
   s.touched.insert(f.hold);
 }
@@ -235,6 +237,14 @@ std::uint64_t sale_model::count_of_type(event_number event, const std::string& t
   for (const auto& [hold, h] : sale_of(event).holdings)
     count += std::ranges::count(h.all, type, &item::type);
   return count;
+}
+
+items sale_model::items_being_replaced(event_number event, const std::string& user) const {
+  items all;
+  for (const auto& [hold, h] : sale_of(event).holdings)
+    if (user.empty() || h.user == user)
+      all = merged(all, h.replaces);
+  return all;
 }
 
 items sale_model::items_of_hold(const hold_id& hold) const {

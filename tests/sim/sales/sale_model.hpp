@@ -29,7 +29,7 @@ struct acquisition {
   std::optional<domain::entry_number> entry = {}; // on a waiting list
   bool may_be_off_sale = false;                   // at the box office
   domain::override_set overrides = {};
-  items replaces = {};
+  items replaces = {}; // below feature level 7; from then on they are in `gave`
   bool is_late_order = false;
 };
 
@@ -75,6 +75,8 @@ public:
   std::uint64_t count_of_type(event_number event, const std::string& type) const;
   /// Empty if the hold is gone.
   items items_of_hold(const hold_id& hold) const;
+  /// By holds and running payments of this user, or of everybody.
+  items items_being_replaced(event_number event, const std::string& user = {}) const;
   /// The user is certainly in these; a later join with a live queue entry may have added more.
   group_ids least_groups(event_number event, const std::string& user) const;
   /// Every group that the user's joins may have given, or that staff had granted at any point of this entry.
@@ -86,6 +88,7 @@ private:
     std::string user;
     items all;
     bool is_priced = true;
+    items replaces = {}; // until it is booked
   };
 
   struct buyer {

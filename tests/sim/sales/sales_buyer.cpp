@@ -122,23 +122,34 @@ void sales_buyer::return_items(event_number event) {
       session(event), [wish] { return wish; }, [](const outcome&) {});
 }
 
-/// For another date, a bridge first previews the return of the old items.
+/// For another date, a bridge first pins the old items, or below feature level 7 previews their return.
 void sales_buyer::rebook(const domain::placed_event& plan, const reservation_id& id, const booking& b) {
   domain::request_hold wish{
       {fresh_key(), {dice_.next(), dice_.next()}}, *user_.admission(), {}, wishes_.some_items(plan, 1)};
   wishes_.vary_hold(wish, plan);
   wish.replaces = domain::replaced_items{id, b.event, wishes_.some_of(items_in(b.parts))};
-  if (b.event == plan.number)
+  checkers_.sales.rebookings.expect_pin(*wish.replaces);
+  bool has_pins = run_.level() >= domain::pin_level;
+  if (b.event == plan.number) {
+    if (has_pins && dice_.coin())
+      wish.parts = wishes_.some_of(items_in(b.parts));
     return hold_replacement(plan.number, wish);
+  }
+  if (has_pins)
+    wish.replaces->pin = {dice_.next(), plan.number, reservation_id{fresh_hold(plan.number).bytes},
+                          run_.wall() + domain::pin_ref::interval};
+  auto hold = [this, event = plan.number, wish](const outcome& o) {
+    if (o.as<domain::change_preview>() != nullptr && run_.stormy)
+      hold_replacement(event, wish);
+  };
+  if (domain::pin_items pin{*wish.replaces, b.user, plan.definition.series.id}; has_pins)
+    return net_.call(
+        entity_ref::of_event(b.event), [pin] { return pin; }, hold);
   domain::refund_reservation trial{id, {}, wish.replaces->parts};
   trial.source = domain::refund_source::buyer;
   trial.change.is_preview = true;
   net_.call(
-      session(b.event), [trial] { return trial; },
-      [this, event = plan.number, wish](const outcome& o) {
-        if (o.as<domain::change_preview>() != nullptr && run_.stormy)
-          hold_replacement(event, wish);
-      });
+      session(b.event), [trial] { return trial; }, hold);
 }
 
 void sales_buyer::hold_replacement(event_number event, domain::request_hold wish) {

@@ -81,6 +81,7 @@ void sales_checkers::answered_as(const entry_stamp& at, const entity_ref& to, co
   tell(lists);
   tell(tickets);
   tell(changes);
+  tell(rebookings);
   tell(groups);
 }
 

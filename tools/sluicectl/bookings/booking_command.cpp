@@ -48,14 +48,6 @@ void write_best_seats(json::json_writer& w, const booking_arguments& a) {
   w.end_object();
 }
 
-std::int64_t typed_amount(const std::string& option, const std::string& typed, const std::string& currency) {
-  auto amount = domain::amount_from(typed, currency);
-  if (!amount)
-    throw failure{exit_code::usage, option + " must be an amount of " + currency + ", written like " +
-                                        domain::amount_text(1'950, currency)};
-  return *amount;
-}
-
 void write_replaces(json::json_writer& w, admin_api& api, const booking_arguments& a) {
   w.key("replaces").begin_object().field("reservationId", a.replaces).field("paidOut", a.change.is_paid_out);
   if (!a.replaced_items.empty())
@@ -83,6 +75,8 @@ void require_replaced(const json::document& booking) {
                 (old != nullptr ? printable(text_in(*old, "reservationId")) : "") + "`";
   if (state == "FAILED")
     throw failure{exit_code::refused, "the new booking stands, but the old items could not be returned" + advice};
+  if (state == "RESOLVED" && text_in(booking, "state") != "CONFIRMED")
+    throw failure{exit_code::refused, "the old items could not be replaced, so the new booking is cancelled" + advice};
   if (state == "PENDING")
     say("sluicectl: the new booking stands, and the old items are still being returned" + advice);
 }
@@ -90,6 +84,8 @@ void require_replaced(const json::document& booking) {
 void create_booking(const settings& s, const booking_arguments& a) {
   if (a.items.empty() && a.best == 0)
     throw failure{exit_code::usage, "name what to book with --items, --best or both"};
+  if (a.texts.at("payment").empty() && a.replaces.empty())
+    throw failure{exit_code::usage, "--payment is required"};
   std::string body;
   json::json_writer w{body};
   w.begin_object();
@@ -100,6 +96,8 @@ void create_booking(const settings& s, const booking_arguments& a) {
   for (const auto& [name, text] : a.texts)
     if (!text.empty())
       w.field(name, text);
+  if (a.texts.at("payment").empty())
+    w.field("payment", "moved");
   w.field("afterRestore", a.is_after_restore);
   admin_api api{s};
   if (a.amount)
@@ -135,11 +133,10 @@ void add_best_options(CLI::App& create, booking_arguments& a, const CLI::Validat
 }
 
 void add_rebooking_options(CLI::App& create, const std::shared_ptr<booking_arguments>& a, const CLI::Validator& is_id) {
-  auto* replaces = create
-                       .add_option("--replaces", a->replaces,
-                                   "Return and refund this reservation, of any date, once the new one is made")
-                       ->check(is_id)
-                       ->type_name("RESERVATION");
+  auto* replaces =
+      create.add_option("--replaces", a->replaces, "Return this reservation, of any date, once the new one is made")
+          ->check(is_id)
+          ->type_name("RESERVATION");
   create.add_option("--give", a->replaced_items, "Only these items of it (comma-separated)")
       ->delimiter(',')
       ->allow_extra_args(false)
@@ -148,7 +145,7 @@ void add_rebooking_options(CLI::App& create, const std::shared_ptr<booking_argum
   create
       .add_option_function<std::string>(
           "--refund", [a](const std::string& text) { a->refund = text; },
-          "Refund this amount for them, which may be 0 (default: their price)")
+          "Refund this amount for them, which may be 0 (default: their price, less what moves)")
       ->needs(replaces)
       ->type_name("AMOUNT");
   create
@@ -174,9 +171,11 @@ void add_booking_command(CLI::App& app, const settings& common, std::function<vo
       ->allow_extra_args(false)
       ->type_name("ITEMS");
   add_best_options(create, *a, is_id);
-  create.add_option("--payment", a->texts["payment"], "How it is paid: complimentary, cash, terminal or invoice")
-      ->required()
-      ->check(CLI::IsMember({"complimentary", "cash", "terminal", "invoice"}).description(""))
+  create
+      .add_option(
+          "--payment", a->texts["payment"],
+          "How it is paid: complimentary, cash, terminal or invoice. With --replaces, the default is moved: the old items' value pays for it")
+      ->check(CLI::IsMember({"complimentary", "cash", "terminal", "invoice", "moved"}).description(""))
       ->type_name("");
   auto add_text = [&](const char* option, const char* field, const char* what) {
     create.add_option(option, a->texts[field], what)->check(is_text)->type_name("");
@@ -191,7 +190,7 @@ void add_booking_command(CLI::App& app, const settings& common, std::function<vo
           "--amount", [a](const std::string& text) { a->amount = text; },
           "Book only if this is the total, such as 19.50")
       ->type_name("AMOUNT");
-  add_override_options(create, a->change, false);
+  add_override_options(create, a->change);
   add_rebooking_options(create, a, is_id);
   create.add_flag("--after-restore", a->is_after_restore,
                   "Book while the sale is stopped, to enter a booking that a restore has lost");

@@ -28,7 +28,7 @@ constexpr std::array<override_option, 5> override_options{{
     {"waitingList", "--skip-waiting-list", "Go ahead of the people on the waiting list"},
     {"capacity", "--over-capacity", "Exceed an area's capacity; the next returned place is not sold again"},
     {"limits", "--ignore-limits", "Ignore the rules per buyer; quotas apply"},
-    {"price", "--waive-price", "Exchange for dearer items without charging the difference"},
+    {"price", "--waive-price", "Exchange or move to dearer items without charging the difference"},
 }};
 
 std::string previewed_items(const json::document& preview, std::string_view name) {
@@ -89,6 +89,8 @@ std::string preview_text(const json::document& preview, const change_options& op
          flag_in(preview, "cancels") ? "nothing: the booking is cancelled" : previewed_items(preview, "keeps"));
   }
   line("collect", amount("charge"));
+  line("moves", amount("moved").empty() ? "" : amount("moved") + " from the old booking; collect nothing");
+  line("credits", amount("credited").empty() ? "" : amount("credited") + " of the unpaid invoice");
   line("refunds", number_in(preview, "refund") > 0    ? amount("refund") + refund_way(preview, options)
                   : list_in(preview, "gives").empty() ? ""
                                                       : "nothing");
@@ -170,10 +172,9 @@ void add_preview_options(CLI::App& command, change_options& to, const std::strin
       ->type_name("KEY");
 }
 
-void add_override_options(CLI::App& command, change_options& to, bool has_price) {
+void add_override_options(CLI::App& command, change_options& to) {
   for (const auto& option : override_options)
-    if (has_price || option.word != std::string_view{"price"})
-      command.add_flag(option.flag, to.overrides[option.word], option.effect);
+    command.add_flag(option.flag, to.overrides[option.word], option.effect);
 }
 
 void add_return_options(CLI::App& command, change_options& to) {

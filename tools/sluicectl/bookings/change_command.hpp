@@ -25,7 +25,7 @@ struct change_options {
 /// --dry-run, --expect and --idempotency-key. `effect`: such as "refunds".
 void add_preview_options(CLI::App& command, change_options& to, const std::string& effect);
 /// `has_price`: the command exchanges items.
-void add_override_options(CLI::App& command, change_options& to, bool has_price);
+void add_override_options(CLI::App& command, change_options& to);
 /// --keep-off-sale and --paid-out.
 void add_return_options(CLI::App& command, change_options& to);
 

@@ -48,6 +48,7 @@ constexpr code_words history_sentences[] = {
     {"reservation.assigned", "a restored booking was assigned to them"},
     {"reservation.resent", "the booking's mail was requested again"},
     {"reservation.reissued", "the booking's link and tickets were replaced"},
+    {"payment.received", "their payment was recorded"},
     {"reservation.rebooked", "the new booking has replaced their earlier tickets"},
     {"reservation.rebooking_failed", "their earlier tickets could not be returned, so both bookings stand"},
     {"reservation.rebooking_resolved", "the failed rebooking was resolved"},

@@ -43,6 +43,17 @@ std::string amount_in(const json::document& d, std::string_view name, const json
   return printable(money(number_in(d, name), text_in(reservation, "currency")));
 }
 
+bool is_unpaid(const json::document& reservation) {
+  const auto* sale = reservation.find("boxOffice");
+  return sale != nullptr && flag_in(*sale, "unpaid");
+}
+
+/// Whether its value has moved here from a payment that a provider or a shop has.
+bool has_original_payment(const json::document& reservation) {
+  const auto* sale = reservation.find("boxOffice");
+  return sale != nullptr && text_in(*sale, "payment") == "moved" && sale->find("originalPayment") == nullptr;
+}
+
 table refund_table(const std::string& time_zone) {
   return table{
       {"REFUND", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "AMOUNT", "PLACES", "SOURCE", "BY", "REASON"}};
@@ -53,8 +64,16 @@ void add_refund(table& to, const json::document& refund, const json::document& o
   auto state = text_in(refund, "state");
   if (auto code = text_in(refund, "failure"); !code.empty())
     state += " (" + code + ")";
+  if (flag_in(refund, "forwarded"))
+    state += " (from the original payment)";
+  else if (state == "OWED" && has_original_payment(of))
+    state += " (moved: use refund retry)";
+  auto amount = amount_in(refund, "amount", of);
+  for (const char* name : {"moved", "credited", "withheld"})
+    if (number_in(refund, name) > 0)
+      amount.append(" (").append(amount_in(refund, name, of)).append(" ").append(name).append(")");
   to.add({printable(text_in(refund, "id")), local_time_in(refund, "createdAt", time_zone),
-          printable(text_in(of, "userId")), printable(state), amount_in(refund, "amount", of), tickets_in(refund),
+          printable(text_in(of, "userId")), printable(state), amount, tickets_in(refund),
           printable(text_in(refund, "source")), printable(text_in(refund, "by")),
           printable(text_in(refund, "reason"))});
 }
@@ -63,7 +82,7 @@ std::string reservation_summary(const json::document& r) {
   auto user = text_in(r, "userId");
   return printable("Reservation " + text_in(r, "reservationId") + (user.empty() ? "" : " of " + user) + " for " +
                    text_in(r, "event") + " is " + text_in(r, "state")) +
-         ": " + tickets_in(r) + ", paid " + amount_in(r, "amount", r) + ", refunded " +
+         ": " + tickets_in(r) + (is_unpaid(r) ? ", invoiced " : ", paid ") + amount_in(r, "amount", r) + ", refunded " +
          amount_in(r, "refundedAmount", r) + ".\n";
 }
 
@@ -106,12 +125,28 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
              printable(text_in(told.body, "state")));
     if (text_in(told.body, "method") == "external" && number_in(refund, "amount") > 0)
       put_line("Sluice only records this refund: the shop must return the money");
-    if (state == "OWED")
+    if (number_in(refund, "credited") > 0)
+      put_line("the invoice is unpaid, so nothing is paid out; " + amount_in(told.body, "refundableAmount", told.body) +
+               " is still due");
+    if (const auto* old = told.body.find("replaces"); old != nullptr && flag_in(refund, "forwarded"))
+      put_line("the original payment refunds it; see: sluicectl reservation show " +
+               printable(text_in(*old, "reservationId")));
+    else if (state == "OWED" && has_original_payment(told.body) && refund.find("failure") == nullptr)
+      put_line("to refund it from the original payment, run: sluicectl refund retry " + printable(id) +
+               " --reason TEXT");
+    else if (state == "OWED" && refund.find("failure") == nullptr)
       put_line("when the buyer has the money, run: sluicectl refund resolve " + printable(id) + " --reason TEXT");
-    else if (text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0 &&
+    else if (state != "OWED" && text_in(told.body, "method") == "box_office" && number_in(refund, "amount") > 0 &&
              refund.find("paidOutAt") == nullptr)
       put_line("Sluice only records this refund: return the money at the box office");
   }
+  if (auto code = text_in(refund, "failure"); state == "OWED" && !code.empty())
+    throw failure{
+        exit_code::refused,
+        "the original payment cannot refund it (" + code +
+            "), so it is still owed. Check that payment: if it is "
+            "disputed or refunded, the buyer may have the money. Then retry, or pay in another way and use `sluicectl refund resolve " +
+            id + "`"};
   if (state == "FAILED" && text_in(refund, "failure").ends_with("DISPUTED"))
     throw failure{
         exit_code::refused,
@@ -131,16 +166,6 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
             text_in(told.body, "reservationId")};
 }
 
-std::optional<std::int64_t> amount_to_refund(const refund_arguments& a, const std::string& currency) {
-  if (!a.amount)
-    return std::nullopt;
-  auto amount = domain::amount_from(*a.amount, currency);
-  if (!amount)
-    throw failure{exit_code::usage, "--amount must be an amount of " + currency + ", written like " +
-                                        domain::amount_text(1'950, currency)};
-  return amount;
-}
-
 /// An imported seat's id need not say where it is.
 std::string printed_seats_in(const json::document& r) {
   std::string text;
@@ -154,6 +179,14 @@ std::string printed_seats_in(const json::document& r) {
 }
 
 } // namespace
+
+std::int64_t typed_amount(const std::string& option, const std::string& typed, const std::string& currency) {
+  auto amount = domain::amount_from(typed, currency);
+  if (!amount)
+    throw failure{exit_code::usage, option + " must be an amount of " + currency + ", written like " +
+                                        domain::amount_text(1'950, currency)};
+  return *amount;
+}
 
 void print_reservation(const json::document& r) {
   auto zone = text_in(r, "timeZone");
@@ -174,13 +207,19 @@ void print_reservation(const json::document& r) {
   row("places", tickets_in(r));
   row("on the tickets", printed_seats_in(r));
   row("amount", amount_in(r, "amount", r));
-  for (const auto& [label, name] : {std::pair{"refunded", "refundedAmount"}, {"left to refund", "refundableAmount"}})
+  for (const auto& [label, name] :
+       {std::pair{"refunded", "refundedAmount"}, {is_unpaid(r) ? "due" : "left to refund", "refundableAmount"}})
     row(label, r.find(name) != nullptr ? amount_in(r, name, r) : "");
+  if (const auto* split = r.find("split"))
+    for (const char* name : {"owed", "kept", "moved", "credited", "withheld"})
+      row(name, number_in(*split, name) != 0 ? amount_in(*split, name, r) : "");
   text("dispute", "dispute");
   text("method", "method");
   const auto* sale = r.find("boxOffice");
   if (sale != nullptr) {
-    row("payment", printable(text_in(*sale, "payment")));
+    row("payment", printable(text_in(*sale, "payment")) + (is_unpaid(r) ? ", not paid" : ""));
+    row("originally", printable(text_in(*sale, "originalPayment")));
+    row("paid", sale->find("paidAt") != nullptr ? local_time_in(*sale, "paidAt", zone) : "");
     row("booked by", printable(text_in(*sale, "by") + (flag_in(*sale, "ignoreLimits") ? ", ignoring limits" : "")));
     row("overrides", printable(texts_in(*sale, "overrides")));
     row("booked because", printable(text_in(*sale, "reason")));
@@ -269,6 +308,20 @@ void resolve_rebooking(const settings& s, const refund_arguments& a) {
   s.json ? put_line(told.text) : print_reservation(told.body);
 }
 
+void record_payment(const settings& s, const refund_arguments& a) {
+  admin_api api{s};
+  auto path = reservation_path(a.subject);
+  std::string body;
+  json::json_writer w{body};
+  w.begin_object().field("reason", a.reason);
+  if (a.amount)
+    w.field("amount", typed_amount("--amount", *a.amount, text_in(api.get(path).body, "currency")));
+  w.end_object();
+  api.set_idempotency_key(hex(crypto::random_bytes<12>()));
+  auto told = post_with_retries(api, path + "/payment", body, "it is safe to repeat the command");
+  s.json ? put_line(told.text) : print_reservation(told.body);
+}
+
 void exchange_items(const settings& s, const refund_arguments& a) {
   std::string body;
   json::json_writer w{body};
@@ -287,8 +340,8 @@ void exchange_items(const settings& s, const refund_arguments& a) {
 void create_refund(const settings& s, const refund_arguments& a) {
   admin_api api{s};
   auto before = api.get(reservation_path(a.subject), "searching", true).body;
-  auto amount = amount_to_refund(a, text_in(before, "currency"));
-  bool cancels = a.all_seats || (a.seats.empty() && a.area.empty() && !amount);
+  auto amount = a.amount ? typed_amount("--amount", *a.amount, text_in(before, "currency")) : 0;
+  bool cancels = a.all_seats || (a.seats.empty() && a.area.empty() && !a.amount);
 
   std::string body;
   json::json_writer w{body};
@@ -303,11 +356,11 @@ void create_refund(const settings& s, const refund_arguments& a) {
     if (!a.ticket_type.empty())
       w.end_object().end_array();
   }
-  if (amount)
-    w.field("amount", *amount);
+  if (a.amount)
+    w.field("amount", amount);
   w.end_object();
   auto heading = reservation_summary(before) + (cancels ? "Cancel it" : "Refund a part of it") +
-                 (amount ? ", for " + printable(money(*amount, text_in(before, "currency"))) : "") + ". ";
+                 (a.amount ? ", for " + printable(money(amount, text_in(before, "currency"))) : "") + ". ";
   if (auto told = run_change(s, api, {"refund create", reservation_path(a.subject) + "/refunds", body, !a.yes, heading},
                              a.change))
     report_refund(s, api, std::move(*told), a.wait_seconds);
@@ -328,6 +381,7 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
         reservation_summary(before) +
             (!retries ? "This records that the buyer has got " + amount +
                             ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
+             : has_original_payment(before) ? "This refunds " + amount + " from the original payment."
              : text_in(refund, "state") == "UNCERTAIN"
                  ? "This sends " + amount +
                        " again. If the provider has paid the first attempt, the buyer gets it twice."
@@ -373,7 +427,7 @@ void list_refunds(const settings& s, const refund_arguments& a) {
   for (const auto& [currency, amount] : owed)
     put_line(
         "money owed: " + printable(money(amount, currency)) +
-        "; record a payout with `sluicectl refund resolve`, or send a failed refund again with `sluicectl refund retry`");
+        "; record a payout with `sluicectl refund resolve`, or send a failed or moved refund with `sluicectl refund retry`");
 }
 
 } // namespace sluice::ctl

@@ -33,6 +33,7 @@ struct refund_arguments {
 void show_reservation(const settings& s, const std::string& reservation);
 void assign_reservation(const settings& s, const refund_arguments& a);
 void resolve_rebooking(const settings& s, const refund_arguments& a);
+void record_payment(const settings& s, const refund_arguments& a);
 void exchange_items(const settings& s, const refund_arguments& a);
 void create_refund(const settings& s, const refund_arguments& a);
 /// `retries`: send the amount again; otherwise it was settled in another way.
@@ -54,5 +55,8 @@ std::string complaint_about_idempotency_key(const std::string& key);
 void cancel_event(const settings& s, const refund_arguments& a);
 /// The same for one area of the event.
 void cancel_area(const settings& s, const refund_arguments& a);
+
+/// In minor units. Throws a usage error that names the option.
+std::int64_t typed_amount(const std::string& option, const std::string& typed, const std::string& currency);
 
 } // namespace sluice::ctl

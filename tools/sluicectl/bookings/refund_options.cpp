@@ -89,7 +89,7 @@ void refund_options::add_exchange(CLI::App& reservation) {
   add_items("--give", given_.give, "Items to put back on sale");
   add_items("--take", given_.take, "Items to book instead");
   add_reason(exchange)->required();
-  add_override_options(exchange, given_.exchange, true);
+  add_override_options(exchange, given_.exchange);
   add_return_options(exchange, given_.exchange);
   add_preview_options(exchange, given_.exchange, "exchanges");
   add_yes(exchange);
@@ -136,6 +136,13 @@ void refund_options::add_to(CLI::App& app) {
   add_reason(command(reservation, "resolve", "Record that a failed rebooking is seen to; it moves no seat and no money",
                      "reservation", [this] { resolve_rebooking(common_, given_); }))
       ->required();
+  auto& paid = command(reservation, "paid", "Record that an invoice was paid", "reservation",
+                       [this] { record_payment(common_, given_); });
+  paid.add_option_function<std::string>(
+          "--amount", [this](const std::string& text) { given_.amount = text; },
+          "Amount received, if it is more than is due after returns; the rest is then owed")
+      ->type_name("AMOUNT");
+  add_reason(paid)->required();
   add_waiting_list(app);
   add_area(app);
 
@@ -148,8 +155,10 @@ void refund_options::add_to(CLI::App& app) {
   list.add_flag_callback(
           "--owed", [this] { given_.state = "owed"; }, "Only money that is owed: OWED, FAILED and UNCERTAIN refunds")
       ->excludes(state);
-  auto& retry = command(refund, "retry", "Send the amount of a failed or uncertain refund again", "refund",
-                        [this] { settle_refund(common_, given_, true); });
+  auto& retry =
+      command(refund, "retry",
+              "Send the amount of a failed or uncertain refund again, or refund moved value from its original payment",
+              "refund", [this] { settle_refund(common_, given_, true); });
   add_wait(retry);
   auto& resolve =
       command(refund, "resolve",

@@ -16,7 +16,8 @@ namespace {
 
 struct report_arguments {
   std::string report;
-  std::string subject; // an event or a series
+  std::string subject; // an event or a series; empty: all events
+  std::string payment;
   std::string by;
   std::string area;
   std::string from;
@@ -43,7 +44,7 @@ public:
     return page;
   }
 
-  bool is_series() const { return is_series_; }
+  bool is_series() const { return is_series_ || a_.subject.empty(); }
 
 private:
   admin_api::answer read() {
@@ -51,7 +52,7 @@ private:
       return get();
     } catch (const failure& why) {
       bool is_no_event = why.problem().find(R"("EVENT_UNKNOWN")") != std::string::npos;
-      if (!is_no_event || is_series_ || members_of(api_, a_.subject).empty())
+      if (!is_no_event || is_series() || members_of(api_, a_.subject).empty())
         throw;
     }
     is_series_ = true;
@@ -59,8 +60,10 @@ private:
   }
 
   admin_api::answer get() {
-    auto target = std::string{is_series_ ? "/admin/v1/series/" : "/admin/v1/events/"} + a_.subject + "/reports/" +
-                  a_.report + "?format=" + format_;
+    auto target = std::string{a_.subject.empty() ? "/admin/v1"
+                              : is_series_       ? "/admin/v1/series/"
+                                                 : "/admin/v1/events/"} +
+                  a_.subject + "/reports/" + a_.report + "?format=" + format_;
     auto add = [&target](const char* name, const std::string& value) {
       if (!value.empty())
         target.append("&").append(name).append("=").append(percent_encoded(value));
@@ -69,6 +72,7 @@ private:
     add("area", a_.area);
     add("from", a_.from);
     add("until", a_.until);
+    add("payment", a_.payment);
     add("separator", a_.separator);
     add("lang", a_.language);
     add("limit", a_.report == "sales" || format_ == "xlsx" ? "" : "10000");
@@ -106,7 +110,8 @@ std::vector<shown_column> columns_to_show(const json::document& page, const repo
     bool is_implied = (key == "event" && !is_series && a.report != "sales") ||
                       (key == "reservationId" && a.report != "attendees") || key.starts_with("amountAt") ||
                       key.starts_with("taxAt");
-    if (is_class_list || (!is_implied && std::ranges::count(for_files, key) == 0))
+    if (is_class_list || (key == "by" && a.report == "ledger") ||
+        (!is_implied && std::ranges::count(for_files, key) == 0))
       shown.push_back({key, text_in(c, "type"), text_in(c, "title")});
   }
   return shown;
@@ -129,6 +134,18 @@ std::vector<std::string> cells_to_show(const json::document& row, const std::vec
   return cells;
 }
 
+/// Each page of a ledger has the totals of its own rows.
+void add_total(std::vector<json::document>& totals, const json::document& more) {
+  auto labels = [](const json::document& d) {
+    return std::array{text_in(d, "payment"), text_in(d, "currency"), text_in(d, "by")};
+  };
+  auto same = std::ranges::find(totals, labels(more), labels);
+  if (same == totals.end())
+    return totals.push_back(more);
+  for (auto& field : same->fields)
+    field.value.integer += number_in(more, field.name);
+}
+
 void print_report_table(const settings& s, const report_arguments& a) {
   report_pages pages{s, a, "json"};
   auto page = pages.next();
@@ -139,21 +156,24 @@ void print_report_table(const settings& s, const report_arguments& a) {
   for (const auto& c : columns)
     titles.push_back(printable(c.title));
   table shown{std::move(titles)};
+  std::vector<json::document> totals;
   for (; page; page = pages.next()) {
     for (const auto& row : list_in(page->body, "rows"))
       shown.add(cells_to_show(row, columns));
-    for (const auto& total : list_in(page->body, "totals")) {
-      auto cells = cells_to_show(total, columns);
-      cells.front() = a.language == "ko" ? "합계" : "Total";
-      shown.add(std::move(cells));
-    }
+    for (const auto& total : list_in(page->body, "totals"))
+      add_total(totals, total);
+  }
+  for (const auto& total : totals) {
+    auto cells = cells_to_show(total, columns);
+    cells.front() = a.language == "ko" ? "합계" : "Total";
+    shown.add(std::move(cells));
   }
   if (shown.size() == 0)
-    return put_line(a.subject + " has no " + (a.report == "ledger" ? "payments" : a.report) +
-                    (a.area.empty() ? "" : " in " + a.area));
+    return put_line((a.subject.empty() ? "the ledger" : a.subject) + " has no " +
+                    (a.report == "ledger" ? "payments" : a.report) + (a.area.empty() ? "" : " in " + a.area));
   shown.print();
   if (std::ranges::any_of(columns, [](const auto& c) { return c.type == "time" || c.type == "date"; }))
-    say("Times are in " + printable(zone) + ".");
+    say("Times are in " + (zone.empty() ? "the time zone of each event" : printable(zone)) + ".");
 }
 
 void run_report(const settings& s, const report_arguments& a) {
@@ -234,6 +254,12 @@ void add_report_command(CLI::App& app, const settings& common, std::function<voi
       ->add_option("--area", a->area, "Only this area, section, block or floor, such as the class list of one course")
       ->type_name("ID");
   auto* ledger = add_command("ledger", "One line for each payment, refund and lost dispute, with its tax");
+  auto* subject = ledger->get_option("event")->required(false);
+  subject->description(
+      "Event ID, or a series ID (default: all events, in order of time, with totals for each payment and clerk)");
+  ledger->add_option("--payment", a->payment, "Of all events: only this payment, such as cash")
+      ->excludes(subject)
+      ->type_name("");
   ledger->add_option("--from", a->from, "First day, in the event's time zone: 2030-06-01")->type_name("DAY");
   ledger->add_option("--until", a->until, "Last day")->type_name("DAY");
 }

@@ -137,7 +137,8 @@ void feed_options::add_sale(CLI::App& app) {
   text(search, "--seat", "seat", "Filter by seat or area, given by ID or name (a seat's name is BLOCK-ROW-NUMBER)");
   text(search, "--ref", "ref",
        "Filter by reservation ID, the shop's order ID, or the provider's ID of a payment or refund");
-  text(search, "--state", "state", "Filter by state: CONFIRMED, FAILED, REFUNDED, REFUND_FAILED, STUCK, …");
+  text(search, "--state", "state",
+       "Filter by state: CONFIRMED, FAILED, REFUNDED, REFUND_FAILED, STUCK, …, or UNPAID for open invoices");
   text(search, "--from", "from", "Only reservations created at or after this date or time, in the event's time zone");
   text(search, "--before", "before", "Only reservations created before this date or time");
   auto& replay = command(app, "replay", "Show an event's state at a past point in time", "event",

@@ -5,6 +5,8 @@
 #include "base/core/text/text_id.hpp"
 #include "domain/payment/restores.hpp"
 
+#include <algorithm>
+
 namespace sluice::http::routes {
 
 namespace {
@@ -97,6 +99,27 @@ std::optional<reservation_id> reservation_in_path(bridge& b, const call_ptr& c) 
 void find_reservation(bridge& b, const call_ptr& c, const reservation_id& id,
                       std::function<void(const found_reservation&)> then) {
   std::make_shared<reservation_lookup>(b, c, id, std::move(then))->ask_event();
+}
+
+void await_other_event(bridge& b, const found_reservation& found, std::function<void(const found_reservation&)> then,
+                       int tries) {
+  constexpr milliseconds pause{100};
+  const auto& r = found.reservation;
+  auto is_being_forwarded = [](const domain::refund_record& refund) {
+    return refund.is_forwarded && refund.is_unpaid();
+  };
+  bool is_replacing = r.state == domain::reservation_state::confirmed && r.replaces &&
+                      r.replaces->state == domain::rebooking_state::pending;
+  if (tries == 0 || (!is_replacing && std::ranges::none_of(r.refunds, is_being_forwarded)))
+    return then(found);
+  auto on_reply = [&b, found, then = std::move(then), tries](const domain::reply& reply, log_index) {
+    if (const auto* newer = std::get_if<domain::reservation_reply>(&reply))
+      return await_other_event(b, {found.event, found.owner, *newer}, then, tries - 1);
+    then(found);
+  };
+  b.polls().at(b.clock().steady() + pause, [&b, session = found.session(), id = r.reservation, on_reply] {
+    b.partitions().ask(session, domain::ask_reservation{id}, on_reply);
+  });
 }
 
 } // namespace sluice::http::routes

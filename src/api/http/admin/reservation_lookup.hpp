@@ -22,4 +22,8 @@ std::optional<reservation_id> reservation_in_path(bridge& b, const call_ptr& c);
 void find_reservation(bridge& b, const call_ptr& c, const reservation_id& id,
                       std::function<void(const found_reservation&)> then);
 
+/// Reads the reservation again while it waits for another event, for up to five seconds. That usually takes milliseconds.
+void await_other_event(bridge& b, const found_reservation& found, std::function<void(const found_reservation&)> then,
+                       int tries = 50);
+
 } // namespace sluice::http::routes

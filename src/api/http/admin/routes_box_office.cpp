@@ -1,4 +1,5 @@
 // The admin route that books for a guest or at the box office.
+#include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/public/contact_request.hpp"
 #include "api/http/public/ticket_access.hpp"
@@ -8,6 +9,7 @@
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "domain/idempotency/request_keys.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/change_view.hpp"
 #include "platform/views/json/views.hpp"
@@ -59,7 +61,7 @@ void read_sale(json::object_reader& r, domain::book_at_box_office& command) {
   if (const auto* payment = r.take("payment", json::document::kind::string, true)) {
     auto paid_by = domain::tender_from(payment->text);
     if (!paid_by)
-      r.fail("payment", "must be complimentary, cash, terminal or invoice");
+      r.fail("payment", "must be complimentary, cash, terminal or invoice, or with replaces also moved");
     command.sale.paid_by = paid_by.value_or(domain::tender{});
   }
   r.read("orderId", command.order_id).read("amount", command.amount, 0, amount_max);
@@ -126,25 +128,24 @@ void answer_booked(bridge& b, const call_ptr& c, const std::string& user, const 
                      });
 }
 
-/// The clerk must know whether the old items were returned before paying out their refund. That usually takes milliseconds.
+/// The clerk must know whether the old items were returned before paying out their refund.
 void answer_once_replaced(bridge& b, const call_ptr& c, const std::string& user,
-                          const domain::reservation_reply& booked, int tries = 50) {
-  constexpr milliseconds pause{100};
-  if (!booked.replaces || booked.replaces->state != domain::rebooking_state::pending || tries == 0)
-    return answer_booked(b, c, user, booked);
-  auto on_reply = [&b, c, user, booked, tries](const domain::reply& reply, log_index) {
-    const auto* now = std::get_if<domain::reservation_reply>(&reply);
-    answer_once_replaced(b, c, user, now != nullptr ? *now : booked, now != nullptr ? tries - 1 : 0);
-  };
-  b.polls().at(b.clock().steady() + pause,
-               [&b, session = entity_ref::of_session(c->event->number(), user), id = booked.reservation, on_reply] {
-                 b.partitions().ask(session, domain::ask_reservation{id}, on_reply);
-               });
+                          const domain::reservation_reply& booked) {
+  await_other_event(b, {c->event->number(), user, booked},
+                    [&b, c](const found_reservation& found) { answer_booked(b, c, found.owner, found.reservation); });
 }
 
-/// `old`: the preview of the return that the booking causes, if it replaces another. One `expect` covers both.
-void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::string old = {},
-                     std::uint64_t old_fingerprint = 0) {
+/// The return that a booking causes.
+struct replaced_preview {
+  std::shared_ptr<const views::plan_view> plan;
+  std::string owner;
+  domain::change_preview preview;
+};
+
+/// One `expect` covers the booking and `old`.
+void propose_booking(bridge& b, const call_ptr& c, guest_booking booking,
+                     std::optional<replaced_preview> old = std::nullopt) {
+  auto old_fingerprint = old ? old->preview.fingerprint() : 0;
   auto& command = booking.command;
   if (command.change.expected)
     *command.change.expected ^= old_fingerprint;
@@ -153,8 +154,9 @@ void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::s
     command.contact = {};                // the log has no need of it
     command.sale.ignores_limits = false; // so that it names the rule that is broken
   }
-  auto on_reply = [&b, c, user = booking.user, email, old = std::move(old), old_fingerprint](const domain::reply& reply,
-                                                                                             log_index) {
+  auto on_reply = [&b, c, user = booking.user, email, old = std::move(old), old_fingerprint,
+                   moves = command.sale.paid_by == domain::tender::moved](const domain::reply& reply,
+                                                                          log_index) mutable {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
     if (const auto* booked = std::get_if<domain::reservation_reply>(&reply))
@@ -164,22 +166,34 @@ void propose_booking(bridge& b, const call_ptr& c, guest_booking booking, std::s
     std::string text;
     json::json_writer w{text};
     w.begin_object().field("expect", views::expectation_text(preview.fingerprint() ^ old_fingerprint));
+    if (old && moves)
+      old->preview.refund = std::exchange(preview.refund, 0);
     write_preview(w, *c->plan, preview, user);
-    if (!old.empty())
-      w.key("replaces").raw(old);
+    if (old) {
+      write_preview(w.key("replaces").begin_object(), *old->plan, old->preview, old->owner);
+      w.end_object();
+    }
     w.end_object();
     b.answer_json(c, 200, std::move(text));
   };
   b.partitions().propose(entity_ref::of_session(c->event->number(), booking.user), command, std::move(on_reply));
 }
 
-/// Reads the old booking, whose buyer and contact the new one gets unless the request names others, and previews its return.
+/// Reads the old booking, whose buyer and contact the new one gets unless the request names others, and has its items pinned.
 class counter_rebooking : public std::enable_shared_from_this<counter_rebooking> {
 public:
   counter_rebooking(bridge& b, call_ptr c, guest_booking booking, replacement_request request, bool names_user)
       : b_{b}, c_{std::move(c)}, booking_{std::move(booking)}, request_{std::move(request)}, names_user_{names_user} {}
 
   void start() {
+    auto& command = booking_.command;
+    if (command.sale.paid_by == domain::tender::moved)
+      request_.old.moved = 0;
+    if (b_.services().models.catalogue()->feature_level >= domain::pin_level) {
+      command.replaces = request_.old;
+      command.replaces->by.clear();
+      command.request_digest = digest_of(command);
+    }
     read_without_token(b_, request_.old.event, request_.old.reservation,
                        [self = shared_from_this()](const std::string& owner, const domain::reply& reply) {
                          self->on_owner(owner, reply);
@@ -201,18 +215,30 @@ private:
     owner_ = owner;
     if (!names_user_ && is_valid_user(owner))
       booking_.user = owner;
+    find_earlier_attempt();
+  }
+
+  void find_earlier_attempt() {
     ask(c_->event->number(), booking_.user, domain::ask_reservation{booking_.command.reservation},
         &counter_rebooking::on_earlier_attempt);
   }
 
   /// After a success the old items are gone, so a retry must not depend on them.
   void on_earlier_attempt(const domain::reply& reply) {
-    if (const auto* made = std::get_if<domain::reservation_reply>(&reply))
+    const auto* made = std::get_if<domain::reservation_reply>(&reply);
+    if (made != nullptr && made->replaces && made->replaces->old.is_pinned) { // its session compares the requests
+      booking_.command.replaces = made->replaces->old;
+      booking_.command.sale.paid_by = made->box_office.value_or(domain::box_office_sale{}).paid_by;
+      return propose_booking(b_, c_, booking_);
+    }
+    if (made != nullptr)
       return made->replaces && made->replaces->old.reservation == request_.old.reservation
                  ? answer_once_replaced(b_, c_, booking_.user, *made)
                  : b_.fail(c_, errc::idempotency_key_reused, "the key was used for another booking of this event");
     if (const auto& why = std::get<domain::refusal>(reply); why.why != errc::reservation_unknown)
       return b_.fail(c_, why);
+    if (refused_)
+      return b_.fail(c_, *refused_);
     ask(request_.old.event, owner_, domain::ask_tickets{request_.old.reservation}, &counter_rebooking::on_old_booking);
   }
 
@@ -226,16 +252,18 @@ private:
     contact.email = contact.email.empty() ? old.contact.email : contact.email;
     if (request_.old.parts.empty())
       request_.old.parts = domain::wanted_of(old.booking.parts);
-    preview_replacement(
-        b_, c_, request_, owner_,
-        [self = shared_from_this()](replacement_request checked, const domain::change_preview& preview) {
-          std::string text;
-          json::json_writer w{text};
-          write_preview(w.begin_object(), *checked.plan, preview, self->owner_);
-          w.end_object();
-          self->booking_.command.replaces = std::move(checked.old);
-          propose_booking(self->b_, self->c_, self->booking_, std::move(text), preview.fingerprint());
-        });
+    if (!is_preview(c_) && (request_.old.event != c_->event->number() || owner_ != booking_.user))
+      add_pin(b_, c_, request_, booking_.command.reservation, booking_.command.request_digest);
+    auto book = [self = shared_from_this()](replacement_request checked, const domain::change_preview& preview) {
+      self->booking_.command.replaces = std::move(checked.old);
+      propose_booking(self->b_, self->c_, self->booking_, replaced_preview{checked.plan, self->owner_, preview});
+    };
+    auto look_again =
+        [self = shared_from_this()](const error& why) { // an attempt with the same key may have run meanwhile
+          self->refused_ = why;
+          self->find_earlier_attempt();
+        };
+    prepare_replacement(b_, c_, request_, owner_, {book, look_again});
   }
 
   bridge& b_;
@@ -243,7 +271,8 @@ private:
   guest_booking booking_;
   replacement_request request_;
   bool names_user_;
-  std::string owner_; // of the old booking
+  std::string owner_;            // of the old booking
+  std::optional<error> refused_; // by its session
 };
 
 void book_for_guest(bridge& b, const call_ptr& c) {

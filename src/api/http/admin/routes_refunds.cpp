@@ -1,4 +1,4 @@
-// Admin routes that show, refund and exchange one reservation, settle money that is owed, assign a restored reservation, and
+// Admin routes that show, refund and exchange one reservation, settle money that is owed or due, assign a restored reservation, and
 // cancel an area or an event. The lists of reservations and refunds are in routes_sale.cpp.
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/feed_calls.hpp"
@@ -58,7 +58,8 @@ void answer_found(bridge& b, const call_ptr& c, const found_reservation& found, 
 rpc::requester::on_reply answer_changed(bridge& b, const call_ptr& c, std::string owner, refund_finder meant = {}) {
   return [&b, c, owner = std::move(owner), meant = std::move(meant)](const domain::reply& reply, log_index) {
     if (!answer_unless_committed(b, c, owner, reply))
-      answer_found(b, c, {c->event->number(), owner, std::get<domain::reservation_reply>(reply)}, meant);
+      await_other_event(b, {c->event->number(), owner, std::get<domain::reservation_reply>(reply)},
+                        [&b, c, meant](const found_reservation& found) { answer_found(b, c, found, meant); });
   };
 }
 
@@ -158,6 +159,31 @@ void refund_for_operator(bridge& b, const call_ptr& c) {
   });
 }
 
+/// The idempotency key is optional.
+std::uint64_t request_hash(const call_ptr& c) {
+  auto key = idempotency_key(c->req);
+  return hash_of(key ? *key : rpc::new_request_id());
+}
+
+/// For a command that needs nothing but its body.
+template <class Command>
+void propose_to_owner(bridge& b, const call_ptr& c, const Command& command) {
+  find_reservation(b, c, command.reservation, [&b, c, command](const found_reservation& found) {
+    b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner));
+  });
+}
+
+void record_invoice_payment(bridge& b, const call_ptr& c) {
+  constexpr std::int64_t amount_max = std::int64_t{1} << 53;
+  auto id = reservation_in_path(b, c);
+  if (!id)
+    return;
+  domain::record_payment command{.reservation = *id, .by = c->key_name, .request = request_hash(c)};
+  auto read = [&](json::object_reader& r) { r.read("amount", command.amount, 1, amount_max); };
+  if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, read))
+    propose_to_owner(b, c, command);
+}
+
 void resolve_for_operator(bridge& b, const call_ptr& c) {
   auto id = reservation_in_path(b, c);
   if (!id)
@@ -170,10 +196,8 @@ void resolve_for_operator(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
   if (!read_with_reason(b, c, command.reason, [&](auto& r) { r.read("retry", command.retry); }))
     return;
-  if (b.services().models.catalogue()->feature_level >= domain::counter_level) {
-    auto key = idempotency_key(c->req); // optional
-    command.request = hash_of(key ? *key : rpc::new_request_id());
-  }
+  if (b.services().models.catalogue()->feature_level >= domain::counter_level)
+    command.request = request_hash(c);
   find_reservation(b, c, *id, [&b, c, command, has_stamp](const found_reservation& found) {
     auto is_named = [&](const domain::refund_record& r) {
       return domain::refund_id(command.reservation, r).ends_with("-" + c->parameters[1]);
@@ -226,9 +250,27 @@ void resolve_failed_rebooking(bridge& b, const call_ptr& c) {
     return;
   domain::resolve_rebooking command{.reservation = *id, .by = c->key_name};
   if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
-    find_reservation(b, c, *id, [&b, c, command](const found_reservation& found) {
-      b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner));
-    });
+    propose_to_owner(b, c, command);
+}
+
+void preview_cancellation(bridge& b, const call_ptr& c, std::uint64_t sold, std::optional<std::int64_t> revenue) {
+  auto answer = [&b, c, sold, revenue](const std::string& refund) {
+    const auto& d = c->plan->definition();
+    std::string text;
+    json::json_writer w{text};
+    w.begin_object().field("expect", views::expectation_text(domain::sales_fingerprint(sold, revenue.value_or(0))));
+    w.field("sold", sold).field("currency", d.currency).field("notices", d.notices != domain::notice_languages::off);
+    if (revenue)
+      w.key("refund").raw(refund);
+    w.end_object();
+    b.answer_json(c, 200, std::move(text));
+  };
+  if (revenue.value_or(0) == 0 || b.services().models.catalogue()->feature_level < domain::payment_split_level)
+    return answer(std::to_string(revenue.value_or(0)));
+  rpc::sale_request request;
+  request.event = c->event->number();
+  request.task = rpc::sale_task::cancellation_refund;
+  b.services().node.reports->run(request, or_fail<std::string>(b, c, answer));
 }
 
 /// Previews or commits the cancellation of so many seats and places. An area's revenue is not known.
@@ -246,15 +288,7 @@ void cancel_sales(bridge& b, const call_ptr& c, Command command, std::uint64_t s
   }
   if (!b.is_active(c, domain::counter_level) || !b.is_current(c))
     return;
-  const auto& d = c->plan->definition();
-  std::string text;
-  json::json_writer w{text};
-  w.begin_object().field("expect", views::expectation_text(domain::sales_fingerprint(sold, revenue.value_or(0))));
-  w.field("sold", sold).field("currency", d.currency).field("notices", d.notices != domain::notice_languages::off);
-  if (revenue)
-    w.field("refund", *revenue);
-  w.end_object();
-  b.answer_json(c, 200, std::move(text));
+  preview_cancellation(b, c, sold, revenue);
 }
 
 void cancel_one_area(bridge& b, const call_ptr& c) {
@@ -288,6 +322,7 @@ std::vector<route> refund_routes() {
       {post, "/admin/v1/reservations/{reservation}/refunds/{number}/resolve", kind::json, clerk, resolve_for_operator},
       {post, "/admin/v1/reservations/{reservation}/refunds/preview", kind::json, clerk, refund_for_operator},
       {post, "/admin/v1/reservations/{reservation}/rebooking/resolve", kind::json, clerk, resolve_failed_rebooking},
+      {post, "/admin/v1/reservations/{reservation}/payment", kind::json, clerk, record_invoice_payment},
       {post, "/admin/v1/reservations/{reservation}/assign", kind::json, operator_, assign_to_buyer},
       {post, "/admin/v1/reservations/{reservation}/exchange", kind::json, clerk, exchange_for_operator},
       {post, "/admin/v1/reservations/{reservation}/exchange/preview", kind::json, clerk, exchange_for_operator},

@@ -1,4 +1,4 @@
-// Admin routes for the reports on sales, refunds and attendees, and for the ledger, of an event or of a series.
+// Admin routes for the reports on sales, refunds and attendees, and for the ledger, of an event or of a series, and the ledger of all events.
 #include "api/http/downloads.hpp"
 #include "api/http/feed_calls.hpp"
 #include "base/core/text/letters.hpp"
@@ -76,6 +76,11 @@ result<table_request> read_table_request(const net::request& r, reports::report_
     defined.until = r.parameter("until").value_or("");
     if ((defined.from + defined.until).find(',') != std::string::npos)
       return error{errc::bad_value, "from and until must be days such as 2030-06-21"};
+    defined.payment = r.parameter("payment").value_or("");
+    if (const auto& word = defined.payment; !word.empty() && !domain::tender_from(word) && word != "card" &&
+                                            word != "redirect" && word != "external" && word != "other")
+      return error{errc::bad_value,
+                   "payment must be cash, terminal, invoice, moved, card, redirect, external or other"};
     t.grouping = reports::ledger_options(defined);
   } else if (kind == report_kind::attendees) {
     t.grouping = reports::attendee_options(defined);
@@ -204,6 +209,8 @@ void answer_table(bridge& b, const call_ptr& c, const std::string& what, const s
 }
 
 bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind) {
+  if (c->parameters.empty())
+    return has_only(b, c, {"from", "until", "payment", "format", "separator", "lang", "limit", "after"});
   if (kind == report_kind::sales)
     return has_only(b, c, {"by", "format", "separator", "lang"});
   if (kind == report_kind::ledger)
@@ -218,11 +225,13 @@ void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector
   if (!has_table_parameters(b, c, kind) ||
       !b.is_active(c, kind == report_kind::ledger ? domain::billing_level : domain::reports_level))
     return;
-  auto request = read_table_request(c->req, query_for(b, kind, events));
+  auto query = query_for(b, kind, events);
+  query.is_by_time = c->parameters.empty();
+  auto request = read_table_request(c->req, std::move(query));
   if (!request)
     return b.fail(c, request.why());
   request->has_booking_numbers = b.services().models.catalogue()->feature_level >= domain::billing_level;
-  request->subject = c->parameters.front();
+  request->subject = c->parameters.empty() ? "all" : c->parameters.front();
   request->time_zone = time_zone;
   const auto& area = request->query.area;
   auto has_area = [&](event_number event) { return may_have_area(b, event, area); };
@@ -249,16 +258,16 @@ void report_on_event(bridge& b, const call_ptr& c) {
   report_on(b, c, Kind, {c->event->number()}, c->plan->definition().time_zone);
 }
 
-/// The time zones of a series' dates, by their start and number. The catalogue learns of a new date a moment after its
+/// The time zones of a series' dates, or of all events if `id` is empty, by their start and number. The catalogue learns of a new date a moment after its
 /// event is defined, so it counts only for events that are not loaded.
 auto dates_of_series(const views::read_models& models, const std::string& id) {
   std::map<std::pair<wall_time, event_number>, std::string> dates;
   for (const auto& entry : models.not_loaded())
-    if (entry.series == id)
+    if (id.empty() || entry.series == id)
       dates.emplace(std::pair{entry.starts_at, entry.number}, entry.time_zone);
   for (const auto& event : models.all()) {
     auto plan = event->summary();
-    if (!plan || plan->definition().series.id != id)
+    if (!plan || is_rehearsal(event->number()) || (!id.empty() && plan->definition().series.id != id))
       continue;
     std::erase_if(dates, [&](const auto& date) { return date.first.second == event->number(); }); // loaded meanwhile
     dates.emplace(std::pair{plan->definition().starts_at, event->number()}, plan->definition().time_zone);
@@ -284,6 +293,19 @@ void report_on_series(bridge& b, const call_ptr& c) {
   report_on(b, c, Kind, events, dates.begin()->second);
 }
 
+void report_whole_ledger(bridge& b, const call_ptr& c) {
+  if (!b.is_active(c, domain::payment_split_level) || b.is_loading(c, false))
+    return;
+  std::vector<event_number> events;
+  std::set<std::string> zones;
+  for (const auto& [date, time_zone] : dates_of_series(b.services().models, {}))
+    if (has_event(c->scope, *b.services().models.catalogue(), date.second)) {
+      events.push_back(date.second);
+      zones.insert(time_zone);
+    }
+  report_on(b, c, report_kind::ledger, events, zones.size() == 1 ? *zones.begin() : "");
+}
+
 } // namespace
 
 std::vector<route> table_routes() {
@@ -298,6 +320,7 @@ std::vector<route> table_routes() {
       {get, "/admin/v1/events/{event}/reports/refunds", none, operator_, report_on_event<refunds>, an_event},
       {get, "/admin/v1/events/{event}/reports/attendees", none, clerk, report_on_event<attendees>, an_event},
       {get, "/admin/v1/events/{event}/reports/ledger", none, operator_, report_on_event<ledger>, an_event},
+      {get, "/admin/v1/reports/ledger", none, clerk, report_whole_ledger, {.filters_by_scope = true}},
       {get, "/admin/v1/series/{series}/reports/ledger", none, operator_, report_on_series<ledger>},
       {get, "/admin/v1/series/{series}/reports/sales", none, viewer, report_on_series<sales>},
       {get, "/admin/v1/series/{series}/reports/refunds", none, operator_, report_on_series<refunds>},

@@ -5,6 +5,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "services/payments/account_directory.hpp"
 
 #include <algorithm>
@@ -85,6 +86,9 @@ result<domain::checkout_terms> checkout_for(const payment_request& request, cons
   terms.continue_url = request.return_url.empty() ? public_url + "/#/return/" + event.id : request.return_url;
   terms.title = order_title(event);
   terms.language = request.language;
+  terms.states_tax = event.fee.tax || std::ranges::any_of(event.categories, [&event](const auto& category) {
+                       return domain::tax_in_category(event, category) != domain::tax_rule{};
+                     });
   terms.window = std::chrono::seconds{event.checkout_seconds};
   return terms;
 }

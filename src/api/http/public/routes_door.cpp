@@ -49,6 +49,8 @@ std::string scan_refusal_text(const domain::scan_reply& scan, const domain::even
     return "the ticket was exchanged; ask for the new one";
   case errc::ticket_reissued:
     return "the ticket was replaced; ask for the new one";
+  case errc::ticket_being_rebooked:
+    return "the ticket is being rebooked; it is valid again when the buyer releases the new seats, or their hold expires";
   case errc::scan_undone:
     return "this scan was undone; scan again with a new scanId";
   case errc::not_checked_in:

@@ -3,6 +3,7 @@
 #include "api/http/public/hold_request.hpp"
 #include "api/http/requests/rebooking_request.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -37,6 +38,17 @@ void propose_hold(bridge& b, const call_ptr& c, const domain::request_hold& comm
   });
 }
 
+/// A repeat finds the old items pinned or replaced by its first attempt.
+void refuse_unless_held(bridge& b, const call_ptr& c, const std::string& key, const error& why) {
+  b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
+                     [&b, c, why](const domain::reply& reply, log_index) {
+                       const auto* refused = std::get_if<domain::refusal>(&reply);
+                       bool is_repeat = refused != nullptr ? refused->why != errc::idempotency_key_reused
+                                                           : std::holds_alternative<domain::hold_reply>(reply);
+                       is_repeat ? answer_hold(b, c, reply, 201) : b.fail(c, why);
+                     });
+}
+
 /// Within one event, the buyer's session has the old booking and checks it. For another date, the bridge asks that date's.
 void hold_as_replacement(bridge& b, const call_ptr& c, domain::request_hold command, const json::document& replaces) {
   auto request = read_replacement(b, c, replaces, domain::refund_source::buyer);
@@ -49,15 +61,15 @@ void hold_as_replacement(bridge& b, const call_ptr& c, domain::request_hold comm
   if (!owner || owner->event != request->old.event || b.auth().is_outdated(*c, *owner))
     return b.fail(c, errc::reservation_unknown,
                   "/replaces/token must be the buyer's token for the old booking's event");
-  const auto& series = c->plan->definition().series.id;
-  if (series.empty() || series != request->plan->definition().series.id)
-    return b.fail(c, errc::not_exchangeable, "a booking can be moved only to another date of its series");
+  add_pin(b, c, *request, reservation_id{command.hold.bytes}, hash_of(command.once.key) ^ command.once.request[0]);
   auto hold = [&b, c, command](replacement_request checked, const domain::change_preview&) mutable {
     command.replaces = std::move(checked.old);
     propose_hold(b, c, command);
   };
-  check_address(b, c, *owner, request->old.reservation,
-                [&b, c, old = *request, user = owner->user, hold] { preview_replacement(b, c, old, user, hold); });
+  auto refuse = [&b, c, key = command.once.key](const error& why) { refuse_unless_held(b, c, key, why); };
+  check_address(b, c, *owner, request->old.reservation, [&b, c, old = *request, user = owner->user, hold, refuse] {
+    prepare_replacement(b, c, old, user, {hold, refuse});
+  });
 }
 
 void make_hold(bridge& b, const call_ptr& c) {

@@ -255,6 +255,8 @@ std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, do
   if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
     command.account = std::move(terms->account);
     command.checkout = std::move(terms->checkout);
+    if (command.checkout && b.services().models.catalogue()->feature_level < domain::payment_split_level)
+      command.checkout->states_tax = false;
     command.contact = std::move(request.contact);
   } else if (!terms->account.name.empty() ||
              !request.contact.email.empty()) { // the event's leader was faster than the catalogue's

@@ -1,7 +1,10 @@
 #include "api/http/requests/rebooking_request.hpp"
 
 #include "api/http/routes.hpp"
+#include "base/core/hash/hash.hpp"
 #include "domain/payment/restores.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
+#include "platform/rpc/request_id.hpp"
 #include "platform/views/json/exchange_view.hpp"
 
 namespace sluice::http::routes {
@@ -42,27 +45,44 @@ std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c
   return b.accept(c, mistakes) ? std::optional{std::move(request)} : std::nullopt;
 }
 
-void preview_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
-                         std::function<void(replacement_request, const domain::change_preview&)> then) {
+void add_pin(bridge& b, const call_ptr& c, replacement_request& request, const reservation_id& purchase,
+             std::uint64_t digest) {
+  if (b.services().models.catalogue()->feature_level >= domain::pin_level)
+    request.old.pin = domain::pin_ref{hash_of(rpc::new_request_id()), c->event->number(), purchase,
+                                      b.clock().wall() + domain::pin_ref::interval, digest};
+}
+
+void prepare_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
+                         replacement_handlers then, int tries) {
+  auto on_reply = [&b, c, request, owner, then, tries](const domain::reply& reply, log_index) mutable {
+    constexpr milliseconds pause{100};
+    const auto* why = std::get_if<domain::refusal>(&reply);
+    if (why == nullptr) {
+      const auto& preview = std::get<domain::change_preview>(reply);
+      request.old.refund = preview.refund;
+      request.old.currency = preview.currency;
+      then.on_accepted(std::move(request), preview);
+    } else if (tries > 1 &&
+               *why == domain::being_replaced_refusal()) { // the release of an earlier pin may be on its way
+      b.polls().at(b.clock().steady() + pause, [=, &b] { prepare_replacement(b, c, request, owner, then, tries - 1); });
+    } else {
+      then.on_refused({why->why, "the booking cannot be replaced" + (why->detail.empty() ? "" : ": " + why->detail)});
+    }
+  };
   const auto& old = request.old;
+  const auto& series = c->plan->definition().series.id;
+  if (b.services().models.catalogue()->feature_level >= domain::pin_level)
+    return b.partitions().propose(entity_ref::of_event(old.event), domain::pin_items{old, owner, series},
+                                  std::move(on_reply));
+  if (old.by.empty() && (series.empty() || series != request.plan->definition().series.id))
+    return b.fail(c, domain::other_series_refusal());
   domain::refund_reservation trial{.reservation = old.reservation,
                                    .key = {},
                                    .parts = old.parts,
                                    .amount = old.amount,
-                                   .source =
-                                       old.by.empty() ? domain::refund_source::buyer : domain::refund_source::admin,
+                                   .source = source_of(old),
                                    .change = {.is_preview = true}};
-  auto session = entity_ref::of_session(old.event, owner);
-  auto on_preview = [&b, c, request = std::move(request), then = std::move(then)](const domain::reply& reply,
-                                                                                  log_index) mutable {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail(c, why->why, "the booking cannot be replaced" + (why->detail.empty() ? "" : ": " + why->detail));
-    const auto& preview = std::get<domain::change_preview>(reply);
-    request.old.refund = preview.refund;
-    request.old.currency = preview.currency;
-    then(std::move(request), preview);
-  };
-  b.partitions().propose(session, trial, std::move(on_preview));
+  b.partitions().propose(entity_ref::of_session(old.event, owner), trial, std::move(on_reply));
 }
 
 } // namespace sluice::http::routes

@@ -22,8 +22,17 @@ struct replacement_request {
 std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c, const json::document& given,
                                                     domain::refund_source source);
 
-/// Previews the return in the session of `owner`. `then` gets the request with its refund, unless the call was answered.
-void preview_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
-                         std::function<void(replacement_request, const domain::change_preview&)> then);
+/// Makes the request pin the old items for this purchase in the call's event, if the feature level allows that.
+void add_pin(bridge& b, const call_ptr& c, replacement_request& request, const reservation_id& purchase,
+             std::uint64_t digest);
+
+struct replacement_handlers {
+  std::function<void(replacement_request, const domain::change_preview&)> on_accepted; // the request has its refund
+  std::function<void(const error&)> on_refused;
+};
+
+/// Has the session of `owner` check the return, and pin the items if the request has a pin.
+void prepare_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
+                         replacement_handlers then, int tries = 5);
 
 } // namespace sluice::http::routes

@@ -19,13 +19,13 @@ std::string_view refund_payer(domain::payment_method method) {
                                                         : "provider";
 }
 
-void begin_replaces(json::json_writer& w, const domain::replaced_items& old) {
+void begin_replaces(json::json_writer& w, const domain::replaced_items& old, std::int64_t refund) {
   std::uint32_t quantity = 0;
   for (const auto& part : old.parts)
     quantity += part.count();
   w.key("replaces").begin_object().field("reservationId", to_text(old.reservation));
   w.field("bookingNumber", domain::booking_number_of(old.reservation)).field("quantity", quantity);
-  w.field("refund", old.refund).field("currency", old.currency);
+  w.field("refund", refund).field("currency", old.currency);
 }
 
 } // namespace
@@ -66,6 +66,10 @@ void write_preview(json::json_writer& w, const plan_view& plan, const domain::ch
   write_items(w, plan, preview.takes, "takes");
   write_items(w, plan, preview.keeps, "keeps");
   w.field("charge", preview.charge).field("refund", preview.refund).field("currency", preview.currency);
+  if (preview.moved > 0)
+    w.field("moved", preview.moved);
+  if (preview.credited > 0)
+    w.field("credited", preview.credited);
   if (preview.refund > 0)
     w.field("refundBy", refund_payer(preview.method));
   w.field("cancels", !preview.gives.empty() && preview.takes.empty() && preview.keeps.empty());
@@ -74,12 +78,13 @@ void write_preview(json::json_writer& w, const plan_view& plan, const domain::ch
 }
 
 void write_replaces(json::json_writer& w, const domain::replaced_items& old) {
-  begin_replaces(w, old);
+  begin_replaces(w, old, old.refund);
   w.end_object();
 }
 
 void write_replaces(json::json_writer& w, const domain::rebooking& rebooking) {
-  begin_replaces(w, rebooking.old);
+  bool has_failed = rebooking.state > domain::rebooking_state::done;
+  begin_replaces(w, rebooking.old, has_failed ? 0 : rebooking.refunded.value_or(rebooking.old.refund));
   w.field("state", word_of(rebooking.state));
   if (!rebooking.failure.empty())
     w.field("failure", rebooking.failure);

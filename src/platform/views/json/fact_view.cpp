@@ -75,6 +75,7 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "waitlist.closed",
                                            "payment.redirected",
                                            "payment.rejected",
+                                           "payment.received",
                                            "payment.disputed",
                                            "payment.dispute_inquiry",
                                            "payment.dispute_won",
@@ -300,6 +301,7 @@ struct data_writer {
       w.field("replacedBy", domain::replacement_id(f.reservation, r));
     if (r.rebooked_to)
       w.field("rebookedTo", to_text(*r.rebooked_to));
+    write_other_amounts(w, r);
     optional("reason", r.reason);
     optional("by", r.by);
     optional("failure", r.failure);

@@ -56,14 +56,8 @@ void write_unless_empty(json::json_writer& w, std::string_view name, std::string
     w.field(name, text);
 }
 
-std::int64_t refundable(const domain::reservation_reply& r) {
-  // A cancellation from before feature level 5 has no record, and refunds everything.
-  bool has_money = r.state == domain::reservation_state::confirmed || !r.refunds.empty();
-  return has_money ? r.amount - domain::refunded_amount(r.refunds) : 0;
-}
-
 void write_operator_details(json::json_writer& w, const domain::reservation_reply& r) {
-  w.field("refundableAmount", refundable(r));
+  write_split(w, split_of(r));
   if (r.amount > 0 && !domain::is_paid_outside(r.method))
     w.field("account", r.account.name.empty() ? "default" : r.account.name);
   if (r.account.mode != domain::account_mode::unknown)
@@ -100,13 +94,6 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
 }
 
 /// What the buyer has got back, or is about to.
-std::int64_t paid_back(const domain::reservation_reply& r) {
-  auto sum = domain::refunded_amount(r.refunds);
-  for (const auto& refund : r.refunds)
-    if (refund.is_unpaid())
-      sum -= refund.amount;
-  return sum;
-}
 
 } // namespace
 
@@ -538,6 +525,23 @@ void write_hold(json::json_writer& w, const plan_view& plan, const domain::hold_
   w.end_object();
 }
 
+void write_split(json::json_writer& w, const domain::payment_split& split) {
+  w.field("refundableAmount", std::max<std::int64_t>(split.revenue(), 0));
+  w.key("split").begin_object().field("tickets", split.tickets).field("refunded", split.refunded);
+  w.field("owed", split.owed).field("kept", split.kept).field("moved", split.moved);
+  w.field("credited", split.credited).field("withheld", split.withheld).end_object();
+}
+
+void write_other_amounts(json::json_writer& w, const domain::refund_record& refund) {
+  for (auto [name, amount] :
+       {std::pair{"moved", refund.moved}, {"credited", refund.credited}, {"withheld", refund.withheld}})
+    if (amount != 0)
+      w.field(name, amount);
+  if (refund.is_forwarded)
+    w.field("forwarded", true);
+  write_unless_empty(w, "forwardedFrom", refund.forwarded_from);
+}
+
 void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
                   const domain::refund_record& refund, detail_level level) {
   w.begin_object().field("id", domain::refund_id(reservation, refund));
@@ -548,7 +552,8 @@ void write_refund(json::json_writer& w, const plan_view& plan, const reservation
   write_parts(w, plan, refund.parts);
   if (refund.rebooked_to)
     w.field("rebookedTo", to_text(*refund.rebooked_to));
-  if (refund.payout)
+  write_other_amounts(w, refund);
+  if (refund.payout && !refund.is_unpaid())
     w.field("paidOutAt", json::to_text(refund.payout->at));
   if (level == detail_level::operators) {
     if (refund.payout)
@@ -563,6 +568,12 @@ void write_refund(json::json_writer& w, const plan_view& plan, const reservation
 
 void write_box_office(json::json_writer& w, const domain::box_office_sale& sale, detail_level level) {
   w.key("boxOffice").begin_object().field("payment", word_of(sale.paid_by));
+  if (sale.is_unpaid)
+    w.field("unpaid", true);
+  if (sale.received)
+    w.field("paidAt", json::to_text(sale.received->at));
+  if (sale.original)
+    w.field("originalPayment", word_of(*sale.original));
   if (level == detail_level::operators) {
     w.field("ignoreLimits", sale.ignores_limits);
     write_overrides(w, sale.overrides);
@@ -593,7 +604,7 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
   write_parts(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency);
   if (!r.refunds.empty()) {
-    w.field("refundedAmount", paid_back(r)).key("refunds").begin_array();
+    w.field("refundedAmount", split_of(r).refunded).key("refunds").begin_array();
     for (const auto& refund : r.refunds)
       write_refund(w, plan, r.reservation, refund, level);
     w.end_array();

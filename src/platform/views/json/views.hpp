@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
+#include "domain/payment/payment_split.hpp"
 #include "domain/replies.hpp"
 #include "platform/views/read_models.hpp"
 
@@ -86,5 +87,10 @@ domain::stock_counts stock_of(const event_view& event, const plan_view& plan);
 /// The member `boxOffice`.
 void write_box_office(json::json_writer& w, const domain::box_office_sale& sale, detail_level level);
 void write_counts(json::json_writer& w, const domain::stock_counts& counts);
+
+/// The members `refundableAmount` and `split`.
+void write_split(json::json_writer& w, const domain::payment_split& split);
+/// The members for what a refund has moved, credited, withheld or forwarded.
+void write_other_amounts(json::json_writer& w, const domain::refund_record& refund);
 
 } // namespace sluice::views

@@ -45,7 +45,7 @@ bool visit_record(std::uint64_t number, std::string_view value, const archive::r
   return visit(number, wall_time_from_ms(static_cast<std::int64_t>(storage::read_be<std::uint64_t>(value))), *what);
 }
 
-std::set<std::string> index_keys(const reconciliation::booking& b) {
+std::set<std::string> index_keys(const bookings::booking& b) {
   std::set<std::string> keys{user_key(b.last.user)};
   auto add_seats = [&](const std::vector<domain::priced_part>& parts) {
     for (const auto& part : parts) {
@@ -95,7 +95,7 @@ void archive::take(const indexing::told_fact& f) {
   if (f.index != head_.version && changed_.all().size() + records_.size() >= changed_max)
     save(); // only between entries
   head_.version = f.index;
-  if (const auto* id = reconciliation::reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
+  if (const auto* id = bookings::reservation_in(*f.what); id != nullptr && changed_.find(*id) == nullptr)
     if (auto number = number_of(*id))
       changed_.resume(booking_at(*number));
   changed_.take(f.at, *f.what);
@@ -138,8 +138,8 @@ void archive::save() {
   changed_ = {};
 }
 
-reconciliation::booking archive::booking_at(std::uint64_t number) const {
-  return archived<reconciliation::booking>(shelf_.get(storage::with_number(prefix_ + 'B', number)).value());
+bookings::booking archive::booking_at(std::uint64_t number) const {
+  return archived<bookings::booking>(shelf_.get(storage::with_number(prefix_ + 'B', number)).value());
 }
 
 std::optional<std::uint64_t> archive::number_of(const reservation_id& id) const {
@@ -176,7 +176,7 @@ archive::numbers archive::of_seat(block_number block, seat_index seat) const {
 void archive::each(std::uint64_t first, const std::optional<numbers>& among, const visitor& visit) const {
   if (!among)
     return shelf_.scan(prefix_ + 'B', storage::with_number({}, first), [&](auto number, auto bytes) {
-      return visit(storage::read_be<std::uint64_t>(number), archived<reconciliation::booking>(bytes));
+      return visit(storage::read_be<std::uint64_t>(number), archived<bookings::booking>(bytes));
     });
   for (auto next = among->lower_bound(first); next != among->end(); ++next)
     if (!visit(*next, booking_at(*next)))

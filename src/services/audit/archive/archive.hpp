@@ -4,7 +4,7 @@
 
 #include "base/storage/shelf.hpp"
 #include "platform/indexing/event_feed.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 
 #include <set>
 
@@ -17,7 +17,7 @@ public:
   archive(storage::shelf& shelf, indexing::event_feed feed);
 
   using numbers = std::set<std::uint64_t>;
-  using visitor = std::function<bool(std::uint64_t, const reconciliation::booking&)>;
+  using visitor = std::function<bool(std::uint64_t, const bookings::booking&)>;
 
   std::optional<std::uint64_t> number_of(const reservation_id& id) const;
   /// Also those that were assigned to another user since.
@@ -66,13 +66,13 @@ private:
   void take(const indexing::told_fact& f);
   void keep_record(const reservation_id& id, const indexing::told_fact& f);
   void save();
-  reconciliation::booking booking_at(std::uint64_t number) const;
+  bookings::booking booking_at(std::uint64_t number) const;
   numbers listed_under(const std::string& key) const;
 
   storage::shelf& shelf_;
   std::string prefix_;
   head head_;
-  reconciliation::sale_book changed_; // these two since the last `save`
+  bookings::sale_book changed_; // these two since the last `save`
   std::vector<unsaved_record> records_;
 };
 

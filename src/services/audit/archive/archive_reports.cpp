@@ -64,4 +64,14 @@ result<std::string> report_page(const archive& all, const domain::placed_event& 
   return reports::encode_page(*page);
 }
 
+std::int64_t cancellation_refund(const archive& all) {
+  std::int64_t sum = 0;
+  all.each(0, std::nullopt, [&sum](std::uint64_t, const bookings::booking& b) {
+    bool has_money = b.dispute != domain::dispute_state::lost && !(b.last.box_office && b.last.box_office->is_unpaid);
+    sum += has_money ? b.split().tickets : 0;
+    return true;
+  });
+  return sum;
+}
+
 } // namespace sluice::audit

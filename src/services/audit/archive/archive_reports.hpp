@@ -9,4 +9,7 @@ namespace sluice::audit {
 /// One page, as `reports::encode_page` writes it. Blocks.
 result<std::string> report_page(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked);
 
+/// What cancelling the event would refund now. Blocks.
+std::int64_t cancellation_refund(const archive& all);
+
 } // namespace sluice::audit

@@ -24,13 +24,15 @@ std::set<domain::refund_state> refund_states_called(const std::string& word) {
   return found;
 }
 
-void write_listed_refund(json::json_writer& w, const reconciliation::booking& b, const domain::refund_record& refund,
+void write_listed_refund(json::json_writer& w, const bookings::booking& b, const domain::refund_record& refund,
                          const views::plan_view& plan) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
   w.field("userId", views::buyer_of(r.user)).field("bookingNumber", domain::booking_number_of(r.reservation));
   w.field("currency", r.currency.empty() ? plan.definition().currency : r.currency);
   w.field("updatedAt", json::to_text(b.changed));
+  if (r.box_office)
+    views::write_box_office(w, *r.box_office, views::detail_level::operators);
   views::write_refund(w.key("refund"), plan, r.reservation, refund, views::detail_level::operators);
   w.end_object();
 }
@@ -48,7 +50,7 @@ result<std::string> list_refunds(const archive& all, const views::plan_view& pla
   w.begin_object().field("timeZone", plan.definition().time_zone).key("refunds").begin_array();
   std::uint64_t listed = 0;
   std::optional<std::uint64_t> next;
-  all.each(asked.after, all.with_refunds(), [&](std::uint64_t number, const reconciliation::booking& b) {
+  all.each(asked.after, all.with_refunds(), [&](std::uint64_t number, const bookings::booking& b) {
     bool is_full = listed >= asked.count;
     for (const auto& refund : b.refunds) {
       if (!states.contains(refund.state))

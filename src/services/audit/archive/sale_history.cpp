@@ -11,7 +11,7 @@
 #include "platform/views/json/item_view.hpp"
 #include "services/audit/archive/moment_finder.hpp"
 #include "services/audit/archive/refund_list.hpp"
-#include "services/reconciliation/sale_book.hpp"
+#include "services/bookings/sale_book.hpp"
 
 #include <algorithm>
 
@@ -36,7 +36,7 @@ struct named_place {
   }
 };
 
-std::vector<named_place> places_of(const reconciliation::booking& b, const views::plan_view& plan) {
+std::vector<named_place> places_of(const bookings::booking& b, const views::plan_view& plan) {
   std::vector<named_place> all;
   for (const auto& part : b.last.parts) {
     if (!plan.has(part.block))
@@ -79,7 +79,7 @@ domain::contact_noted contact_of(const archive& all, std::uint64_t number) {
   return latest;
 }
 
-void write_booking(json::json_writer& w, const reconciliation::booking& b, const views::plan_view& plan,
+void write_booking(json::json_writer& w, const bookings::booking& b, const views::plan_view& plan,
                    const domain::contact_noted& contact = {}) {
   const auto& r = b.last;
   w.begin_object().field("reservationId", to_text(r.reservation)).field("event", plan.definition().id);
@@ -107,9 +107,7 @@ void write_booking(json::json_writer& w, const reconciliation::booking& b, const
   if (!r.reason.empty())
     w.field("reason", r.reason);
   if (!b.refunds.empty())
-    w.field("refundedAmount", r.amount - b.left() - b.refunds_in(domain::refund_state::failed) -
-                                  b.refunds_in(domain::refund_state::uncertain) -
-                                  b.refunds_in(domain::refund_state::payout_due));
+    w.field("refundedAmount", b.split().refunded);
   if (b.dispute != domain::dispute_state::none)
     w.field("dispute", word_of(b.dispute));
   views::write_payment_fields(w, r);
@@ -122,14 +120,19 @@ bool is_word_for(const std::string& word, domain::reservation_state state) {
   return is_known(state) && ::strcasecmp(word.c_str(), std::string{word_of(state)}.c_str()) == 0;
 }
 
-bool matches(const reconciliation::booking& b, const rpc::sale_request& asked) {
-  return (asked.user.empty() || asked.user == b.last.user) &&
-         (asked.state.empty() || is_word_for(asked.state, b.last.state)) && b.created >= asked.from &&
+bool has_state(const bookings::booking& b, const std::string& word) {
+  if (::strcasecmp(word.c_str(), "UNPAID") == 0)
+    return b.last.box_office && b.last.box_office->is_unpaid && b.split().revenue() > 0;
+  return word.empty() || is_word_for(word, b.last.state);
+}
+
+bool matches(const bookings::booking& b, const rpc::sale_request& asked) {
+  return (asked.user.empty() || asked.user == b.last.user) && has_state(b, asked.state) && b.created >= asked.from &&
          (asked.until == wall_time{} || b.created < asked.until);
 }
 
 /// The index also has those who gave the place back, but a list of confirmed reservations is a list of its owners.
-bool has_left_place(const reconciliation::booking& b, const views::plan_view& plan, const rpc::sale_request& asked) {
+bool has_left_place(const bookings::booking& b, const views::plan_view& plan, const rpc::sale_request& asked) {
   return !asked.place.empty() && is_word_for(asked.state, domain::reservation_state::confirmed) &&
          std::ranges::none_of(places_of(b, plan), [&](const named_place& place) { return place.is(asked.place); });
 }
@@ -262,7 +265,7 @@ void write_stock(json::json_writer& w, const sale_moment::stock& s, const domain
   w.end_object();
 }
 
-void write_user(json::json_writer& w, const sale_moment& then, const reconciliation::sale_book& book,
+void write_user(json::json_writer& w, const sale_moment& then, const bookings::sale_book& book,
                 const views::plan_view& plan) {
   w.key("user").begin_object().field("userId", then.user);
   if (then.ticket)
@@ -280,13 +283,13 @@ result<std::string> search_reservations(const archive& all, const views::plan_vi
                                         const rpc::sale_request& asked) {
   if (asked.lists_refunds)
     return list_refunds(all, plan, asked);
-  bool is_a_state = asked.state.empty();
+  bool is_a_state = asked.state.empty() || ::strcasecmp(asked.state.c_str(), "UNPAID") == 0;
   for (auto n = static_cast<int>(domain::reservation_state::refund_failed); n > 0; --n)
     is_a_state = is_a_state || is_word_for(asked.state, static_cast<domain::reservation_state>(n));
   if (!is_a_state)
     return error{
         errc::bad_value,
-        "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED, REFUND_FAILED or STUCK"};
+        "state must be PAYING, CONFIRMED, FAILED, CANCELLED, REFUND_PENDING, REFUNDED, REFUND_FAILED or STUCK, or UNPAID for open invoices"};
   std::optional<archive::numbers> among;
   if (!asked.place.empty())
     among = with_place(all, plan, asked.place);
@@ -303,9 +306,9 @@ result<std::string> search_reservations(const archive& all, const views::plan_vi
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("timeZone", plan.definition().time_zone).key("reservations").begin_array();
-  std::vector<std::pair<std::uint64_t, reconciliation::booking>> page;
+  std::vector<std::pair<std::uint64_t, bookings::booking>> page;
   std::optional<std::uint64_t> next;
-  all.each(asked.after, among, [&](std::uint64_t number, const reconciliation::booking& b) {
+  all.each(asked.after, among, [&](std::uint64_t number, const bookings::booking& b) {
     if (!matches(b, asked) || has_left_place(b, plan, asked))
       return true;
     if (page.size() == asked.count)
@@ -333,7 +336,7 @@ result<std::string> replay_sale(const indexing::event_feed& feed, history_watch&
     block = *called;
   }
   sale_moment then{asked.user};
-  reconciliation::sale_book book;
+  bookings::sale_book book;
   std::optional<wall_time> earliest;
   log_index version = 0;
   moment_finder moment{asked.until};

@@ -1,6 +1,7 @@
 #include "services/audit/verify/limit_recount.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -124,18 +125,24 @@ void limit_recount::take(const domain::fact& f) {
                    if (auto* b = m.is_new ? booking_of(m.reservation) : nullptr)
                      for (const auto& part : m.refund.parts)
                        b->seats[part.block] -= std::min<std::uint64_t>(b->seats[part.block], part.count());
+                   if (m.is_new && m.refund.rebooked_to)
+                     take_rebooking(m);
                  },
                  [&](const domain::items_held& m) {
-                   for (const auto& part : m.replaces)
-                     exempt_[m.hold] += part.count();
+                   if (!m.replaces.empty())
+                     replacing_[m.hold] = domain::count_of(m.replaces);
                  },
                  [&](const domain::items_exchanged& m) {
                    if (m.overrides.which.limits)
-                     exempt_[m.hold] = no_limit;
+                     overridden_.insert(m.hold);
                    if (auto* b = m.reservation ? booking_of(*m.reservation) : nullptr) {
                      b->seats = seats_by_block(m.parts);
                      b->last_limit = limits_.size() - 1;
                    }
+                 },
+                 [&](const domain::payment_noted& m) {
+                   if (m.what == "rebooking_resolved" && booking_of(m.reservation) != nullptr) // staff let both stand
+                     overridden_.insert(holds_.at(m.reservation));
                  },
                  [&](const domain::rules_defined& m) {
                    cancelled_.clear();
@@ -160,6 +167,7 @@ void limit_recount::take_reservation(const domain::reservation_moved& m) {
   if (b.reservation != m.reservation)
     return;
   using enum domain::reservation_state;
+  b.is_being_paid = m.state != confirmed;
   b.seats.clear();
   if (m.state == paying || (m.state == stuck && !m.refund) ||
       m.state == confirmed) // records from before feature level 4 have no parts
@@ -169,6 +177,23 @@ void limit_recount::take_reservation(const domain::reservation_moved& m) {
 limit_recount::booking* limit_recount::booking_of(const reservation_id& id) {
   auto hold = holds_.find(id);
   return hold == holds_.end() || bookings_.at(hold->second).reservation != id ? nullptr : &bookings_.at(hold->second);
+}
+
+void limit_recount::take_rebooking(const domain::refund_moved& m) {
+  auto* next = booking_of(m.refund.rebooked_to.value());
+  if (next == nullptr || !replacing_.contains(holds_.at(next->reservation)))
+    return; // it is on another date, or for another buyer
+  const auto* old = booking_of(m.reservation);
+  std::uint64_t seats = domain::count_of(m.refund.parts);
+  next->unlimited =
+      old == nullptr || overridden_.contains(holds_.at(m.reservation)) ? seats : std::min(seats, old->unlimited);
+  if (old == nullptr)
+    return;
+  auto& people = next->made_in.people;
+  for (auto p : old->made_in.people)
+    if (std::ranges::count(people, p) == 0)
+      people.push_back(p);
+  next->made_in.first_limit = std::min(next->made_in.first_limit, old->made_in.first_limit);
 }
 
 std::uint64_t limit_recount::live_seats(const booking& b) const {
@@ -194,9 +219,10 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   seat_division division{std::move(room)};
   std::uint64_t over = 0;
   for (const auto& [hold, b] : bookings_) {
-    auto exempt = exempt_.find(hold);
-    auto seats = live_seats(b);
-    over += division.add(b.made_in.people, seats - (exempt != exempt_.end() ? std::min(exempt->second, seats) : 0));
+    auto seats = overridden_.contains(hold) ? 0 : live_seats(b);
+    auto replaced = b.is_being_paid ? replacing_.find(hold) : replacing_.end(); // the old booking still has those
+    over += division.add(b.made_in.people,
+                         seats - std::min(seats, replaced != replacing_.end() ? replaced->second : b.unlimited));
   }
   return over;
 }

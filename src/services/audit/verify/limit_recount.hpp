@@ -36,10 +36,14 @@ private:
     std::size_t last_limit = 0;
     reservation_id reservation; // the hold's latest
     std::map<block_number, std::uint64_t> seats = {};
+    bool is_being_paid = false;
+    std::uint64_t unlimited = 0; // so many seats replace those of an override or a restore
   };
 
   person person_named(const std::string& user);
   void take_reservation(const domain::reservation_moved& m);
+  /// The new seats count against the same people and limits as those that they replace.
+  void take_rebooking(const domain::refund_moved& m);
   /// Null: it is not counted, or its hold has a later one.
   booking* booking_of(const reservation_id& id);
   /// Outside cancelled areas.
@@ -53,7 +57,8 @@ private:
   std::map<hold_id, booking> bookings_;           // a hold keeps its visit when its payment is tried again
   std::map<reservation_id, hold_id> holds_;
   std::set<block_number> cancelled_;
-  std::map<hold_id, std::uint64_t> exempt_; // so many seats: by an override, or because they replace others
+  std::set<hold_id> overridden_;
+  std::map<hold_id, std::uint64_t> replacing_; // so many seats of the same buyer
 };
 
 } // namespace sluice::audit

@@ -15,6 +15,9 @@ std::string refund_summary(const domain::refund_moved& m) {
   for (const auto& part : m.refund.parts)
     seats += part.count();
   auto text = domain::amount_text(m.refund.amount, m.currency) + " " + m.currency;
+  for (auto [amount, word] : {std::pair{m.refund.moved, " moved"}, {m.refund.credited, " credited"}})
+    if (amount > 0)
+      text.append(", ").append(domain::amount_text(amount, m.currency)).append(word);
   if (seats > 0)
     text += ", " + std::to_string(seats) + (seats == 1 ? " seat or place" : " seats or places");
   return text + " (refund " + std::to_string(m.refund.number) + ")";
@@ -29,7 +32,10 @@ std::optional<payment_entry> entry_of(const domain::refund_moved& m) {
   };
   if (r.state == state::resolved) // also by an operator after a lost dispute
     return entry("refund resolved", m.by, m.note);
-  if (m.before == state::payout_due)
+  if (m.before == state::payout_due && r.state == state::payout_due)
+    return r.is_forwarded ? entry("refund sent to the original payment", m.by, m.note)
+                          : entry("refund failed", {}, r.failure);
+  if (m.before == state::payout_due && !r.is_forwarded)
     return entry("refund paid out", m.by, m.note);
   if (m.before == r.state)
     return std::nullopt;
@@ -76,6 +82,8 @@ std::optional<payment_entry> entry_of(const domain::reservation_moved& m) {
 std::optional<payment_entry> entry_of(const domain::payment_noted& m) {
   if (m.what == "assigned")
     return payment_entry{"reservation assigned", m.reservation, m.by, {}, "to " + m.user + ": " + m.detail};
+  if (m.what == "received")
+    return payment_entry{"payment received", m.reservation, m.by, {}, m.detail};
   if (m.what == "rebooking_failed")
     return payment_entry{"rebooking failed", m.reservation, {}, "both bookings stand: " + m.detail, {}};
   if (m.what == "rebooking_resolved")

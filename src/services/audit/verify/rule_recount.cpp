@@ -60,10 +60,11 @@ std::uint32_t highest_credits(const domain::rule_set& rules) {
 
 } // namespace
 
-void rule_recount::take(log_index index, const domain::fact& f) {
+void rule_recount::take(log_index index, const domain::fact& f, wall_time at) {
   if (index != index_)
     end_entry();
   index_ = index;
+  access_.take(at, f);
   std::visit(
       overloaded{
           [&](const domain::rules_defined& m) {
@@ -77,8 +78,11 @@ void rule_recount::take(log_index index, const domain::fact& f) {
             moved_.insert(m.hold);
           },
           [&](const domain::items_held& m) {
-            acquired_.push_back({m.hold, m.user, domain::items_of(m.parts), domain::items_of(m.gives), m.groups});
-            holdings_[m.hold].is_exempt = m.ignores_limits || !m.replaces.empty();
+            acquired_.push_back({m.hold, m.user, domain::items_of(m.parts),
+                                 domain::items_of(m.replaces.empty() ? m.gives : m.replaces), m.groups});
+            holdings_[m.hold].is_exempt = m.ignores_limits;
+            if (!m.replaces.empty())
+              replacing_[m.hold] = acquired_.back().gave;
             for (const auto& item : acquired_.back().took)
               if (!m.ignores_limits)
                 check_access(acquired_.back(), item, m.groups);
@@ -94,6 +98,8 @@ void rule_recount::take(log_index index, const domain::fact& f) {
             using enum domain::reservation_state;
             if (m.restored || m.reason == "RESTORED" || (m.state != paying && m.state != confirmed))
               return;
+            if (m.state == confirmed)
+              replacing_.erase(m.hold);
             reservations_[m.reservation] = m.hold;
             set_items(m.hold, m.user, domain::items_of(m.parts));
           },
@@ -135,6 +141,7 @@ void rule_recount::end_entry() {
     auto found = holdings_.find(hold);
     if (found->second.stock > 0)
       continue;
+    replacing_.erase(hold);
     for (const auto& item : found->second.has)
       taken_[item.type] -= item.quantity;
     if (auto owner = holds_of_.find(found->second.user); owner != holds_of_.end())
@@ -153,6 +160,8 @@ void rule_recount::end_entry() {
       a.groups.reset();
     check(a);
   }
+  for (auto& [kind, id] : access_.end_entry())
+    found_.push_back({index_, {}, kind, std::move(id)});
   if (!std::exchange(rules_changed_, false))
     for (auto& breach : found_) {
       ++breaches_;
@@ -169,11 +178,26 @@ void rule_recount::check(const acquisition& a) {
   for (const auto& hold : holds_of_[a.user])
     if (const auto& more = holdings_.at(hold); !is_exempt && !more.is_exempt)
       has.insert(has.end(), more.has.begin(), more.has.end());
+  // The old items of a rebooking go when it is paid for.
+  auto taken = taken_;
+  for (const auto& [hold, leaving] : replacing_)
+    for (auto gone : leaving) {
+      taken[gone.type] -= gone.quantity;
+      for (auto& item : has)
+        if (holdings_.at(hold).user == a.user && item.block == gone.block && item.seat == gone.seat) {
+          auto count = std::min(item.quantity, gone.quantity);
+          item.quantity -= count;
+          gone.quantity -= count;
+        }
+    }
+  std::erase_if(has, [](const auto& item) { return item.quantity == 0; });
   auto credits = a.groups ? rules_.credits_for(*a.groups) : highest_credits(rules_);
   auto now = sums_of(rules_, has, credits);
   auto gave = sums_of(rules_, a.gave, credits);
   for (const auto& [rule, took] : sums_of(rules_, a.took, credits)) {
-    auto sum = rule.kind == rule_kind::ticket_type ? static_cast<std::uint64_t>(taken_[rule.id]) : now[rule];
+    auto sum = rule.kind == rule_kind::ticket_type
+                   ? static_cast<std::uint64_t>(std::max<std::int64_t>(taken[rule.id], 0))
+                   : now[rule];
     if (took > gave[rule] && sum > rule.cap)
       report(a, rule.kind, rule.id);
   }

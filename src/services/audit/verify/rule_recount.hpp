@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/facts.hpp"
+#include "services/audit/verify/access_recount.hpp"
 
 #include <cstdint>
 #include <map>
@@ -26,7 +27,7 @@ class rule_recount {
 public:
   static constexpr std::size_t listed_max = 100;
 
-  void take(log_index index, const domain::fact& f);
+  void take(log_index index, const domain::fact& f, wall_time at = {});
   void end_entry();
 
   std::uint64_t breaches() const { return breaches_; }
@@ -41,7 +42,7 @@ private:
     std::string user; // empty: not known yet
     items has;
     std::int64_t stock = 0; // what the blocks hold or have sold under this id
-    // An operator set the rules per buyer aside, or it replaces other items. Only quotas count it.
+    // An operator set the rules per buyer aside. Only quotas count it.
     bool is_exempt = false;
   };
 
@@ -61,6 +62,8 @@ private:
   void report(const acquisition& a, domain::rule_kind kind, const std::string& id);
 
   domain::rule_set rules_;
+  access_recount access_;
+  std::map<hold_id, items> replacing_; // by the holds that are not booked yet
   std::map<hold_id, holding> holdings_;
   std::map<std::string, std::set<hold_id>> holds_of_; // by user
   std::map<reservation_id, hold_id> reservations_;

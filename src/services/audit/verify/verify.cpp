@@ -353,7 +353,7 @@ std::string verify_event(const indexing::event_feed& feed, const views::event_vi
   stock_pass pass{feed, event, plan, sealed, [&](const indexing::told_fact& f) {
                     line.take(f.at, *f.what);
                     limits.take(*f.what);
-                    rules.take(f.index, *f.what);
+                    rules.take(f.index, *f.what, f.at);
                   }};
   rules.end_entry();
 

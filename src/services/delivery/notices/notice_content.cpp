@@ -51,6 +51,8 @@ notice_content content_of(const domain::reservation_moved& f) {
 /// money waits at the box office.
 notice_content content_of(const domain::refund_moved& f) {
   const auto& r = f.refund;
+  if (r.amount == 0 && r.parts.empty())
+    return {};
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
   told.is_from_box_office = f.is_by_hand;
@@ -62,6 +64,11 @@ notice_content content_of(const domain::refund_moved& f) {
     told.phrase = f.cancels ? &notice_wording::cancelled_unrefunded : &notice_wording::refund_failed;
   } else if (!f.before && r.state == domain::refund_state::payout_due && f.cancels && !r.parts.empty()) {
     told.phrase = r.rebooked_to ? &notice_wording::rebooked : &notice_wording::refunded;
+  } else if (f.needs_notice && f.before != r.state && !r.payout && r.source != domain::refund_source::event &&
+             r.source != domain::refund_source::provider) {
+    told.phrase = r.rebooked_to  ? &notice_wording::rebooked
+                  : r.amount > 0 ? &notice_wording::refunded
+                                 : &notice_wording::cancelled;
   } else if (!f.before && !f.cancels && r.rebooked_to) {
     told.phrase = &notice_wording::rebooked;
   } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event || // a retry

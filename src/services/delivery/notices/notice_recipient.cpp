@@ -5,6 +5,8 @@
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/mail_message.hpp"
 
+#include <algorithm>
+
 namespace sluice::delivery {
 
 namespace {
@@ -59,6 +61,15 @@ domain::reply contact_in(const domain::reply& tickets, const notice& what) {
     return tickets;
   auto booked = what.asks_contact ? booking_in(tickets) : std::nullopt;
   return domain::contact_reply{booked ? booked->contact : domain::buyer_contact{}};
+}
+
+bool awaits_receipt(const domain::reply& tickets, const notice& what, wall_time now) {
+  constexpr std::chrono::seconds wait_max{5};
+  auto booked = what.receipt > 0U ? booking_in(tickets) : std::nullopt;
+  return booked && std::ranges::any_of(booked->booking.refunds, [&](const domain::refund_record& refund) {
+           return refund.number == what.receipt && refund.state == domain::refund_state::pending &&
+                  refund.provider_id.empty() && std::chrono::abs(now - refund.created) < wait_max;
+         });
 }
 
 } // namespace sluice::delivery

@@ -23,4 +23,7 @@ std::optional<domain::booking_tickets> booking_in(const domain::reply& tickets);
 /// That answer as `address_notice` takes it.
 domain::reply contact_in(const domain::reply& tickets, const notice& what);
 
+/// A refund has a receipt once it is paid, so its mail waits a few seconds for the provider's answer.
+bool awaits_receipt(const domain::reply& tickets, const notice& what, wall_time now);
+
 } // namespace sluice::delivery

@@ -84,6 +84,8 @@ public:
     std::string body;
     json::json_writer w{body};
     w.begin_object();
+    if (r.details.tax_free > 0 && (r.step == charge_step::open || r.is_partial))
+      w.field("taxFreeAmount", r.details.tax_free);
     if (r.step == charge_step::open) {
       const auto& terms = *r.details.checkout;
       w.field("method", "CARD").field("amount", r.amount).field("currency", r.currency).field("orderId", order);

@@ -1,0 +1,130 @@
+#include "domain/billing/ledger.hpp"
+
+#include "domain/billing/booking_number.hpp"
+#include "domain/session/reservation.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+namespace {
+
+taxed_amount negated(const taxed_amount& amount) {
+  taxed_amount negative;
+  negative.add(amount, -1);
+  return negative;
+}
+
+class ledger_writer {
+public:
+  ledger_writer(const reservation_reply& booking, const std::vector<priced_part>& bought)
+      : booking_{booking}, sale_{booking.box_office.value_or(box_office_sale{})},
+        payment_{payment_word(booking.method, booking.box_office, booking.amount)},
+        statement_{statement_of(bought, booking.amount, booking.refunds)} {}
+
+  std::vector<ledger_line> write(wall_time confirmed, const std::vector<payout>& payouts) {
+    std::vector lines{payment_line(confirmed)};
+    auto balance = lines.front().amount;
+    for (const auto& paid : payouts) {
+      lines.push_back(paid.refund == 0 ? dispute_line(paid, balance) : refund_line(paid));
+      balance.add(lines.back().amount);
+    }
+    for (std::size_t i = 0; i < booking_.refunds.size(); ++i)
+      if (auto line = line_without_money(booking_.refunds[i], statement_.others[i])) {
+        line->at = std::max(line->at, lines.front().at);
+        auto is_later = [&](const ledger_line& other) { return other.at > line->at || other.refund >= line->refund; };
+        auto place = std::ranges::find_if(lines, is_later);
+        lines.insert(place, std::move(*line));
+      }
+    return lines;
+  }
+
+private:
+  bool has_moved_value() const { return sale_.paid_by == tender::moved; }
+
+  /// A shop and an invoice have documents of their own, and moved value has those of its original payment.
+  std::string receipt(std::uint32_t refund) const {
+    bool has_none =
+        booking_.method == payment_method::external || sale_.paid_by == tender::invoice || has_moved_value();
+    return has_none ? "" : receipt_number_of(booking_.reservation, refund);
+  }
+
+  ledger_line payment_line(wall_time confirmed) const {
+    auto received = sale_.received.value_or(payout_record{confirmed, sale_.by});
+    auto amount = statement_.payment;
+    for (std::size_t i = 0; i < booking_.refunds.size(); ++i)
+      if (booking_.refunds[i].credited != 0)
+        amount.add(statement_.others[i], -1);
+    return {received.at, has_moved_value() ? "move" : "payment",
+            payment_,    std::move(amount),
+            received.by, 0,
+            receipt(0),  booking_.ref.payment};
+  }
+
+  ledger_line dispute_line(const payout& paid, taxed_amount balance) {
+    if (!paid.is_reversal)
+      disputed_ = balance.take(paid.amount > 0 ? paid.amount : balance.gross());
+    return {.at = paid.at,
+            .kind = paid.is_reversal ? "dispute_reversal" : "dispute",
+            .payment = payment_,
+            .amount = paid.is_reversal ? disputed_ : negated(disputed_),
+            .provider_id = booking_.ref.payment};
+  }
+
+  ledger_line refund_line(const payout& paid) const {
+    auto refund = std::ranges::find(booking_.refunds, paid.refund, &refund_record::number);
+    const auto& amount = statement_.refunds.at(static_cast<std::size_t>(refund - booking_.refunds.begin()));
+    ledger_line line{paid.at,  paid.is_reversal ? "refund_reversal" : "refund",
+                     payment_, paid.is_reversal ? amount : negated(amount),
+                     paid.by,  paid.refund};
+    if (refund->is_forwarded) {
+      line.kind = "move";
+    } else if (paid.is_by_hand || has_moved_value()) {
+      line.payment = sale_.original ? word_of(*sale_.original) : "other";
+    } else {
+      line.receipt = receipt(paid.refund);
+      line.provider_id = refund->provider_id;
+    }
+    return line;
+  }
+
+  std::optional<ledger_line> line_without_money(const refund_record& refund, const taxed_amount& amount) const {
+    if (refund.moved != 0)
+      return ledger_line{refund.created, "move", word_of(tender::moved), negated(amount), refund.by, refund.number};
+    if (refund.deducted() == 0 && raises_a_share(refund.given_up))
+      return ledger_line{refund.created, "exchange", payment_, negated(amount), refund.by, refund.number};
+    return std::nullopt;
+  }
+
+  const reservation_reply& booking_;
+  box_office_sale sale_;
+  std::string_view payment_;
+  tax_statement statement_;
+  taxed_amount disputed_; // by the latest lost dispute
+};
+
+} // namespace
+
+std::optional<payout> payout_of(const refund_record& refund, bool is_by_operator) {
+  bool is_settled = is_by_operator && refund.state == refund_state::resolved && refund.replaced_by == 0;
+  if (!is_settled && (refund.amount == 0 || refund.state != refund_state::succeeded))
+    return std::nullopt;
+  // An operator who settles an uncertain refund has seen it at the provider.
+  return payout{{}, refund.number, false, is_settled && refund.failure != uncertain_failure};
+}
+
+std::string_view payment_word(payment_method method, const std::optional<box_office_sale>& sale, std::int64_t amount) {
+  if (sale)
+    return word_of(sale->paid_by);
+  bool is_unrecorded = method == payment_method::free && amount > 0; // below feature level 5
+  return word_of(is_unrecorded ? payment_method::card : method);
+}
+
+std::vector<ledger_line> ledger_of(const reservation_reply& booking, const std::vector<priced_part>& bought,
+                                   wall_time confirmed, const std::vector<payout>& payouts) {
+  if (booking.amount <= 0 || (booking.box_office && booking.box_office->is_unpaid))
+    return {};
+  return ledger_writer{booking, bought}.write(confirmed, payouts);
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,33 @@
+#include "domain/payment/payment_split.hpp"
+
+#include "domain/session/reservation.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+payment_split split_payment(std::int64_t amount, reservation_state state, const std::vector<priced_part>& parts,
+                            const std::vector<refund_record>& refunds) {
+  payment_split split;
+  if (state != reservation_state::confirmed && refunds.empty())
+    return split;
+  // A restored booking has the prices of the day of its restore, and its buyer may have paid more.
+  auto surplus = amount - price_of(parts);
+  for (const auto& refund : refunds) {
+    if (refund.replaced_by == 0)
+      (refund.is_unpaid() ? split.owed : split.refunded) += refund.amount;
+    else
+      surplus += refund.amount;
+    split.moved += refund.moved;
+    split.credited += refund.credited;
+    split.withheld += refund.withheld;
+    surplus -= refund.parts.empty() ? refund.deducted() + refund.withheld : price_of(refund.parts);
+  }
+  auto rest = amount - split.refunded - split.owed - split.moved - split.credited - split.withheld;
+  if (state == reservation_state::confirmed)
+    split.tickets = std::clamp<std::int64_t>(rest, 0, price_of(parts) + std::max<std::int64_t>(surplus, 0));
+  split.kept = rest - split.tickets;
+  return split;
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,36 @@
+// What each minor unit of a booking's amount is for. Sessions decide refunds by it, and every view shows its figures.
+#pragma once
+
+#include "domain/payment/payment_types.hpp"
+#include "domain/states.hpp"
+
+#include <cstdint>
+#include <vector>
+
+namespace sluice::domain {
+
+/// The parts add up to the booking's amount.
+struct payment_split {
+  std::int64_t tickets = 0;  // the value of those that it still has: what a cancellation refunds
+  std::int64_t refunded = 0; // paid out, or on its way
+  std::int64_t owed = 0;     // a refund that waits for an operator
+  std::int64_t kept = 0;  // of returned tickets, as a fee; negative if the provider has refunded money that had moved
+  std::int64_t moved = 0; // these three as in `refund_record`
+  std::int64_t credited = 0;
+  std::int64_t withheld = 0;
+
+  std::int64_t revenue() const { return tickets + kept + withheld; }
+};
+
+/// An amount that is refunded without tickets comes from kept fees first, whichever was earlier. Everything is zero for a purchase
+/// that is not complete, and for a cancellation from below feature level 5.
+payment_split split_payment(std::int64_t amount, reservation_state state, const std::vector<priced_part>& parts,
+                            const std::vector<refund_record>& refunds);
+
+/// Of a `reservation` or a `reservation_reply`.
+template <class Booking>
+payment_split split_of(const Booking& b) {
+  return split_payment(b.amount, b.state, b.parts, b.refunds);
+}
+
+} // namespace sluice::domain

@@ -1,0 +1,114 @@
+#include "domain/rebooking/moved_value.hpp"
+
+#include "base/core/planted.hpp"
+#include "base/core/text/text_id.hpp"
+#include "domain/payment/dispute_failures.hpp"
+#include "domain/payment/refund_ledger.hpp"
+#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/session/session_context.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+namespace {
+
+/// What has moved to this booking, and has not come back.
+std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
+  auto id = to_text(booking);
+  std::int64_t sum = 0;
+  for (const auto& refund : r.refunds)
+    if (refund.rebooked_to == booking || refund.forwarded_from.starts_with(id))
+      sum += refund.moved;
+  return sum;
+}
+
+/// Whether the provider has refunded this amount since the move, and no returned ticket explains that: in its dashboard, or for a
+/// request that a restore has lost.
+bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
+  auto move = std::ranges::find(r.refunds, std::optional{m.booking}, &refund_record::rebooked_to);
+  auto shortfall = (r.cancelled_by == 0 ? price_of(r.parts) : 0) - split_of(r).revenue();
+  return shortfall >= m.amount && std::any_of(move, r.refunds.end(), [&m](const refund_record& refund) {
+           return refund.source == refund_source::provider && refund.amount == m.amount;
+         });
+}
+
+} // namespace
+
+bool has_original_payment(const reservation& r) {
+  return r.box_office && r.box_office->paid_by == tender::moved && !r.box_office->original;
+}
+
+void forward_to_original(reservation_handle r, const resolve_refund& c) {
+  const auto& ctx = r.context();
+  auto& refund = r->refunds.at(c.number - 1);
+  if (!refund.is_forwarded) {
+    refund.is_forwarded = true;
+    refund.failure.clear();
+    refund.payout = payout_record{ctx.now.wall, clipped(c.by, reason_max), c.request};
+    move_refund(r, c.number, refund_state::payout_due, &c);
+    advance_refunds(r);
+  }
+  const auto& old = r->replaces.value().old;
+  // A note also within one event, so that a long chain of moves takes no more supersteps.
+  ctx.out.emplace_back(note{entity_ref::of_event(old.event),
+                            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
+                                           refund.payout.value().by}});
+}
+
+void moved_value_handler::on(const relayed<forward_refund>& t) {
+  const auto& m = t.message;
+  auto failure = refund_moved_value(t);
+  send_to_event(ctx_.out, ctx_.event, m.event, refund_forwarded{m.booking, m.refund, std::move(failure)});
+}
+
+std::string moved_value_handler::refund_moved_value(const relayed<forward_refund>& t) {
+  const auto& m = t.message;
+  auto r = reservations_.open(ctx_, m.reservation);
+  if (!r)
+    return std::string{code_of(errc::reservation_unknown)};
+  if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
+      !is_planted(planted::forwards_twice))
+    return {};
+  if (t.is_frozen)
+    return std::string{code_of(errc::reservation_frozen)};
+  if (r->dispute == dispute_state::open)
+    return std::string{disputed_failure};
+  auto due = is_refunded_at_provider(*r, m) ? 0 : m.amount;
+  if (m.amount <= 0 || m.amount > moved_to(*r, m.booking) || due > r->amount - refunded_amount(r->refunds))
+    return std::string{code_of(errc::refund_too_large)};
+  if (r->refunds.size() >= 2 * refunds_max)
+    return std::string{code_of(errc::not_refundable)};
+  auto refund = refund_by(refund_source::admin, {}, m.by);
+  refund.amount = due;
+  refund.moved = -m.amount;
+  refund.forwarded_from = m.refund;
+  if (r->dispute == dispute_state::lost) { // that settles it, and a won appeal makes it owed
+    refund.state = refund_state::failed;
+    refund.failure = disputed_failure;
+  }
+  make_refund(r, std::move(refund), {});
+  if (has_original_payment(*r)) // the value had moved before
+    forward_to_original(r, {.reservation = r.id(), .number = r->refunds.back().number, .by = m.by});
+  return {};
+}
+
+void moved_value_handler::on(const relayed<refund_forwarded>& t) {
+  const auto& m = t.message;
+  auto r = reservations_.open(ctx_, m.booking);
+  if (!r)
+    return;
+  auto refund =
+      std::ranges::find(r->refunds, m.refund, [&](const refund_record& one) { return refund_id(m.booking, one); });
+  if (refund == r->refunds.end() || refund->state != refund_state::payout_due)
+    return;
+  resolve_refund by_operator{.reservation = m.booking, .by = refund->payout ? refund->payout->by : ""};
+  refund->is_forwarded = m.failure.empty();
+  refund->failure = clipped(m.failure, reason_max);
+  refund->payout = refund->is_forwarded ? std::optional{payout_record{ctx_.now.wall, by_operator.by}} : std::nullopt;
+  move_refund(r, refund->number, refund->is_forwarded ? refund_state::succeeded : refund_state::payout_due,
+              &by_operator);
+  advance_refunds(r);
+}
+
+} // namespace sluice::domain
