@@ -44,7 +44,7 @@ public:
 
   void reconcile(const reservation_id& id, const domain::payment_report& report) {
     audit::archive all{shelf_, feed_of(id.event())};
-    all.each(all.number_of(id).value(), std::nullopt, [&](std::uint64_t, const reconciliation::booking& known) {
+    all.each(all.number_of(id).value(), std::nullopt, [&](std::uint64_t, const bookings::booking& known) {
       domain::note_provider_change change{id, report, static_cast<std::uint32_t>(known.refunds.size()), known.dispute};
       node_.machines().execute(entity_ref::of_session(id.event(), known.last.user), codec::encode(change));
       return false;
@@ -82,6 +82,8 @@ private:
       done(audit::report_page(all, plan->placed(), request));
     else if (request.task == rpc::sale_task::search)
       done(audit::search_reservations(all, *plan, request));
+    else if (request.task == rpc::sale_task::cancellation_refund)
+      done(std::to_string(audit::cancellation_refund(all)));
     else
       unsupported();
   }

@@ -186,9 +186,9 @@ change counter_booking(sale& s, dice& d, const std::string& date, const ticket_l
     expect(s.on[date].cancelled_among(wanted).empty(), "nothing that is cancelled is sold");
     if (payment == "complimentary")
       expect_equal(b.amount, 0, "a ticket costs its price", b.id);
-    else
+    else if (payment != "moved" || made.overrides.find("price") == std::string::npos)
       s.check_prices(b.tickets);
-    check_preview(made.preview, {.took = b.tickets, .charge = b.amount});
+    check_preview(made.preview, {.took = b.tickets, .charge = payment == "moved" ? 0 : b.amount});
     record_overrides(s, b, b.tickets, made.overrides, made.preview);
   };
   return c;
@@ -202,7 +202,7 @@ void sell_at_counter(sale& s, dice& d, const std::string& payment) {
   submit(s, d, c);
 }
 
-void rebook_at_counter(sale& s, dice& d) {
+void rebook_at_counter(sale& s, dice& d, const std::string& payment) {
   auto* old = live_booking(s, d);
   if (old == nullptr)
     return;
@@ -215,18 +215,25 @@ void rebook_at_counter(sale& s, dice& d) {
     replaces["items"] = items_json(named);
   auto amount = choose_amount(replaces, named, d);
   bool is_paid_out = set_sometimes(replaces, "paidOut", d);
-  auto c = counter_booking(s, d, date, wanted, d.one_of({"cash", "terminal", "complimentary"}));
+  auto c = counter_booking(s, d, date, wanted, payment);
   c.call.body["replaces"] = json_object(replaces);
-  if (d.chance(15))
+  bool is_for_other = d.chance(15);
+  if (is_for_other)
     c.call.body["userId"] = json_string(d.one_of(users));
   c.on_refusal = [=, &s](const response& why) {
-    check_refusal(s, why, date, wanted, date != old->date ? ticket_list{} : is_whole ? old->tickets : named);
+    check_refusal(s, why, date, wanted,
+                  date != old->date || is_for_other ? ticket_list{}
+                  : is_whole                        ? old->tickets
+                                                    : named);
   };
   c.on_commit = [=, &s, book = c.on_commit](const committed& made) {
-    auto done = old->give_back(is_whole ? old->tickets : named, amount, is_paid_out);
+    const auto& given = is_whole ? old->tickets : named;
+    auto done = payment == "moved" ? old->move(given, made.answer["amount"].number(), amount, is_paid_out)
+                                   : old->give_back(given, amount, is_paid_out);
     check_preview(made.preview["replaces"], done);
     book(made);
     auto& b = s.bookings.back();
+    b.source = payment == "moved" ? old : nullptr;
     b.replaced_refund = done.refund;
     if (b.date == old->date && b.user == old->user)
       b.party = old->party;
@@ -270,8 +277,12 @@ operation_list change_operations() {
        [](sale& s, dice& d) {
          sell_at_counter(s, d, d.one_of({"cash", "terminal", "complimentary"}));
        }},
-      {"sell on invoice", 1, [](sale& s, dice& d) { sell_at_counter(s, d, "invoice"); }},
-      {"rebook at the counter", 5, rebook_at_counter},
+      {"sell on invoice", 2, [](sale& s, dice& d) { sell_at_counter(s, d, "invoice"); }},
+      {"rebook at the counter", 5,
+       [](sale& s, dice& d) {
+         rebook_at_counter(s, d, d.one_of({"cash", "terminal", "complimentary", "invoice"}));
+       }},
+      {"move at the counter", 5, [](sale& s, dice& d) { rebook_at_counter(s, d, "moved"); }},
       {"commit an earlier preview", 4, commit_preview},
       {"repeat a commit", 2, repeat_commit},
   };

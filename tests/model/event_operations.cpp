@@ -52,6 +52,9 @@ void withhold_or_release(sale& s, dice& d) {
     friday.seats_off_sale.erase(t.place);
   else if (friday.floor_off_sale > 0)
     --friday.floor_off_sale;
+  if (!withholds && !t.is_seat()) // it may be one that a guest has
+    for (auto& b : s.bookings)
+      b.house_places = 0;
 }
 
 /// With an empty `area`, the whole date.
@@ -74,10 +77,6 @@ void cancel_sales(sale& s, const std::string& date, const std::string& area) {
     expect_equal(preview["refund"].number(), refunded, "a cancellation does what its preview said", "refund");
 }
 
-bool is_being_rebooked(const sale& s, const booking* b) {
-  return std::ranges::any_of(s.holds, [&](const hold& h) { return h.replaces == b && s.may_be_live(h); });
-}
-
 /// Scans a ticket that was printed now, or before the booking changed.
 void scan(sale& s, dice& d) {
   auto tickets_of = [&](const booking* b) {
@@ -98,7 +97,7 @@ void scan(sale& s, dice& d) {
                d.one_of({"/admin/v1/events/", "/api/v1/door/events/"}) + b->date + "/check-ins",
                {{"code", code}, {"scanId", json_string(s.api.new_key())}}};
   if (!s.api.send(call).is_ok())
-    return expect(!is_valid || is_being_rebooked(s, b), "a valid ticket admits", b->id);
+    return expect(!is_valid || s.is_being_rebooked(b), "a valid ticket admits", b->id);
   auto t = std::ranges::find(b->tickets, shown[shown["seat"] ? "seat" : "area"].text(), &ticket::place);
   expect(is_valid && t != b->tickets.end() && !t->is_used, "only a valid ticket admits, and only once", b->id);
   call.path += "/undo";

@@ -1,6 +1,8 @@
 // What happens at the provider, and how staff settle money that is owed.
 #include "model/operations.hpp"
 
+#include <utility>
+
 namespace sluice::model {
 
 namespace {
@@ -36,7 +38,7 @@ void advance_dispute(sale& s, dice& d) {
 void refund_in_dashboard(sale& s, dice& d) {
   constexpr std::int64_t amount = 333; // no other refund has it, so it settles none
   auto* b = undisputed_payment(s, d);
-  if (b == nullptr || b->amount - b->refunded < amount)
+  if (b == nullptr || b->revenue() < amount)
     return;
   b->give_back({}, amount);
   s.provider.payments[b->id].refund_in_dashboard(amount);
@@ -76,7 +78,11 @@ void settle_debt(sale& s, dice& d) {
                   {{"reason", R"("settled")"}}};
   if (d.chance(40)) {
     resolve.body["retry"] = "true";
-    expect_equal(s.api.send(resolve).is_ok(), b.has_provider() && !b.is_disputed(), "money owed can be settled");
+    bool can_forward = b.source != nullptr && (b.original().has_provider() || b.original().payment == "external");
+    expect_equal(s.api.send(resolve).is_ok(), can_forward || (b.has_provider() && !b.is_disputed()),
+                 "money owed can be settled");
+    if (can_forward)
+      b.forward(refund["amount"].number());
   } else if (b.has_provider() && !b.is_disputed() && d.chance(40)) {
     s.provider.payments[b.id].refund_in_dashboard(refund["amount"].number());
     if (d.chance(50))
@@ -89,6 +95,20 @@ void settle_debt(sale& s, dice& d) {
   }
 }
 
+/// The customer pays what is due, or the invoice as it was before their returns.
+void pay_invoice(sale& s, dice& d) {
+  auto* b = d.pick(s.bookings, [](const booking& one) { return one.payment == "invoice"; });
+  if (b == nullptr)
+    return;
+  request call{"POST", "/admin/v1/reservations/" + b->id + "/payment", {{"reason", R"("bank statement")"}}};
+  bool pays_all = d.chance(40) || b->revenue() == 0;
+  if (pays_all)
+    call.body["amount"] = std::to_string(b->amount);
+  expect_equal(s.api.send(call).is_ok(), !b->is_paid, "the payment of an invoice is recorded once", b->id);
+  if (!std::exchange(b->is_paid, true) && pays_all)
+    b->refunded = std::exchange(b->credited, 0);
+}
+
 void resolve_rebooking(sale& s, dice& d) {
   if (const auto* b = d.pick(s.bookings, [](const booking& one) { return one.replaced_refund; }))
     s.api.send({"POST", "/admin/v1/reservations/" + b->id + "/rebooking/resolve", {{"reason", R"("checked")"}}});
@@ -98,9 +118,13 @@ void resolve_rebooking(sale& s, dice& d) {
 
 operation_list money_operations() {
   return {
-      {"advance a dispute", 3, advance_dispute},     {"refund in the dashboard", 1, refund_in_dashboard},
-      {"fail a refund later", 2, fail_refund_later}, {"refuse or accept refunds", 2, switch_refunds},
-      {"settle money owed", 4, settle_debt},         {"resolve a rebooking", 1, resolve_rebooking},
+      {"advance a dispute", 3, advance_dispute},
+      {"refund in the dashboard", 1, refund_in_dashboard},
+      {"fail a refund later", 2, fail_refund_later},
+      {"refuse or accept refunds", 2, switch_refunds},
+      {"settle money owed", 4, settle_debt},
+      {"resolve a rebooking", 1, resolve_rebooking},
+      {"pay an invoice", 2, pay_invoice},
   };
 }
 

@@ -31,13 +31,28 @@ void fail_with_shortest_story(std::uint64_t seed, const std::string& promise) {
   FAIL("seed " << seed << " passed when it was repeated");
 }
 
-TEST_CASE("model: Sluice keeps its promises", "[.][promises]") {
+TEST_CASE("model: Sluice keeps its promises", "[promises]") {
   static const auto failures = search();
   for (const auto& [promise, seeds] : failures)
     DYNAMIC_SECTION(promise) {
       CAPTURE(seeds);
       fail_with_shortest_story(seeds.front(), promise);
     }
+  CHECK(failures.empty());
+}
+
+// Feature level 6 stands for planted bugs: its faults must stay as they were released.
+TEST_CASE("model: it finds the faults of feature level 6") {
+  std::set<std::string> unfound{
+      "no more is refunded than is due", "a hold lasts until its deadline", "a rule holds unless an override named it",
+      "a seat that is refused belongs to somebody else", "a key with another body is refused"};
+  for (std::uint64_t seed = 1; seed <= 2'000 && !unfound.empty(); ++seed) {
+    sale s{dice{seed}, domain::pin_level - 1};
+    if (auto broken = play(s, steps_of(seed)))
+      unfound.erase(broken->promise);
+  }
+  CAPTURE(unfound);
+  CHECK(unfound.empty());
 }
 
 } // namespace model_promises_test

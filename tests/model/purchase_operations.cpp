@@ -10,8 +10,10 @@ namespace {
 void end_visit(sale& s, const hold& visit, const char* method, const char* path) {
   if (s.api.send({method, "/api/v1/events/" + visit.date + path, {}, visit.token}).is_ok())
     for (auto& h : s.holds)
-      if (h.date == visit.date && h.visit == visit.visit)
+      if (h.date == visit.date && h.visit == visit.visit) {
+        h.may_return_until = h.reservation.empty() ? h.may_return_until : std::max(h.may_return_until, h.expires);
         h.expires = 0;
+      }
 }
 
 /// Returns an empty hold of the visit, or nothing if the user cannot enter now.

@@ -145,6 +145,8 @@ bool can_use(const sale& s, const std::string& date, const waiting_entry& entry,
 
 void check_refusal(const sale& s, const response& refusal, const std::string& date, const ticket_list& wanted,
                    const ticket_list& gives) {
+  expect(refusal["detail"].text().find("being rebooked") == std::string::npos || s.is_being_rebooked(nullptr),
+         "a pin ends with its purchase");
   auto others = s.booked_or_held(date);
   take_out(others, gives);
   auto may_be_taken = [&](const ticket& t) {

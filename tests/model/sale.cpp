@@ -1,23 +1,31 @@
 #include "model/sale.hpp"
 
 #include "model/rules.hpp"
+#include "support/machine_host.hpp"
 
 #include <utility>
 
 namespace sluice::model {
 
-sale::sale(dice d) : show{d, node.now()} {
+sale::sale(dice d, std::uint32_t level) : node{level}, show{d, node.now()} {
   for (const auto* date : dates)
     on[date] = {};
   expect(api.send({"PUT", "/admin/v1/series/play", show.file()}).is_ok(), "the series file is accepted");
+  node.machines().delays_notes = d.chance(50);
+}
+
+bool sale::is_being_rebooked(const booking* b) const {
+  return std::ranges::any_of(holds, [&](const hold& h) {
+    return h.replaces != nullptr && (b == nullptr || h.replaces == b) && may_be_live(h);
+  });
 }
 
 void sale::settle() {
   node.pass(std::chrono::milliseconds{1'200}, std::chrono::milliseconds{100});
   holds.remove_if([this](hold& h) { return !h.reservation.empty() && follow_payment(h); });
   for (auto& h : holds)
-    if (h.reservation.empty())
-      h.tickets = without(h.tickets, on[h.date].cancelled_among(h.tickets));
+    if (auto cancelled = on[h.date].cancelled_among(h.tickets); h.reservation.empty() && !cancelled.empty())
+      h.tickets = without(h.tickets, h.replaces != nullptr ? h.tickets : cancelled);
   for (const auto* date : dates)
     follow_waiting_list(date);
 }
@@ -36,7 +44,7 @@ bool sale::follow_payment(hold& h) {
   }
   auto& made = bookings.emplace_back(booking{h.reservation, h.date, h.user, h.party, show.payment, h.tickets});
   if (!cancelled.empty()) {
-    made.give_back(cancelled);
+    made.give_back(h.replaces != nullptr ? made.tickets : cancelled);
   } else if (auto* old = h.replaces) {
     auto done = old->give_back(without(h.replaced, on[old->date].cancelled_among(h.replaced)));
     expect(std::ranges::none_of(done.gave, &ticket::is_used), "a buyer cannot rebook a used ticket", old->id);

@@ -13,7 +13,7 @@ struct sale {
   /// A step takes less than this many milliseconds, unless it waits on purpose.
   static constexpr std::int64_t step_time = 2'000;
 
-  explicit sale(dice d);
+  explicit sale(dice d, std::uint32_t level = domain::feature_level());
 
   /// Lets the node finish its work, and adds to the model what happened without a request: payments that ended, and offers.
   void settle();
@@ -22,7 +22,12 @@ struct sale {
 
   bool is_after(std::int64_t deadline) const { return node.now() - step_time > deadline; }
 
-  bool may_be_live(const hold& h) const { return !is_after(h.expires) || !h.reservation.empty(); }
+  bool may_be_live(const hold& h) const {
+    return !is_after(std::max(h.expires, h.may_return_until)) || !h.reservation.empty();
+  }
+
+  /// Null: any booking.
+  bool is_being_rebooked(const booking* b) const;
 
   /// With an empty `user`, those of everybody.
   ticket_list booked(const std::string& date, const std::string& user = {}) const;

@@ -8,7 +8,11 @@
 namespace sluice::model {
 
 std::int64_t booking::refund(std::int64_t due, bool is_paid_out) {
-  due = std::min(due, amount - refunded - withheld);
+  due = std::min(due, revenue() - withheld);
+  if (!is_paid) {
+    credited += due;
+    return 0;
+  }
   if (dispute == "LOST") {
     withheld += due;
     return 0;
@@ -29,8 +33,8 @@ ticket_list booking::remove(const ticket_list& named) {
 outcome booking::give_back(const ticket_list& named, std::optional<std::int64_t> chosen, bool is_paid_out) {
   outcome done{remove(ticket_list{named})}; // `named` can be `tickets`
   has_chosen_refund = has_chosen_refund || chosen;
+  expect(chosen.value_or(0) <= revenue(), "a refund is at most what is left", id);
   done.refund = refund(chosen.value_or(total(done.gave)), is_paid_out);
-  expect_equal(done.refund, chosen.value_or(done.refund), "a refund is at most what is left", id);
   return done;
 }
 
@@ -40,6 +44,28 @@ outcome booking::exchange(const ticket_list& named, const ticket_list& after, bo
   append(tickets, done.took);
   done.refund = refund(total(done.gave) - total(done.took), is_paid_out);
   return done;
+}
+
+outcome booking::move(const ticket_list& named, std::int64_t price, std::optional<std::int64_t> chosen,
+                      bool is_paid_out) {
+  auto value = is_paid && !is_disputed() ? revenue() : 0;
+  outcome done{remove(ticket_list{named})};
+  value = std::min(value, total(done.gave));
+  expect(price + chosen.value_or(0) <= value, "only money that was paid for the tickets can move", id);
+  has_chosen_refund = has_chosen_refund || chosen;
+  moved += price;
+  done.refund = refund(chosen.value_or(value - price), is_paid_out);
+  return done;
+}
+
+void booking::forward(std::int64_t debt) {
+  if (source == nullptr || source->dispute == "OPEN")
+    return;
+  forwarded += debt;
+  source->moved -= debt;
+  source->refunded += debt;
+  source->paid_by_hand += source->payment == "external" ? debt : 0;
+  source->forward(debt);
 }
 
 void booking::set_dispute(const std::string& state) {

@@ -26,6 +26,11 @@ struct booking {
   std::int64_t refunded = 0;     // whether it was paid out or is owed
   std::int64_t paid_by_hand = 0; // the part of that which a clerk or the shop has paid out
   std::int64_t withheld = 0;     // not refunded, since a lost dispute has returned it already
+  std::int64_t forwarded = 0;    // the part of `refunded` that `source` has taken over
+  std::int64_t moved = 0;        // to other bookings
+  std::int64_t credited = 0;     // no longer due
+  bool is_paid = payment != "invoice";
+  booking* source = nullptr; // whose value has paid for it
   std::string dispute = {};
   bool has_chosen_refund = false; // somebody has named an amount: a fee that was kept, or goodwill
   std::optional<std::int64_t> replaced_refund = std::nullopt; // what the booking that it replaced has got back
@@ -35,8 +40,9 @@ struct booking {
 
   bool is_disputed() const { return dispute == "OPEN" || dispute == "LOST"; }
 
-  /// Nobody has recorded the payment of an invoice.
-  bool is_paid() const { return payment != "invoice"; }
+  std::int64_t revenue() const { return amount - refunded - moved - credited; }
+
+  const booking& original() const { return source != nullptr ? source->original() : *this; }
 
   /// Refunds this much, or what is left if that is less. Returns the amount.
   std::int64_t refund(std::int64_t due, bool is_paid_out = false);
@@ -45,6 +51,10 @@ struct booking {
                     bool is_paid_out = false);
   /// `after`: all that it has afterwards.
   outcome exchange(const ticket_list& named, const ticket_list& after, bool is_paid_out = false);
+  /// `price` of their value pays for another booking. Without `chosen`, the rest is refunded.
+  outcome move(const ticket_list& named, std::int64_t price, std::optional<std::int64_t> chosen, bool is_paid_out);
+  /// Has the original payment refund what is owed, unless a dispute is open.
+  void forward(std::int64_t debt);
   void set_dispute(const std::string& state);
 
 private:
@@ -66,6 +76,7 @@ struct hold {
   std::string reservation = {}; // while it is being paid for
   std::int64_t pay_before = 0;
   int attempts = 0;
+  std::int64_t may_return_until = 0; // its buyer left during the payment, so a failure may or may not bring it back
 
   std::string path() const { return "/api/v1/events/" + date + "/holds/" + id; }
 };

@@ -14,6 +14,7 @@ const std::vector<std::set<std::string_view>> themes{
     {"buy", "rebook", "rebook at the counter", "pay", "end a payment", "let time pass"},
     {"sell at the counter", "exchange as staff", "commit an earlier preview", "refund"},
     {"sell at the counter", "withhold or release stock", "join the waiting list", "leave the waiting list", "refund"},
+    {"buy", "move at the counter", "refund", "settle money owed", "sell on invoice", "pay an invoice"},
     {"buy", "refund", "refuse or accept refunds", "fail a refund later", "settle money owed", "advance a dispute"},
 };
 

@@ -24,19 +24,18 @@ std::int64_t sum(const rows& all, std::string_view column) {
 }
 
 std::int64_t paid_back(sale& s, const booking& b) {
-  return b.paid_by_hand + s.provider.payments[b.id].refunded();
+  return b.paid_by_hand + b.forwarded + s.provider.payments[b.id].refunded();
 }
 
 std::int64_t owed(sale& s, const booking& b) {
-  return b.is_paid() && b.dispute != "LOST" ? b.refunded - paid_back(s, b) : 0;
+  return b.dispute != "LOST" ? b.refunded - paid_back(s, b) : 0;
 }
 
 void check_booking(sale& s, const booking& b, const json_value& shown, const char* promise) {
   auto tickets = shown["state"].text() == "CONFIRMED" ? tickets_in(shown["items"]) : ticket_list{};
   expect_equal(priced_names_of(tickets), priced_names_of(b.tickets), promise, b.id + ", tickets");
   expect_equal(shown["amount"].number(), b.amount, promise, b.id + ", amount");
-  expect_equal(shown["refundedAmount"].number(), b.is_paid() ? b.refunded - owed(s, b) : 0, promise,
-               b.id + ", refunded");
+  expect_equal(shown["refundedAmount"].number(), b.refunded - owed(s, b), promise, b.id + ", refunded");
   expect_equal(shown["dispute"].text(), b.dispute, promise, b.id + ", dispute");
 }
 
@@ -55,9 +54,10 @@ void check_only_added(rows& known, const rows& all, const char* promise) {
 
 void check_ledger(sale& s, const booking& b, const rows& lines) {
   const auto& payment = s.provider.payments[b.id];
-  if (!b.is_paid())
+  if (!b.is_paid)
     return expect(lines.empty(), "an unpaid invoice is not in the ledger", b.id);
-  expect_equal(sum(lines, "amount"), b.amount - paid_back(s, b) - payment.record.lost_to_disputes,
+  expect_equal(sum(lines, "amount"),
+               b.amount - b.moved - b.credited - paid_back(s, b) - payment.record.lost_to_disputes,
                "the ledger has the money that moved", b.id);
   if (b.has_provider())
     expect_equal(sum(where(lines, "payment", b.payment), "amount"), payment.balance(),
@@ -73,9 +73,10 @@ void check_receipts(const booking& b, const rows& receipts, const rows& lines) {
   for (const auto& receipt : receipts) {
     auto own = where(lines, "receipt", receipt["number"].text());
     expect(!own.empty(), promise, receipt.json());
+    auto sign = own.front()["kind"].text() == "payment" ? 1 : -1;
     for (const auto* column : {"amount", "bookingFee"})
-      expect_equal(receipt[column].number(), std::abs(own.front()[column].number()), promise, b.id);
-    expect_equal(sum(receipt["taxes"].items(), "tax"), std::abs(own.front()["tax"].number()), promise, b.id);
+      expect_equal(receipt[column].number(), sign * own.front()[column].number(), promise, b.id);
+    expect_equal(sum(receipt["taxes"].items(), "tax"), sign * own.front()["tax"].number(), promise, b.id);
   }
   for (const auto& line : lines)
     expect(!line["receipt"] || !where(receipts, "number", line["receipt"].text()).empty(), promise, line.json());
@@ -95,7 +96,7 @@ void check_notices(sale& s, const booking& b, const rows& refunds) {
                                  [&](const auto& text) { return text.find(figure) != text.npos; });
   };
   expect(b.amount == 0 ? !s.office.notices(b.id).empty() : is_told(b.amount) > 0, "a booking has a notice", b.id);
-  if (!b.is_paid() || refunds.empty())
+  if (!b.is_paid || refunds.empty())
     return expect(std::ranges::none_of(s.office.notices(b.id),
                                        [](const auto& text) { return text.find("Refund: ") != text.npos; }),
                   "a notice promises only a refund that is due", b.id);
@@ -109,10 +110,12 @@ void check_date(sale& s, const std::string& date) {
   auto listed = s.api.get(event + "/reservations?limit=1000")["reservations"].items();
   auto debts = s.api.get(event + "/refunds?state=owed")["refunds"].items();
   std::int64_t revenue = 0;
+  std::int64_t refunded = 0;
   for (const auto& b : s.bookings) {
     if (b.date != date)
       continue;
-    revenue += b.amount - b.refunded;
+    revenue += b.revenue();
+    refunded += b.refunded - b.forwarded;
     check_listed(s, b, listed, "the list of reservations agrees");
     std::int64_t debt = 0;
     for (const auto& row : where(debts, "reservationId", b.id))
@@ -125,11 +128,35 @@ void check_date(sale& s, const std::string& date) {
   expect_equal(stats["sold"].number(), std::ssize(sold), "the statistics agree", date + ", sold");
   auto sales = s.api.get(event + "/reports/sales?by=category")["rows"].items();
   expect_equal(sum(sales, "revenue"), revenue, "the sales report agrees", date);
+  expect_equal(sum(sales, "refunded"), refunded, "the sales report agrees", date + ", refunded");
   for (const auto& [category, price] : s.show.prices)
     expect_equal(sum(where(sales, "category", category), "tickets"), count(sold, category), "the sales report agrees",
                  category);
   auto verdict = s.api.get(event + "/verify");
   expect(verdict["ok"].is_true(), "verify accepts a correct sale", verdict.json());
+}
+
+void check_whole_ledger(sale& s, const rows& of_series) {
+  constexpr const char* promise = "the ledger of all events has every line, in order of time";
+  rows all;
+  std::int64_t total = 0;
+  for (std::string after; true;) {
+    auto page = s.api.get("/admin/v1/reports/ledger?limit=9" + after);
+    std::ranges::copy(page["rows"].items(), std::back_inserter(all));
+    total += sum(page["totals"].items(), "amount");
+    if (!page["next"])
+      break;
+    after = "&after=" + page["next"].text();
+  }
+  expect_equal(all.size(), of_series.size(), promise);
+  expect_equal(total, sum(of_series, "amount"), promise);
+  expect(std::ranges::is_sorted(all, {}, [](const json_value& line) { return line["at"].text(); }), promise);
+  expect_equal(sum(where(all, "payment", "moved"), "amount"), 0, "value that leaves one booking arrives in another");
+  std::int64_t cash = 0;
+  for (const auto& b : s.bookings)
+    cash += (b.payment == "cash" ? b.amount : 0) - (b.original().payment == "cash" ? b.paid_by_hand : 0);
+  expect_equal(sum(s.api.get("/admin/v1/reports/ledger?payment=cash")["totals"].items(), "amount"), cash,
+               "the ledger has the cash that is in the till");
 }
 
 void check_customer(sale& s, const std::string& user) {
@@ -170,11 +197,15 @@ void check_holds_and_bookings(sale& s) {
     expect(sum(refunds, "amount") <= b.refunded, "no more is refunded than is due", b.id);
     expect_equal(sum(refunds, "amount"), b.refunded, "all that is due is refunded", b.id);
     expect_equal(sum(where(refunds, "state", "OWED"), "amount") + sum(where(refunds, "state", "FAILED"), "amount"),
-                 owed(s, b), b.is_paid() ? "a refund is paid out or owed" : "nothing is owed for an unpaid invoice",
+                 owed(s, b), b.is_paid ? "a refund is paid out or owed" : "nothing is owed for an unpaid invoice",
                  b.id);
     check_booking(s, b, shown, "a booking has what people were told");
     expect_equal(s.provider.payments[b.id].captured, b.has_provider() ? b.amount : 0, "the provider takes the price",
                  b.id);
+    std::int64_t purposes = 0;
+    for (const auto* purpose : {"tickets", "refunded", "owed", "kept", "moved", "credited", "withheld"})
+      purposes += std::abs(shown["split"][purpose].number());
+    expect_equal(purposes, b.amount, "every cent has one purpose", b.id);
     if (b.replaced_refund)
       expect_equal(shown["replaces"]["refund"].number(), *b.replaced_refund,
                    "a rebooking shows the refund that it made", b.id);
@@ -197,7 +228,7 @@ void check_views(sale& s) {
     check_places(b, valid, "the valid tickets agree");
     check_places(b, where(attendees, "reservationId", b.id), "the attendee list agrees");
     auto own_refunds = where(refunds, "reservationId", b.id);
-    expect_equal(sum(own_refunds, "amount"), b.refunded, "the refund report agrees", b.id);
+    expect_equal(sum(own_refunds, "amount"), b.refunded - b.forwarded, "the refund report agrees", b.id);
     check_ledger(s, b, lines);
     check_receipts(b, page["salesReceipts"].items(), lines);
     std::ranges::copy(page["salesReceipts"].items(), std::back_inserter(receipts));
@@ -209,6 +240,7 @@ void check_views(sale& s) {
     check_date(s, date);
   for (const auto* user : users)
     check_customer(s, user);
+  check_whole_ledger(s, ledger);
 }
 
 } // namespace sluice::model

@@ -44,7 +44,7 @@ bool is_sent_as_words(const test::declared_record& record) {
 TEST_CASE("node: every record has a message, and agrees with libprotobuf in both directions", "[node][protobuf]") {
   test::protobuf_check check;
   check.compare<audit::archive::head>(proto::ArchiveHead{});
-  check.compare<reconciliation::booking>(proto::ArchivedBooking{});
+  check.compare<bookings::booking>(proto::ArchivedBooking{});
   check.compare<history::stretch>(proto::HistorySegment{});
   check.compare<analytics::timeline_head>(proto::TimelineHead{});
   check.compare<analytics::bucket>(proto::TimelineBucket{});

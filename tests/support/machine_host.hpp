@@ -22,6 +22,8 @@ class machine_host final : public actors::router {
 public:
   machine_host(const clock_source& clock, actors::publication_port& models) : clock_{clock}, models_{models} {}
 
+  std::uint32_t level = domain::feature_level();
+  bool delays_notes = false; // until the next tick
   bool has_leader = true;
   bool provider_answers = true;
   /// The answer to an open charge; empty: none yet. It must be set before the first tick.
@@ -32,15 +34,13 @@ public:
   /// Executes a command, and then the notes that it causes.
   void execute(const entity_ref& to, const std::string& body, const partition::origin& from = {}) {
     execute_entry(to, body, from);
-    while (!notes_.empty()) {
-      auto note = std::move(notes_.front());
-      notes_.pop_front();
-      execute_entry(note.to, note.body, {});
-    }
+    while (!notes_.empty() && !delays_notes)
+      deliver_notes();
   }
 
   /// Sends the pulses that are due, and the provider's answers to the open charges.
   void tick() {
+    deliver_notes();
     for (const auto& [ref, deadline] : std::map{deadlines_})
       if (deadline <= now().log)
         execute(ref, codec::encode(domain::pulse{}));
@@ -96,7 +96,12 @@ public:
 private:
   entry_time now() const {
     auto since = std::chrono::duration_cast<milliseconds>(clock_.steady().time_since_epoch());
-    return {log_time{} + since, clock_.wall(), domain::feature_level()};
+    return {log_time{} + since, clock_.wall(), level};
+  }
+
+  void deliver_notes() {
+    for (const auto& note : std::exchange(notes_, {}))
+      execute_entry(note.to, note.body, {});
   }
 
   bool accepts(const partition::origin& from) {

@@ -146,14 +146,14 @@ std::optional<http_response> pending_request::response() {
 /// Takes the place of the I/O thread and of the push hub's thread.
 class test_node::host final : public net::connection_owner {
 public:
-  host() {
+  explicit host(std::uint32_t level) {
     edge.limits.trusted_proxies = {*net::address_range::from("127.0.0.1"), *net::address_range::from("10.0.0.0/8")};
     machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
     pushes.connect(machines, services.in_flight);
     domain::node_entry first;
     first.id = {1};
     first.name = services.node.name;
-    first.feature_level = domain::feature_level();
+    first.feature_level = machines.level = level;
     machines.execute(entity_ref::of_catalogue(),
                      codec::encode(domain::found_cluster{"cluster", "keys", crypto::sha256_hex(admin_key), first}));
     auto keys = std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate()));
@@ -231,7 +231,9 @@ public:
   std::vector<std::shared_ptr<net::connection>> connections;
 };
 
-test_node::test_node() : host_{std::make_unique<host>()} {}
+test_node::test_node() : test_node{domain::feature_level()} {}
+
+test_node::test_node(std::uint32_t feature_level) : host_{std::make_unique<host>(feature_level)} {}
 
 test_node::~test_node() = default;
 

@@ -67,6 +67,7 @@ public:
 
   /// A founded one-node cluster at the newest feature level. Clients come through a trusted proxy on 127.0.0.1.
   test_node();
+  explicit test_node(std::uint32_t feature_level);
   ~test_node();
 
   /// Sends a request, and runs the node until it is idle. No time passes.

@@ -72,7 +72,8 @@ check_seeds() {
   local seed=$((RANDOM * 32768 + RANDOM + 1000000)) bin=$PWD/build/bin
   need_packages tests
   configure_build
-  build_strictly build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests cluster_tests
+  build_strictly build sluiced sandbox-provider sluice-sim raft-sim control_sim_tests cluster_tests model_tests
+  also new_models 300 1200 env SLUICE_MODEL_SEEDS="$seed..$((seed + 2999))" "$bin/model_tests" "[promises]"
   also new_requests 60 600 env SLUICE_SEED="$seed" SLUICE_BIN="$bin" "$PWD/tests/e2e/run" property_test
   also long_simulation 300 600 "$bin/sluice-sim" --seeds "$seed..$((seed + 1000000))" --minutes 5
   also long_control_simulation 300 900 env SLUICE_CONTROL_SEEDS="$seed..$((seed + 9999))" "$bin/control_sim_tests" "[seeds]"
