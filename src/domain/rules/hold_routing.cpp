@@ -243,6 +243,12 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
   auto items = router_.items_in(t.wish.parts);
   if (!items)
     return refusal{errc::seat_unknown, "the event does not have all of these seats and areas", {}};
+  // No block is asked for an item that the buyer has already, and without its category it would be free.
+  auto has_no_price = [&ctx](const line_item& item) {
+    return find_by_id(ctx.definition().categories, ctx.placed().categories.at(item.category)) == nullptr;
+  };
+  if (!t.wish.reusable().empty() && ctx.is_active(pin_level) && std::ranges::any_of(*items, has_no_price))
+    return refusal{errc::seat_not_available, "the event no longer sells this category", {}};
   if (auto why = router_.check_limit(t, from.blocks.terms()))
     return why;
   // An operator can ignore the limit, but memory and the total price must stay bounded. Bridges accept far fewer.

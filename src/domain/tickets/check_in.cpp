@@ -43,6 +43,19 @@ void keep_scan(std::vector<std::string>& latest, const std::string& scan_id) {
     latest.erase(latest.begin());
 }
 
+/// Of equal places, those beyond the pinned ones admit.
+bool is_needed_by_pin(const reservation& r, const ticket_key& key, const std::vector<wanted_part>& pinned) {
+  auto part = std::ranges::find(pinned, key.block, &wanted_part::block);
+  auto parts = part != pinned.end() ? divide(r.parts, {*part}) : std::nullopt;
+  if (!parts)
+    return false;
+  if (!part->area)
+    return std::ranges::count(part->seats, key.seat) > 0;
+  auto after_scan = r.tickets;
+  after_scan.find(r.parts, key)->used = check_in{};
+  return after_scan.would_void_used(r.parts, parts->kept);
+}
+
 } // namespace
 
 bool was_confirmed(const reservation& r) {
@@ -71,19 +84,14 @@ std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, ch
   if (was_undone(*ticket, scan.scan_id) && !is_planted(planted::readmits_undone))
     return scan_reply{errc::scan_undone, false, shown};
   bool was_refused = std::ranges::find(ticket->refused, scan.scan_id) != ticket->refused.end();
-  if (ticket->used && !is_planted(planted::admits_twice)) {
+  if (ticket->used ? !is_planted(planted::admits_twice) : is_needed_by_pin(r, key, pinned)) {
     if (!was_refused && level >= final_answers_level)
       keep_scan(ticket->refused, scan.scan_id);
-    return scan_reply{errc::already_checked_in, false, shown};
+    return scan_reply{ticket->used ? errc::already_checked_in : errc::ticket_being_rebooked, false, shown};
   }
-  if (was_refused) // the scan that it met was undone since
+  if (was_refused) // the scan or the pin that it met has ended since
     return scan_reply{errc::scan_undone, false, shown};
   ticket->used = std::move(scan);
-  if (auto part = std::ranges::find(pinned, key.block, &wanted_part::block); part != pinned.end())
-    if (auto parts = divide(r.parts, {*part}); parts && r.tickets.would_void_used(r.parts, parts->kept)) {
-      ticket->used.reset();
-      return scan_reply{errc::ticket_being_rebooked, false, shown};
-    }
   return scan_reply{errc::ok, false, *ticket};
 }
 

@@ -67,10 +67,8 @@ struct pinning : upgrade {
     return found;
   }
 
-  errc scan(seat_index seat) {
-    return get<scan_reply>(session_of("ann"),
-                           check_in_ticket{paid, {{1}, seat, 0}, "scan-" + std::to_string(++ids_made)})
-        .why;
+  errc scan(seat_index seat, const char* id = "first") {
+    return get<scan_reply>(session_of("ann"), check_in_ticket{paid, {{1}, seat, 0}, id}).why;
   }
 
   std::uint64_t pins_made = 0;
@@ -90,7 +88,8 @@ TEST_CASE_METHOD(pinning, "pin: nobody changes the booking or uses the ticket un
   run(queue, release_pin{paid, pins_made}); // of the refused one
   CHECK(scan(0) == errc::ticket_being_rebooked);
   run(queue, release_pin{paid, 1});
-  CHECK(scan(0) == errc::ok);
+  CHECK(scan(0) == errc::scan_undone); // a late copy admits nobody
+  CHECK(scan(0, "second") == errc::ok);
 }
 
 TEST_CASE_METHOD(pinning, "pin: time alone does not end it, but the other date is asked", "[domain][rebooking]") {
@@ -165,6 +164,13 @@ TEST_CASE_METHOD(pinning, "pin: a purchase can keep the old seat, which is never
   CHECK(block(1).state().seats[0].hold == booking("ann", owner).hold);
   get<reservation_reply>(session_of("ann"), refunding(owner, {seats(1, {0})}));
   CHECK(block(1).state().seats[0].status == seat_status::available);
+}
+
+TEST_CASE_METHOD(pinning, "pin: a seat whose category was removed does not become free", "[domain][rebooking]") {
+  file.categories.front().id = "renamed";
+  file.sections.front().blocks.erase(file.sections.front().blocks.begin());
+  get<event_reply>(queue, define_event{file, 0, "root", "r1", true});
+  CHECK(refused(session_of("ann"), instead_of_first_seat({seats(1, {0})})) == errc::seat_not_available);
 }
 
 TEST_CASE_METHOD(pinning, "pin: after a restore, the refund is not sent again", "[domain][rebooking]") {

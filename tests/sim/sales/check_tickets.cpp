@@ -167,12 +167,13 @@ void ticket_checker::answered(const entry_stamp& at, const entity_ref&, const do
   run_.counts[deed::scan_refused] += r.why == errc::ok ? 0 : 1;
   if (t == nullptr || (r.why == errc::ok && !t->scans.contains(m.scan_id)))
     return fail(at, m.reservation, "the door is told to admit a ticket that was not checked in");
-  if (r.why == errc::already_checked_in && at.level >= domain::final_answers_level)
+  // rebooking_checker knows which tickets are pinned.
+  if ((r.why == errc::already_checked_in || r.why == errc::ticket_being_rebooked) &&
+      at.level >= domain::final_answers_level)
     t->refused.insert(m.scan_id);
   bool is_new = !t->scans.contains(m.scan_id) && !t->refused.contains(m.scan_id);
   bool should_admit = t->used_by == m.scan_id || (t->is_valid && t->used_by.empty() && is_new);
-  // rebooking_checker knows which tickets are pinned.
-  if (t->changed_at < at.index && should_admit != (r.why == errc::ok || r.why == errc::ticket_being_rebooked))
+  if (t->changed_at < at.index && should_admit != (r.why == errc::ok))
     fail(at, m.reservation, "scan " + m.scan_id + " is answered with " + std::string{code_of(r.why)});
 }
 
