@@ -10,8 +10,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace sluice::partition {
@@ -43,6 +45,8 @@ struct config {
   bool reports_executed = false;   // see outputs::executed
   std::string build;               // of this program; another build retries a faulty entry
   log_index forced_suspension = 0; // an operator's override for this entry; see fault_stage::forced
+  /// The reply to a note whose event does not exist, and its recipient.
+  std::function<std::optional<std::pair<event_number, std::string>>(std::string_view)> bounce;
 };
 
 } // namespace sluice::partition

@@ -123,8 +123,10 @@ bool core::is_for_nobody(const logged_command& c, outputs& out) {
     omit(c, out);
     return true;
   }
-  // The event was lost when the cluster was founded again: a note from before must not create it.
+  // The event was deleted, or lost when the cluster was founded again: a note from before must not create it.
   if (c.note && c.to.event && !state_.knows(c.to.event)) {
+    if (auto reply = config_.bounce ? config_.bounce(c.body) : std::nullopt)
+      state_.sent.add(config_.assigned(reply->first), entity_ref::of_event(reply->first), std::move(reply->second));
     entry_hash_ = hash_of(c.body, entry_hash_);
     return true;
   }

@@ -6,6 +6,7 @@
 #include "actors/local_router.hpp"
 #include "actors/partition.hpp"
 #include "base/storage/rocks_store.hpp"
+#include "formats/codec/bounce.hpp"
 #include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 #include "support/group.hpp"
@@ -204,6 +205,7 @@ private:
     c.consensus.self = node_id{1};
     c.consensus.seed = incarnation_;
     c.assigned = [](event_number) { return partition_id{0}; };
+    c.bounce = codec::bounce;
     c.pulse = codec::encode(domain::pulse{});
     c.entities = limits_;
     actors::partition_services services{

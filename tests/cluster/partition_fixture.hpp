@@ -7,6 +7,7 @@
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/core.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "formats/codec/bounce.hpp"
 #include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 
@@ -64,6 +65,7 @@ public:
     if (!settings.consensus.self)
       settings.consensus.self = {1};
     settings.assigned = [](event_number e) { return partition_id{e == the_number ? 1u : 0u}; };
+    settings.bounce = codec::bounce;
     settings.pulse = codec::encode(pulse{});
     settings.compare_entries = every_;
     self_ = settings.consensus.self;

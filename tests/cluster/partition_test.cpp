@@ -282,6 +282,18 @@ TEST_CASE("partition: an event is removed after everything else in the entry", "
   CHECK(r.refusals.at(late) == errc::event_unknown);
 }
 
+TEST_CASE("partition: a pin ends if the event of its purchase does not exist", "[cluster][partition]") {
+  replica r;
+  auto check = note_from(0, 1, 0);
+  check.body = codec::encode(check_pin{{}, {99}, {7, the_number, {}}});
+  r.handle(partition::propose{{check}});
+  r.settle();
+  CHECK_FALSE(r.core().knows(the_number));
+  CHECK(std::ranges::count_if(r.notes, [](const auto& n) {
+          return n.what.to.event == event_number{99} && n.what.body == codec::encode(release_pin{{}, 7});
+        }) == 1);
+}
+
 TEST_CASE("partition: a note is sent again until it is acknowledged", "[cluster][partition]") {
   replica r;
   open_house(r, {}); // tells the catalogue, in partition 0

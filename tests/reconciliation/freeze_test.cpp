@@ -1,5 +1,6 @@
 // What a restored sale waits for from feature level 6, and which bookings stay frozen.
 #include "reconciliation/sale_world.hpp"
+#include "services/reconciliation/payment_rules.hpp"
 #include "services/reconciliation/repair_stock.hpp"
 #include "services/reconciliation/verdict.hpp"
 
@@ -121,6 +122,35 @@ TEST_CASE_METHOD(restored_world, "freeze: a lost payment replaces the hold that 
   CHECK(has_only(anns, 0));
   CHECK(listed(true) == ids{id_of("LOST_SALE", eves), id_of("LOST_SALE", cats)});
   CHECK(cluster.block(1).counts().held == 2);
+}
+
+TEST_CASE_METHOD(restored_world, "freeze: a lost payment replaces the hold of a rebooking that keeps a seat",
+                 "[reconciliation]") {
+  reconciliation::sale_snapshot snapshot;
+  snapshot.placed = std::make_shared<const placed_event>(placed());
+  snapshot.stock[{1}].seats = {seat_status::confirmed, seat_status::held};
+  auto hold = make_routed_id<hold_id>({}, group::number, {}, {1});
+  snapshot.records.open_holds[hold] = {group::seats(1, {1})};
+  snapshot.records.take(
+      {}, items_held{.hold = hold, .user = "ann", .parts = {{{1}, false, {{0}, {1}}}}, .takes_over = true});
+  reconciliation::repair_stock stock{snapshot};
+  std::vector both{group::seats(1, {0, 1})};
+  stock.end_paid_hold({hold.bytes}, both);
+  CHECK_FALSE(stock.claim(both));
+  stock.release({group::seats(1, {0})});
+  CHECK(stock.claim(both));
+}
+
+TEST_CASE("freeze: a refund of value that has moved to another booking is a mismatch", "[reconciliation]") {
+  bookings::booking old{};
+  old.last.state = reservation_state::cancelled;
+  old.last.amount = 5'000;
+  old.refunds.emplace_back().moved = 5'000;
+  reconciliation::provider_payment payment;
+  payment.state = payment_state::refunded;
+  CHECK(reconciliation::differences(old, payment, pin_level).at(0).kind == "PROVIDER_REFUND");
+  old.refunds.emplace_back().moved = -5'000;
+  CHECK(reconciliation::differences(old, payment, pin_level).empty());
 }
 
 TEST_CASE_METHOD(restored_world, "freeze: naming the returned seat releases a booking", "[reconciliation]") {

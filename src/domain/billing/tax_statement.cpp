@@ -137,6 +137,7 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
   tax_statement statement{payment_for(bought, paid), {}};
   auto left = statement.payment;
   taxed_amount set_aside; // moved or credited
+  taxed_amount advanced;  // of that, what the provider has refunded before it came back
   for (const auto& refund : refunds) {
     auto first = refund.parts.empty() ? refund.given_up : shares_of(refund.parts);
     for (std::size_t i = 0; i < statement.refunds.size(); ++i)
@@ -148,13 +149,20 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
     auto& other = statement.others.emplace_back();
     auto aside = refund.moved + refund.credited;
     if (aside < 0) {
-      auto back = set_aside.take(-aside);
+      auto settled = advanced.take(std::min(-aside - refund.amount, advanced.gross()));
+      auto back = set_aside.take(-aside - settled.gross(), first);
+      other.add(settled, -1);
       other.add(back, -1);
       if (refund.amount > 0)
         refunded = back;
       else
         left.add(back);
     } else if (aside == 0 && refund.amount > 0) {
+      if (auto lacking = std::min(refund.amount - left.gross(), set_aside.gross()); lacking > 0) {
+        auto advance = set_aside.take(lacking);
+        advanced.add(advance);
+        left.add(advance);
+      }
       refunded = left.take(refund.amount, first);
     } else {
       other = left.take(refund.deducted(), first);

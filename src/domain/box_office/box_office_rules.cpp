@@ -48,7 +48,7 @@ std::optional<refusal> why_not_book(const placed_event& placed, const sale_guard
   if (terms.value && price_of(parts) > *terms.value)
     return refusal{errc::exchange_costs_more,
                    "the new items cost " + amount_text(price_of(parts) - *terms.value, currency) + " " + currency +
-                       " more than the old ones; waive that with the override price, or take a new payment",
+                       " more than is paid for the old ones; waive that with the override price, or take a new payment",
                    {}};
   return std::nullopt;
 }

@@ -2,6 +2,7 @@
 
 #include "base/core/planted.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/refund_ledger.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
@@ -51,9 +52,10 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
   }
   const auto& old = r->replaces.value().old;
   // A note also within one event, so that a long chain of moves takes no more supersteps.
-  ctx.out.emplace_back(note{entity_ref::of_event(old.event),
-                            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
-                                           refund.payout.value().by}});
+  ctx.out.emplace_back(
+      note{entity_ref::of_event(old.event),
+           forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
+                          refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts)}});
 }
 
 void moved_value_handler::on(const relayed<forward_refund>& t) {
@@ -70,11 +72,11 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
       !is_planted(planted::forwards_twice))
     return {};
-  if (t.is_frozen)
+  auto due = is_refunded_at_provider(*r, m) ? 0 : m.amount;
+  if (t.is_frozen && due > 0)
     return std::string{code_of(errc::reservation_frozen)};
   if (r->dispute == dispute_state::open)
     return std::string{disputed_failure};
-  auto due = is_refunded_at_provider(*r, m) ? 0 : m.amount;
   if (m.amount <= 0 || m.amount > moved_to(*r, m.booking) || due > r->amount - refunded_amount(r->refunds))
     return std::string{code_of(errc::refund_too_large)};
   if (r->refunds.size() >= 2 * refunds_max)
@@ -83,6 +85,8 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   refund.amount = due;
   refund.moved = -m.amount;
   refund.forwarded_from = m.refund;
+  if (!raises_a_share(m.shares))
+    refund.given_up = m.shares;
   if (r->dispute == dispute_state::lost) { // that settles it, and a won appeal makes it owed
     refund.state = refund_state::failed;
     refund.failure = disputed_failure;

@@ -2,6 +2,7 @@
 // as tells if both bookings are of one event. They name no user, since an erasure can rename them meanwhile.
 #pragma once
 
+#include "domain/billing/tax.hpp"
 #include "domain/box_office/box_office_sale.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/rebooking/rebooking_types.hpp"
@@ -75,11 +76,12 @@ struct forward_refund {
   std::string refund;     // the id of its refund
   std::int64_t amount = 0;
   std::string by = {};
+  std::vector<amount_share> shares = {}; // of what that booking has returned
 
   static constexpr std::uint32_t wire_number = 254;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by);
+    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares);
   }
 };
 

@@ -58,23 +58,23 @@ void rebooking_relay::pass_on(const message& m) const {
       m);
 }
 
-void rebooking_relay::bounce(event_context& ctx, const message& m, errc why) {
-  auto send = [&](event_number to, auto body) { send_to_event(ctx.out(), ctx.number(), to, std::move(body)); };
+std::optional<std::pair<event_number, rebooking_relay::message>> rebooking_relay::failure_reply(const message& m,
+                                                                                                errc why) {
   std::string failure{code_of(why)};
-  std::visit(overloaded{
-                 [&](const check_pin& one) {
-                   send(one.event, release_pin{one.reservation, one.pin.id});
-                 },
-                 [&](const forward_refund& one) {
-                   send(one.event, refund_forwarded{one.booking, one.refund, failure});
-                 },
-                 [&](const replace_items& one) {
-                   if (why != errc::event_unknown || one.old.is_pinned)
-                     send(one.event, replacement_settled{one.booking, failure});
-                 },
-                 [](const auto&) {},
-             },
-             m);
+  if (const auto* one = std::get_if<check_pin>(&m))
+    return {{one->event, release_pin{one->reservation, one->pin.id}}};
+  if (const auto* one = std::get_if<forward_refund>(&m))
+    return {{one->event, refund_forwarded{one->booking, one->refund, failure}}};
+  if (const auto* one = std::get_if<replace_items>(&m);
+      one != nullptr && (why != errc::event_unknown || one->old.is_pinned))
+    return {{one->event, replacement_settled{one->booking, failure}}};
+  return std::nullopt;
+}
+
+void rebooking_relay::bounce(event_context& ctx, const message& m, errc why) {
+  if (auto reply = failure_reply(m, why))
+    std::visit([&, to = reply->first](const auto& body) { send_to_event(ctx.out(), ctx.number(), to, body); },
+               reply->second);
 }
 
 } // namespace sluice::domain

@@ -4,6 +4,8 @@
 #include "base/core/errc.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
 
+#include <optional>
+#include <utility>
 #include <variant>
 
 namespace sluice::domain {
@@ -28,7 +30,9 @@ struct rebooking_relay {
   void on(const pin_items& c) const;
   void pass_on(const message& m) const;
 
-  /// Replies for a booking or an event that does not exist.
+  /// The reply for a booking or an event that does not exist, and the event that awaits it.
+  static std::optional<std::pair<event_number, message>> failure_reply(const message& m, errc why);
+  /// Sends that reply.
   static void bounce(event_context& ctx, const message& m, errc why);
 };
 

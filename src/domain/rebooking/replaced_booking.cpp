@@ -33,6 +33,11 @@ refund_plan plan_for_pinned(const reservation& r, std::vector<wanted_part> wante
   return {std::move(parts), value};
 }
 
+/// The refund of a move depends on the new items, unless the operator has set it.
+bool may_pay_out(const reservation& r, const replaced_items& old, const refund_plan& plan) {
+  return plan.amount > 0 && old.amount != 0 && r.pays_out(source_of(old));
+}
+
 /// The refund is not sent. It succeeds if the provider has it, and otherwise waits for an operator.
 void leave_to_reconciliation(reservation& r, refund_record& next) {
   next.state = refund_state::uncertain;
@@ -65,7 +70,7 @@ void replaced_booking_handler::on(const relayed<pin_items>& t) {
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));
   const auto& plan = std::get<refund_plan>(planned);
-  if (t.is_frozen && (old.by.empty() || (plan.amount > 0 && r->pays_out(refund_source::admin))))
+  if (t.is_frozen && (old.by.empty() || may_pay_out(*r, old, plan)))
     return ctx_.respond(frozen_refusal());
   if (old.pin && !has_pin(*r, old))
     r->pin = item_pin{*old.pin, old.parts, ctx_.now.log + pin_ref::interval + std::chrono::seconds{1}};
@@ -117,7 +122,7 @@ errc replaced_booking_handler::replace(reservation_handle r, const relayed<repla
   if (const auto* why = std::get_if<refusal>(&planned))
     return why->why == errc::bad_value ? errc::item_not_owned : why->why;
   auto& plan = std::get<refund_plan>(planned);
-  bool may_be_refunded = t.is_frozen && plan.amount > 0 && r->pays_out(source_of(old)); // before the restore
+  bool may_be_refunded = t.is_frozen && may_pay_out(*r, old, plan); // before the restore
   if (may_be_refunded && !is_promised)
     return errc::reservation_frozen;
   if (!net_parts(old.carried, plan.parts.returned).empty())

@@ -28,6 +28,8 @@ void hold_handler::on(const request_hold& c) {
 }
 
 std::optional<refusal> hold_handler::why_not_hold(const request_hold& c) const {
+  if (c.refused != errc::ok)
+    return refusal{c.refused, clipped(c.refusal_detail, reason_max), {}};
   if (!buyer_.visit.admits(ctx_.now.log, c.admission))
     return not_admitted_refusal();
   if (holds_.contains(c.hold) || buyer_.requested.contains(c.hold) || (c.parts.empty() && !c.best))

@@ -128,14 +128,21 @@ struct request_hold {
   std::vector<wanted_part> parts;
   std::optional<best_wish> best = std::nullopt;
   std::optional<replaced_items> replaces = std::nullopt;
+  errc refused = errc::ok; // by the booking to be replaced; this session keeps that refusal under the key
+  std::string refusal_detail = {};
 
   static constexpr std::uint32_t wire_number = 20;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best)(240, m.replaces);
+    f(1, m.once)(2, m.admission)(3, m.hold)(4, m.parts)(100, m.best)(240, m.replaces)(250, m.refused)(251,
+                                                                                                      m.refusal_detail);
   }
 
-  std::uint32_t level() const { return replaces ? replaces->level() : best || names_types(parts) ? rules_level : 1; }
+  std::uint32_t level() const {
+    if (refused != errc::ok)
+      return pin_level;
+    return replaces ? replaces->level() : best || names_types(parts) ? rules_level : 1;
+  }
 };
 
 struct extend_hold {

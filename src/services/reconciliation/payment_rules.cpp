@@ -72,6 +72,12 @@ public:
           "look the payment up at the provider, then accept the mismatch");
     else if (b_.last.state == reservation_state::confirmed)
       compare_confirmed();
+    else if (auto moved = b_.split().moved;
+             moved > 0 && reports_refunds(p_) && missing_of(b_, p_) > b_.last.amount - moved)
+      add("PROVIDER_REFUND",
+          subject() + " was refunded " + money(missing_of(b_, p_) - b_.last.amount + moved) +
+              " outside Sluice, which pays for another booking",
+          "accept the mismatch to let the buyer keep both" + moved_value_remedy());
     else if (p_.state == payment_state::captured && b_.last.state != reservation_state::refund_pending)
       compare_refunds(refunds_of(b_, true));
     if (is_disputed())
@@ -105,7 +111,8 @@ private:
     } else if (missing > own.most && reports_refunds(p_)) {
       add("PROVIDER_REFUND", subject() + " was refunded " + money(missing - own.most) + " outside Sluice",
           "the refund is recorded, and the seats stay sold. To return seats without more money, use `sluicectl refund "
-          "create ID --seat SEAT --amount 0 --reason TEXT`. Then accept the mismatch, if it remains");
+          "create ID --seat SEAT --amount 0 --reason TEXT`. Then accept the mismatch, if it remains" +
+              moved_value_remedy());
     } else if (missing > own.most) {
       // Without Sluice's own refunds, so that one of those does not make an accepted difference look new.
       auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + own.most),
@@ -115,6 +122,17 @@ private:
     } else {
       compare_refunds(own);
     }
+  }
+
+  std::string moved_value_remedy() const {
+    std::string bookings;
+    for (const auto& r : b_.refunds)
+      if (r.moved > 0 && r.rebooked_to)
+        bookings += (bookings.empty() ? "" : " or ") + to_text(*r.rebooked_to);
+    return bookings.empty()
+               ? ""
+               : ". If the refund was for the moved booking " + bookings +
+                     ", refund that by the same amount, and use `sluicectl refund retry`, which then pays nothing";
   }
 
   void add_not_paid() {
@@ -217,8 +235,8 @@ bool has_unexplained_refund(const booking& b, const provider_payment& p) {
   for (const auto& r : b.refunds)
     if (r.source == domain::refund_source::provider && r.state != refund_state::failed)
       unexplained += r.amount;
-    else if (r.source == domain::refund_source::admin && r.deducted() == 0)
-      unexplained -= std::min(unexplained, domain::price_of(r.parts));
+    else if (r.source == domain::refund_source::admin && r.amount == 0)
+      unexplained -= std::clamp<std::int64_t>(domain::price_of(r.parts) - r.moved, 0, unexplained);
   return unexplained > 0 || missing_of(b, p) > refunds_of(b, true).most;
 }
 

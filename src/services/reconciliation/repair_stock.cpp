@@ -27,15 +27,19 @@ void repair_stock::end_paid_hold(const reservation_id& payment, const wanted_par
   if (!holds_) {
     holds_.emplace();
     for (const auto& [id, held] : sale_.records.open_holds)
-      holds_->emplace(id.queue_entry(), &held);
+      holds_->emplace(id.queue_entry(), id);
   }
   auto [first, last] = holds_->equal_range(payment.queue_entry());
-  auto paid = std::find_if(first, last, [&](const auto& hold) { return domain::have_same_items(*hold.second, parts); });
+  auto paid = std::find_if(first, last, [&](const auto& hold) {
+    const auto& items =
+        sale_.records.rebooking_holds.contains(hold.second) ? sale_.records.rebooking_holds : sale_.records.open_holds;
+    return domain::have_same_items(items.at(hold.second), parts);
+  });
   if (paid == last)
     return;
-  holds_->erase(paid);
-  for (const auto& part : parts)
+  for (const auto& part : sale_.records.open_holds.at(paid->second))
     make_available(part);
+  holds_->erase(paid);
 }
 
 bool repair_stock::claim(const wanted_parts& parts) {

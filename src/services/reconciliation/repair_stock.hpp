@@ -48,7 +48,7 @@ private:
   std::map<block_number, block_stock> left_;
   std::map<block_number, std::uint32_t> released_places_;
   seat_set resold_;
-  std::optional<std::multimap<ticket_number, const wanted_parts*>> holds_; // by queue entry; listed at the first use
+  std::optional<std::multimap<ticket_number, hold_id>> holds_; // by queue entry; listed at the first use
 };
 
 } // namespace sluice::reconciliation

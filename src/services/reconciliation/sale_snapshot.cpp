@@ -7,6 +7,9 @@ void sale_records::take(wall_time at, const domain::fact& f) {
   book.take(at, f);
   if (const auto* moved = std::get_if<domain::stock_moved>(&f))
     track_hold(*moved);
+  if (const auto* held = std::get_if<domain::items_held>(&f);
+      held != nullptr && held->takes_over && open_holds.contains(held->hold))
+    rebooking_holds[held->hold] = domain::wanted_of(held->parts);
   const auto* check = std::get_if<domain::sale_checked>(&f);
   if (check == nullptr)
     return;

@@ -26,6 +26,8 @@ struct sale_records {
   sale_book book;
   /// The holds that are not being paid for.
   std::map<hold_id, std::vector<domain::wanted_part>> open_holds;
+  /// All the items of rebookings' holds, with those that blocks count as the old booking's.
+  std::map<hold_id, std::vector<domain::wanted_part>> rebooking_holds;
   /// By a mismatch's id: the audit text of each time that an operator accepted it.
   std::map<std::string, std::vector<std::string>> accepted;
   bool has_unlisted = false;        // see `unlisted_mark`

@@ -1,5 +1,6 @@
 // Pinned items and moved value. The test plays the other date, event 2.
 #include "base/core/text/text_id.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/exchange/upgrade_sale.hpp"
 
 namespace pin_test {
@@ -68,7 +69,7 @@ struct pinning : upgrade {
   }
 
   errc scan(seat_index seat, const char* id = "first") {
-    return get<scan_reply>(session_of("ann"), check_in_ticket{paid, {{1}, seat, 0}, id}).why;
+    return get<scan_reply>(session_of("ann"), check_in_ticket{paid, {{1}, seat, 0}, id, "door"}).why;
   }
 
   std::uint64_t pins_made = 0;
@@ -210,6 +211,51 @@ TEST_CASE_METHOD(pinning, "moved value: the original payment refunds it once, an
   CHECK(sent<refund_forwarded>().back().failure == "REFUND_TOO_LARGE");
   auto split = split_of(booking("ann", paid));
   CHECK(std::tie(split.tickets, split.refunded, split.moved, split.kept) == std::tuple{5'000, 4'000, 1'000, 0});
+}
+
+TEST_CASE_METHOD(pinning, "pin: a rebooking that the other date has refused stays refused", "[domain][rebooking]") {
+  auto c = wish("ann", {seats(1, {4})});
+  auto first = c;
+  first.refused = errc::not_exchangeable;
+  CHECK(refused(session_of("ann"), first) == errc::not_exchangeable);
+  CHECK(refused(session_of("ann"), c) == errc::not_exchangeable);
+}
+
+TEST_CASE_METHOD(pinning, "moved value: a frozen booking moves only without a refund", "[domain][rebooking]") {
+  mismatches found;
+  found.frozen = {paid};
+  get<done>(queue, note_mismatches{found, "r1"});
+  auto c = pinning_first_seat();
+  c.old.moved = 4'000;
+  CHECK(refused(queue, c) == errc::reservation_frozen);
+  c.old.amount = 0;
+  get<change_preview>(queue, c);
+  run(queue, replace_items{fresh_id<reservation_id>(), other_date, c.old});
+  CHECK(split_of(booking("ann", paid)).moved == 4'000);
+  CHECK_FALSE(awaits(charge_step::refund));
+}
+
+TEST_CASE("moved value: its refund reverses the tax and the fees", "[domain][rebooking]") {
+  priced_part two{{1}, false, {{0}, {1}}};
+  for (auto& seat : two.seats) {
+    seat.price = 4'050;
+    seat.includes.fee = 150;
+    seat.includes.tax_rate = 700;
+    seat.includes.fee_tax_rate = 1'900;
+  }
+  std::vector<refund_record> refunds(3);
+  for (std::uint32_t i = 0; i < refunds.size(); ++i)
+    refunds[i].number = i + 1;
+  refunds[0].parts = {two};
+  refunds[0].moved = 8'100;
+  refunds[1].amount = 4'050; // forwarded for one seat
+  refunds[1].moved = -4'050;
+  refunds[1].given_up = {{false, 700, 3'900}, {true, 1'900, 150}};
+  refunds[2].amount = 4'050; // in the provider's dashboard
+  auto statement = statement_of({two}, 8'100, refunds);
+  CHECK(statement.refunds[1].fees() == 150);
+  CHECK(statement.refunds[2].fees() == 150);
+  CHECK(statement.refunds[1].tax() + statement.refunds[2].tax() == statement.payment.tax());
 }
 
 TEST_CASE_METHOD(pinning, "moved value: nothing is owed unless it has arrived", "[domain][rebooking]") {

@@ -1,5 +1,6 @@
 #include "sim/sales/counter_clerk.hpp"
 
+#include "base/core/hash/hash.hpp"
 #include "sim/clients/session_finder.hpp"
 
 namespace sluice::simulation {
@@ -12,6 +13,7 @@ void complete(domain::book_at_box_office& c, const domain::change_preview& previ
   c.parts = domain::wanted_of(preview.takes);
   c.best.reset();
   c.sale.reason = key;
+  c.request_digest = c.request_digest == 0 ? 0 : hash_of(key);
 }
 
 void complete(domain::exchange_items& c, const domain::change_preview& preview, const std::string& key) {

@@ -99,6 +99,21 @@ const json::document& refund_called(const json::document& reservation, const std
   return *found;
 }
 
+/// Goes from a forwarded refund to the one that the original payment has made for it, whose id it returns.
+std::string follow_to_original(admin_api& api, admin_api::answer& told, std::string id) {
+  const auto* old = told.body.find("replaces");
+  if (old == nullptr || !flag_in(refund_called(told.body, id), "forwarded"))
+    return id;
+  auto original = api.get(reservation_path(text_in(*old, "reservationId")));
+  for (const auto& refund : list_in(original.body, "refunds"))
+    if (text_in(refund, "forwardedFrom") == id) {
+      id = text_in(refund, "id");
+      told = std::move(original);
+      return follow_to_original(api, told, id);
+    }
+  return id;
+}
+
 /// Reports on the refund that `told` names, after waiting for the provider's answer if the user asked for that.
 void report_refund(const settings& s, admin_api& api, admin_api::answer told, unsigned wait_seconds) {
   auto id = text_in(told.body, "refundId");
@@ -106,13 +121,15 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
     return s.json ? put_line(told.text) : print_reservation(told.body);
   auto is_unanswered = [&] {
     const auto& refund = refund_called(told.body, id);
-    return text_in(refund, "state") == "PENDING" && text_in(refund, "providerId").empty();
+    return flag_in(refund, "forwarded") ||
+           (text_in(refund, "state") == "PENDING" && text_in(refund, "providerId").empty());
   };
   auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{wait_seconds};
   while (is_unanswered() && std::chrono::steady_clock::now() < deadline) {
     std::this_thread::sleep_for(std::chrono::milliseconds{200});
     if (auto newer = api.get_if_available(reservation_path(text_in(told.body, "reservationId"))))
       told = std::move(*newer);
+    id = follow_to_original(api, told, id);
   }
   const auto& refund = refund_called(told.body, id);
   auto state = text_in(refund, "state");
@@ -314,9 +331,15 @@ void record_payment(const settings& s, const refund_arguments& a) {
   std::string body;
   json::json_writer w{body};
   w.begin_object().field("reason", a.reason);
+  auto before = api.get(path, "searching", true).body;
   if (a.amount)
-    w.field("amount", typed_amount("--amount", *a.amount, text_in(api.get(path).body, "currency")));
+    w.field("amount", typed_amount("--amount", *a.amount, text_in(before, "currency")));
   w.end_object();
+  if (!a.yes)
+    confirm("reservation paid",
+            reservation_summary(before) + "This records the payment of " +
+                a.amount.value_or(amount_in(before, "refundableAmount", before)) + ". It cannot be undone.",
+            "yes");
   api.set_idempotency_key(hex(crypto::random_bytes<12>()));
   auto told = post_with_retries(api, path + "/payment", body, "it is safe to repeat the command");
   s.json ? put_line(told.text) : print_reservation(told.body);

@@ -143,6 +143,7 @@ void refund_options::add_to(CLI::App& app) {
           "Amount received, if it is more than is due after returns; the rest is then owed")
       ->type_name("AMOUNT");
   add_reason(paid)->required();
+  add_yes(paid);
   add_waiting_list(app);
   add_area(app);
 

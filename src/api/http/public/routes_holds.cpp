@@ -39,8 +39,14 @@ void propose_hold(bridge& b, const call_ptr& c, const domain::request_hold& comm
 }
 
 /// A repeat finds the old items pinned or replaced by its first attempt.
-void refuse_unless_held(bridge& b, const call_ptr& c, const std::string& key, const error& why) {
-  b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
+void refuse_unless_held(bridge& b, const call_ptr& c, domain::request_hold command, const error& why) {
+  if (b.services().models.catalogue()->feature_level >= domain::pin_level) {
+    command.refused = why.code;
+    command.refusal_detail = why.detail;
+    return propose_hold(b, c, command);
+  }
+  b.partitions().ask(session_of(c),
+                     domain::ask_repeat{b.auth().fingerprints().all_forms(command.once.key, c->fingerprinted)},
                      [&b, c, why](const domain::reply& reply, log_index) {
                        const auto* refused = std::get_if<domain::refusal>(&reply);
                        bool is_repeat = refused != nullptr ? refused->why != errc::idempotency_key_reused
@@ -66,7 +72,7 @@ void hold_as_replacement(bridge& b, const call_ptr& c, domain::request_hold comm
     command.replaces = std::move(checked.old);
     propose_hold(b, c, command);
   };
-  auto refuse = [&b, c, key = command.once.key](const error& why) { refuse_unless_held(b, c, key, why); };
+  auto refuse = [&b, c, command](const error& why) { refuse_unless_held(b, c, command, why); };
   check_address(b, c, *owner, request->old.reservation, [&b, c, old = *request, user = owner->user, hold, refuse] {
     prepare_replacement(b, c, old, user, {hold, refuse});
   });

@@ -223,8 +223,9 @@ void answer_receipt_pdf(bridge& b, const call_ptr& c, const opened_booking& open
   if (found == receipts.end())
     return b.fail(
         c, errc::not_found,
-        *refund == 0 ? "the booking has no receipt: it is free, was never confirmed, or is paid in a shop or by invoice"
-                     : "the booking has no such refund, or the refund has failed");
+        *refund == 0
+            ? "the booking has no receipt: it is free or moved, was never confirmed, or is paid in a shop or by invoice"
+            : "the booking has no such refund with a receipt: it is not paid yet, or the booking has none");
   auto write = [plan = c->plan, booked = opened.content, language = *language,
                 receipt = *found]() -> result<std::string> {
     return tickets::receipt_pdf({plan->placed(), language}, booked, receipt);

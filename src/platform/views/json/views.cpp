@@ -613,7 +613,9 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
     w.field("dispute", word_of(r.dispute));
   if (r.restored)
     w.field("restored", true);
-  if (r.replaces)
+  if (r.replaces && r.state == domain::reservation_state::failed)
+    write_replaces(w, domain::rebooking{r.replaces->old, domain::rebooking_state::resolved});
+  else if (r.replaces)
     write_replaces(w, *r.replaces);
   if (level == detail_level::operators)
     write_operator_details(w, r);

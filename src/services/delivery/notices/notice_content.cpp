@@ -12,6 +12,14 @@ notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
   return amount > 0 ? notice_cause::payment : notice_cause::buyer;
 }
 
+/// The original booking of moved value tells only of the money: the buyer may still have tickets.
+void word_if_forwarded(notice_content& told, const domain::refund_record& refund) {
+  if (refund.forwarded_from.empty())
+    return;
+  told.phrase = refund.amount > 0 ? &notice_wording::amount_refunded : nullptr;
+  told.parts = {};
+}
+
 notice_content content_of(const domain::user_called& f) {
   return {&notice_wording::called, f.user, nullptr, f.claim_before};
 }
@@ -43,6 +51,8 @@ notice_content content_of(const domain::reservation_moved& f) {
     told.phrase = refund && refund->rebooked_to ? &notice_wording::rebooked
                   : told.amount > 0             ? &notice_wording::refunded
                                                 : &notice_wording::cancelled;
+    if (refund)
+      word_if_forwarded(told, *refund);
   }
   return told;
 }
@@ -69,6 +79,7 @@ notice_content content_of(const domain::refund_moved& f) {
     told.phrase = r.rebooked_to  ? &notice_wording::rebooked
                   : r.amount > 0 ? &notice_wording::refunded
                                  : &notice_wording::cancelled;
+    word_if_forwarded(told, r);
   } else if (!f.before && !f.cancels && r.rebooked_to) {
     told.phrase = &notice_wording::rebooked;
   } else if (!f.before && (!f.cancels || r.source == domain::refund_source::event || // a retry

@@ -80,7 +80,7 @@ export function rebookingNote(event, onStop) {
   const old = store.rebooking(event);
   if (!old) return null;
   const stop = () => (store.setRebooking(event, null), node.remove(), onStop());
-  const text = t`This order replaces ${old.names}. You keep those tickets until you have booked the new ones.`;
+  const text = t`This order replaces ${old.names}. They do not admit while this order is open, and stay yours if you do not complete it.`;
   /** @type {HTMLElement} */
   const node = el('p', { class: 'message rebooking' }, text, ' ', button(t`Keep them as well`, stop, { class: 'quiet' }));
   return node;

@@ -250,7 +250,7 @@ export const korean = {
   'This link signs you in for two hours. On a shared computer, sign out afterwards.': '이 링크로 2시간 동안 로그인됩니다. 공용 컴퓨터에서는 사용한 뒤 로그아웃해 주세요.',
   'This list may be incomplete.': '목록에 빠진 내용이 있을 수 있습니다.',
   'This order is held for you': '선택하신 항목을 확보해 두었습니다',
-  'This order replaces {0}. You keep those tickets until you have booked the new ones.': '이 주문은 다음 티켓을 대체합니다: {0}. 새 예매가 끝날 때까지 기존 티켓은 유효합니다.',
+  'This order replaces {0}. They do not admit while this order is open, and stay yours if you do not complete it.': '이 주문은 다음 티켓을 대체합니다: {0}. 주문이 진행 중인 동안에는 기존 티켓으로 입장할 수 없으며, 주문을 완료하지 않으면 기존 티켓이 유지됩니다.',
   'This replaces {0} of booking {1}.': '예매 {1}의 티켓({0})을 대체했습니다.',
   'This takes longer than usual, and we are asking the payment provider again. You may close this page; you will not be charged twice.': '평소보다 오래 걸려 결제사에 다시 확인하고 있습니다. 이 페이지를 닫아도 되며, 두 번 결제되지 않습니다.',
   'This takes longer than usual.': '평소보다 시간이 오래 걸리고 있습니다.',

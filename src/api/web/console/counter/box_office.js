@@ -22,7 +22,7 @@ export const paymentField = (value = 'cash') =>
     name: 'payment',
     value,
     options: [...payments].filter(([payment]) => payment !== 'moved' || value === 'moved'),
-    hint: t`Sluice records the payment; you take the money yourself.`,
+    hint: value === 'moved' ? '' : t`Sluice records the payment; you take the money yourself.`,
   });
 
 /**

@@ -46,11 +46,13 @@ export async function cashUp(timeZone, separator, signal) {
     const summed = ['payment', 'by', 'amount']
       .map((key) => columns.find((column) => column.key === key))
       .map((column) => ({ title: column.title, numeric: column.type === 'money', cell: (/** @type {any} */ row) => cellText(row, column, timeZone) || '–' }));
+    const lines = reportTable(t`Ledger`, { report: 'ledger', columns, rows, timeZone }, { omitted: ['net', 'tax'] });
+    lines.querySelector('table')?.classList.add('stacked');
     content.append(
       table(t`Total`, summed, totals),
       actions(actionButton(t`Download CSV`, () => download(target, `ledger-${day}.csv`, { query: { ...query, format: 'csv', separator }, signal }))),
       el('p', { class: 'muted small', text: `${t`Latest rows: ${count(rows.length)}.`} ${t`Times are in ${timeZone}.`}` }),
-      reportTable(t`Ledger`, { report: 'ledger', columns, rows, timeZone }, { omitted: ['net', 'tax'] }),
+      lines,
     );
   }
   const day = today(timeZone);

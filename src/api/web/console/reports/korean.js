@@ -89,7 +89,7 @@ export const korean = {
   'Moved': '금액 이전',
   'Exchanged': '교환',
   'Cash up…': '일일 정산…',
-  'Takings of all events': '전체 이벤트 정산',
+  'Takings of all events': '전체 행사 정산',
   'Date': '날짜',
   'Show': '조회',
   'Latest rows: {0}.': '최근 {0}건입니다.',
