@@ -115,6 +115,7 @@ TEST_CASE_METHOD(provider, "oidc: the code is redeemed with the verifier, and Us
   const auto& sent = request_to("/token");
   CHECK_THAT(sent.body, Contains("&code=c%26d&") && Contains("&code_verifier=" + attempt.verifier));
   CHECK(sent.body.ends_with("&client_secret=s%3Ae%20cret") == in_body);
+  CHECK((sent.body.find("client_id=") != std::string::npos) == in_body);
   CHECK(std::ranges::count(sent.headers, "Authorization: Basic " + crypto::base64("sluice:s%3Ae%20cret")) ==
         (in_body ? 0 : 1));
 }
@@ -193,6 +194,19 @@ TEST_CASE_METHOD(provider, "login: an address that is not verified names nobody"
   CHECK(who->claims.find("email") == nullptr);
   settings.user_claim = "email";
   CHECK_FALSE(login_from(settings, given, wall(), {}));
+}
+
+TEST_CASE_METHOD(provider, "login: a long sub and a list of one are user ids", "[login]") {
+  auto user_of = [this](const members& given) {
+    auto who = login_from(settings, *json::parse_json(object_of(given)), wall(), {});
+    return who ? who->user : "";
+  };
+  auto stem = '"' + std::string(254, 'a');
+  CHECK(user_of({{"sub", stem + "1\""}}) != user_of({{"sub", stem + "2\""}}));
+  CHECK(user_of({{"sub", '"' + std::string(128, 'a') + '"'}}) == std::string(128, 'a'));
+  settings.user_claim = "number";
+  CHECK(user_of({{"number", R"(["1001"])"}}) == "1001");
+  CHECK(user_of({{"number", R"(["1001","1002"])"}}).empty());
 }
 
 TEST_CASE_METHOD(provider, "login: of claims that exceed a cookie, it keeps those in use", "[login]") {

@@ -130,8 +130,13 @@ std::string user_id_in(const json::document& claims, std::string_view claim) {
   if (claim == "email")
     return verified_email_in(claims);
   const auto* user = claims.find(claim);
-  return user != nullptr && user->is == json_kind::integer ? std::to_string(user->integer)
-                                                           : std::string{claims.text_of(claim)};
+  if (user == nullptr)
+    return {};
+  if (user->is == json_kind::array && user->items.size() == 1) // a directory's attributes are often lists
+    user = &user->items.front();
+  return user->is == json_kind::integer  ? std::to_string(user->integer)
+         : user->is == json_kind::string ? user->text
+                                         : "";
 }
 
 user_claim read_user_token(std::string_view token, std::span<const verification_key> keys,

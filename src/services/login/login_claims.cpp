@@ -1,5 +1,6 @@
 #include "services/login/login_claims.hpp"
 
+#include "base/core/hash/sha256.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "platform/auth/claim_groups.hpp"
@@ -68,6 +69,9 @@ result<auth::login> login_from(const provider_settings& provider, json::document
                                const std::function<claims_in_use()>& in_use) {
   auth::login who{auth::new_login_ref(now + provider.lifetime), provider.name};
   who.user = auth::user_id_in(claims, provider.user_claim);
+  constexpr std::size_t user_bytes_max = 128;
+  if (provider.user_claim == "sub" && who.user.size() > user_bytes_max) // OpenID Connect allows 255
+    who.user = "sha256-" + hex(sha256(who.user));
   if (!is_valid_user(who.user))
     return {errc::token_invalid, "the claim `" + provider.user_claim +
                                      "` is missing, not verified, or no user id of 1 to 128 bytes; check the options "

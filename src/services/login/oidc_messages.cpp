@@ -123,12 +123,12 @@ net::http_request token_request(const provider_settings& provider, const provide
   append_form(request.body, {{"grant_type", "authorization_code"},
                              {"code", code},
                              {"redirect_uri", redirect_uri},
-                             {"code_verifier", attempt.verifier},
-                             {"client_id", provider.client_id}});
+                             {"code_verifier", attempt.verifier}});
+  // Okta refuses a request that names the client in both the header and the body.
   if (provider.client_secret.empty())
-    return request;
-  if (metadata.takes_secret_in_body)
-    append_form(request.body, {{"client_secret", provider.client_secret}});
+    append_form(request.body, {{"client_id", provider.client_id}});
+  else if (metadata.takes_secret_in_body)
+    append_form(request.body, {{"client_id", provider.client_id}, {"client_secret", provider.client_secret}});
   else // RFC 6749, 2.3.1
     request.headers.push_back("Authorization: Basic " + crypto::base64(percent_encoded(provider.client_id) + ':' +
                                                                        percent_encoded(provider.client_secret)));
