@@ -29,7 +29,7 @@ private:
 };
 
 constexpr std::string_view login_cookie = "sluice_login";
-/// Set by signing out, until the next sign-in. It names nobody.
+/// Set by signing out. It names nobody, and lists the providers that have asked for a password since.
 constexpr std::string_view signed_out_cookie = "sluice_signed_out";
 
 /// Empty if the node has none.

@@ -105,10 +105,18 @@ private:
     return std::to_string(state.front() % 10) + state;
   }
 
+  /// See `signed_out_cookie`. A login that has ended counts as a sign-out.
+  std::string sign_out_record() const {
+    bool has_ended = !is_staff_ && !cookies_.get(c_->req, login_cookie).empty() && !cookie_login(b_, c_->req);
+    return has_ended ? "1" : std::string{cookies_.get(c_->req, signed_out_cookie)};
+  }
+
+  std::string provider_mark() const { return '[' + provider_.name + ']'; }
+
   /// The provider may still have a session of the person before.
   bool follows_another_login() const {
-    return !cookies_.get(c_->req, signed_out_cookie).empty() ||
-           (!is_staff_ && !cookies_.get(c_->req, login_cookie).empty() && !cookie_login(b_, c_->req));
+    auto record = sign_out_record();
+    return !record.empty() && record.find(provider_mark()) == std::string::npos;
   }
 
   /// A callback for any thread. It moves the step, which must end on the bridge's thread.
@@ -146,12 +154,15 @@ private:
       log_refused_sign_in(b_, provider_.name,
                           "no entry of `sluicectl staff list` matches the person's claims, which are:" +
                               claim_names(*who));
-      response_.field("Set-Cookie", cookies_.set(signed_out_cookie, "1")); // so that they can choose another account
+      response_.field("Set-Cookie",
+                      cookies_.set(signed_out_cookie, "1", std::chrono::days{30})); // to choose another account
       return give_up("no-role");
     }
     auto sealed = b_.auth().logins().seal(use(), *who);
     response_.field("Set-Cookie", is_staff_ ? staff_cookie(sealed) : cookies_.set(login_cookie, sealed));
-    response_.field("Set-Cookie", cookies_.remove(signed_out_cookie));
+    if (follows_another_login())
+      response_.field("Set-Cookie",
+                      cookies_.set(signed_out_cookie, sign_out_record() + provider_mark(), std::chrono::days{30}));
     redirect(page() + "#/signed-in/" + percent_encoded(return_to_));
   }
 
