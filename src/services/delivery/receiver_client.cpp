@@ -12,6 +12,7 @@
 #include "services/delivery/webhook.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace sluice::delivery {
 
@@ -24,8 +25,13 @@ constexpr std::size_t receiver_connections_kept = 1'024;
 /// Servers also refuse a recipient because they do not relay, or do not like the sender. Their codes of RFC 3463 tell which.
 bool is_about_recipient(const std::string& reply) {
   auto has = [lower = ascii_lower_case(reply)](const char* word) { return lower.find(word) != std::string::npos; };
-  if (reply.starts_with('5') && reply.find("5.") == 4)
-    return has("5.1.1") || has("5.1.2") || has("5.1.3") || has("5.1.6") || has("5.2.1");
+  constexpr std::size_t status_at = 4; // directly after the reply code (RFC 2034)
+  constexpr auto of_recipient =
+      std::to_array<std::string_view>({"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"});
+  if (reply.starts_with('5') && reply.find("5.") == status_at) {
+    auto status = reply.substr(status_at, reply.find_first_not_of("0123456789.", status_at) - status_at);
+    return std::ranges::count(of_recipient, status) > 0;
+  }
   return reply.starts_with("550") && !has("relay") && !has("sender") && !has("auth");
 }
 
