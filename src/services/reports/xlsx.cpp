@@ -18,6 +18,14 @@ namespace sluice::reports {
 
 namespace {
 
+/// XML cannot contain U+FFFE and U+FFFF, and the library escapes only control characters.
+std::string without_noncharacters(std::string text) {
+  for (std::string_view forbidden : {"\xEF\xBF\xBE", "\xEF\xBF\xBF"})
+    for (auto at = text.find(forbidden); at != std::string::npos; at = text.find(forbidden, at))
+      text.replace(at, forbidden.size(), "\uFFFD");
+  return text;
+}
+
 class sheet_writer {
 public:
   sheet_writer(lxw_workbook* book, const report& r)
@@ -66,7 +74,7 @@ private:
       const auto& title = options.is_korean ? report_.columns[i].korean : report_.columns[i].english;
       auto column = static_cast<lxw_col_t>(i);
       worksheet_set_column(sheet_, column, column, width_of(i, title), nullptr);
-      worksheet_write_string(sheet_, 0, column, title.c_str(), bold);
+      worksheet_write_string(sheet_, 0, column, without_noncharacters(title).c_str(), bold);
     }
     worksheet_freeze_panes(sheet_, 1, 0);
   }
@@ -85,7 +93,7 @@ private:
       return;
     if (type == column_type::date || type == column_type::time)
       return add_time(number, column, text);
-    worksheet_write_string(sheet_, number, column, text.c_str(), number_format("@"));
+    worksheet_write_string(sheet_, number, column, without_noncharacters(text).c_str(), number_format("@"));
   }
 
   void add_money(lxw_row_t number, lxw_col_t column, std::int64_t amount, const row& line) {

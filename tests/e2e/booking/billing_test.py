@@ -92,6 +92,12 @@ class Billing(Case):
             self.assertEqual([decimal.Decimal(row["Tax at 7 %"]) * 100 for row in rows], [654, -327, 327])
         self.assertIn("has no payments", self.ctl("report", "ledger", "show", "--until", "2020-01-01"))
 
+    def test_a_name_that_xml_cannot_contain_leaves_a_workbook_readable(self):
+        self.node.put_event(self.file)
+        self.ctl("reservation", "create", "show", "--items", "A-1-1", "--payment", "cash", "--name", "Ann\uffffLee", "--yes")
+        self.ctl("report", "attendees", "show", "-o", self.folder / "attendees.xlsx")
+        self.assertIn("Ann\ufffdLee", output_of("xlsx2csv", self.folder / "attendees.xlsx"))
+
     def test_stripe_gets_the_address_and_the_date_and_a_lost_dispute_is_in_the_ledger(self):
         self.node.put_event({**self.file, "payment": "stripe"})
         for seat, email in (("A-1-1", "ann@example.org"), ("A-1-2", "o'dd@example.org")):
