@@ -94,6 +94,15 @@ class OnThreeNodes(ClusterCase):
         ann.fetch(self.site + "/api/v1/logins/node/start?to=//other.example/")
         self.assertEqual(ann.landed, self.site + "/#/signed-in/%2F")
 
+    def test_a_sign_in_with_another_login_does_not_undo_a_sign_out(self):
+        library = self.signed_in("ann")
+        library.call("POST", "/api/v1/me/sign-out", {})
+        library.sign_in("node", "cy")
+        record = next(cookie for cookie in library.cookies if cookie.name == "sluice_signed_out")
+        record.value = record.value.replace("node", "other")  # as that login would have left it
+        library.sign_in("node", "dee")
+        self.assertEqual(library.call("GET", "/api/v1/me").json["userId"], "dee")
+
     def test_several_tabs_can_sign_in_at_once(self):
         person, forms = Person(self.site), []
         for tab in range(8):
