@@ -125,6 +125,8 @@ private:
                                                                    {"purpose", 2},
                                                                    {"erasure_kind", 2},
                                                                    {"tender", 2},
+                                                                   {"original_tender", 2},
+                                                                   {"sluice.proto.RequestHold.refused", 10},
                                                                    {"buyer_name", 2},
                                                                    {"wording", 1},
                                                                    {"sluice.proto.PlanShape.kind", 2},

@@ -69,7 +69,8 @@ void item_checker::check_prices(const entry_stamp& at, event_number event, const
     return std::ranges::all_of(a.took, [&](const item& i) {
       const auto* category = rules.category_for_sale(i);
       if (category == nullptr || rules.is_retired(i)) // it stays with its owner against the definition
-        return beyond({i}, a.gave).empty() || (category != nullptr && rules.price(*category, i.type).has_value());
+        return beyond({i}, merged(a.gave, a.replaces)).empty() ||
+               (category != nullptr && rules.price(*category, i.type).has_value());
       auto price = rules.price(*category, i.type);
       if (price > 0)
         *price += rules.definition().fee.amount;
@@ -92,13 +93,17 @@ void item_checker::check_default_types(const entry_stamp& at, event_number event
   const auto& asked = *asked_.hold(a.hold);
   if (domain::names_types(asked.parts) || (asked.best && !asked.best->types.empty()))
     return;
-  for (const auto& i : a.took)
-    for (const auto* type : rules.types_for(*rules.category_for_sale(i), *a.groups)) {
+  for (const auto& i : a.took) {
+    const auto* category = rules.category_for_sale(i);
+    if (category == nullptr)
+      continue; // a removed seat that its owner keeps
+    for (const auto* type : rules.types_for(*category, *a.groups)) {
       if (type->id == i.type)
         break;
       if (!type->quota)
         return fail_at(run_, "items", at, event, a.user + " got the type " + i.type + " instead of " + type->id);
     }
+  }
 }
 
 void item_checker::check_rules(const entry_stamp& at, event_number event, const acquisition& a,

@@ -8,7 +8,7 @@ void message_checker::on(const entry_stamp&, event_number event, const domain::r
   auto& holders = sales_[event].holders;
   if (f.state != domain::reservation_state::confirmed)
     holders.erase(f.reservation);
-  else if (!domain::is_restored_owner(f.user))
+  else if (!f.user.empty() && !domain::is_restored_owner(f.user)) // below feature level 5, a restored one has none
     holders.emplace(f.reservation, f.user);
 }
 
