@@ -153,8 +153,11 @@ void check_whole_ledger(sale& s, const rows& of_series) {
   expect(std::ranges::is_sorted(all, {}, [](const json_value& line) { return line["at"].text(); }), promise);
   expect_equal(sum(where(all, "payment", "moved"), "amount"), 0, "value that leaves one booking arrives in another");
   std::int64_t cash = 0;
-  for (const auto& b : s.bookings)
-    cash += (b.payment == "cash" ? b.amount : 0) - (b.original().payment == "cash" ? b.paid_by_hand : 0);
+  for (const auto& b : s.bookings) {
+    const auto& first = b.original().payment;
+    bool pays_out_cash = first == "cash" || (b.payment == "moved" && first != "terminal" && first != "invoice");
+    cash += (b.payment == "cash" ? b.amount : 0) - (pays_out_cash ? b.paid_by_hand : 0);
+  }
   expect_equal(sum(s.api.get("/admin/v1/reports/ledger?payment=cash")["totals"].items(), "amount"), cash,
                "the ledger has the cash that is in the till");
 }
