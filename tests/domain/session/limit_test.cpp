@@ -22,6 +22,16 @@ TEST_CASE_METHOD(buyer_fixture, "purchase_limit: counts holds, bookings and what
   CHECK(limit.seats_charged(ctx, buyer, "bob") == 3);
 }
 
+TEST_CASE_METHOD(buyer_fixture, "purchase_limit: a booking that may be refused serves nobody", "[domain][session]") {
+  purchase_limit limit;
+  requested.add({hold_spec{hold_no(1), hold_purpose::booking, {wanted_part{{1}, true, {}, 1}}}});
+  limit.on(ctx, buyer, check_served{{7}});
+  CHECK(told<event_message, person_served>().empty());
+  add_hold(2, {places_in(1, 1)});
+  limit.on(ctx, buyer, check_served{{7}});
+  CHECK(told<event_message, person_served>().size() == 1);
+}
+
 TEST_CASE_METHOD(buyer_fixture, "purchase_limit: a member's share follows the leader's hold", "[domain][session]") {
   purchase_limit limit;
   auto reported_shares = [&] {
