@@ -163,6 +163,18 @@ TEST_CASE("refund: a failed partial refund that is paid in the dashboard counts 
   CHECK(g.refund("rest", {}).refunds.back().amount == paid_sale::price - 3'000);
 }
 
+TEST_CASE("refund: one refund in the dashboard does not settle two debts", "[domain][refund]") {
+  booking g;
+  g.now.level = payment_split_level;
+  for (const char* key : {"first", "second"}) {
+    g.refund(key, {}, 3'000);
+    g.fault(charge_step::refund, charge_outcome::refused, call_fault::invalid);
+  }
+  g.get<reservation_reply>(g.alice, resolve_refund{g.first, 1, false, "refunded in the dashboard", "root"});
+  g.note_change({.refunded = 3'000, .refunds = {{"re_x", 0, 3'000, refund_state::succeeded}}});
+  CHECK(g.head().payments.money_owed == 3'000);
+}
+
 TEST_CASE("refund: a lost dispute settles what was owed", "[domain][refund]") {
   booking g;
   g.note_change({.dispute = dispute_state::open});

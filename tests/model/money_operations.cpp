@@ -85,7 +85,7 @@ void settle_debt(sale& s, dice& d) {
       b.forward(refund["amount"].number());
   } else if (b.has_provider() && !b.is_disputed() && d.chance(40)) {
     s.provider.payments[b.id].refund_in_dashboard(refund["amount"].number());
-    if (d.chance(50))
+    if (d.chance(50) || b.paid_by_hand > 0) // as the manual asks
       s.api.send(resolve);
     reconcile(s, b, "that the debt was paid in the dashboard");
   } else {

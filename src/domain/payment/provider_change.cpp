@@ -128,13 +128,13 @@ void add_provider_refunds(reservation_handle r, const std::vector<refund_report>
     }
     if (amount == 0 || r->refunds.size() >= 2 * refunds_max)
       continue;
-    // The buyer has got the amount of a refund that is owed, so that one is settled.
-    auto owed = std::find_if(r->refunds.begin(), r->refunds.end(),
-                             [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
-    if (owed == r->refunds.end()) // an operator has resolved it before Sluice read the payment
-      owed = std::find_if(r->refunds.begin(), r->refunds.end(), [&](const refund_record& refund) {
-        return refund.is_paid_by_hand && refund.replaced_by == 0 && refund.amount == amount;
-      });
+    // It settles a refund of the same amount. One that an operator has resolved comes first, so that it does not settle two.
+    auto owed = std::ranges::find_if(r->refunds, [&](const refund_record& refund) {
+      return refund.is_paid_by_hand && refund.replaced_by == 0 && refund.amount == amount;
+    });
+    if (owed == r->refunds.end())
+      owed = std::ranges::find_if(
+          r->refunds, [&](const refund_record& refund) { return refund.is_owed() && refund.amount == amount; });
     bool replaces = owed != r->refunds.end();
     if (replaces) {
       replace_by_next(r, *owed);
