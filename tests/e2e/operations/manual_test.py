@@ -299,10 +299,12 @@ class HowTo(Case):
             self.node.put_event(definition(event, rows=5, seats=10, areas=seminar, offSale=[{"id": "house", "seats": ["A-2-1"]}]))
         self.book({"area": "seminar"})
         guest = re.search(r"/tickets/(\w+)/", self.page.run("Book").split("A-1-1")[-1])[1]
-        for heading in ("Preview, then commit", "Overrides", "Another date, or dearer seats"):
+        for heading in ("Preview, then commit", "Overrides"):
             self.page.run(heading, {"RESERVATION": guest})
-        paid = json.loads(self.sh("sluicectl --json reservation create concert --items A-5-1 --payment cash"))["reservationId"]
-        self.page.run("Cash refunds", {"RESERVATION": paid})
+        for heading, seats, payment in (("Another date, or dearer seats", "A-5-1,A-5-2", "cash"), ("Invoices", "A-5-3", "invoice"),
+                                        ("Cash refunds", "A-5-4", "cash")):
+            booking = json.loads(self.sh(f"sluicectl --json reservation create concert --items {seats} --payment {payment}"))
+            self.page.run(heading, {"RESERVATION": booking["reservationId"]})
 
     def my_bookings(self):
         self.node.put_event(definition("registration", identity="keyed"))
