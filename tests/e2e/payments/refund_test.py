@@ -157,7 +157,9 @@ class Refunds(RefundCase):
         self.refund(booking, "--area", "floor", "--quantity", "1")
         self.refund(booking, "--area", "floor", "--quantity", "1", "--amount", "19.50")
         self.assertEqual((self.assert_adds_up(self.node, "club")["confirmed"], self.provider.money(booking)["net"]), (1, 8050))
-        self.assertIn("of 80.50 EUR is SUCCEEDED", self.refund(booking))
+        self.assertIn("of 50.00 EUR is SUCCEEDED", self.refund(booking))
+        self.assertIn("30.50 EUR was kept", self.refund(booking, expect=1))
+        self.refund(booking, "--amount", "30.50")
         self.assertEqual(self.provider.money(booking)["net"], 0)
         self.assert_agrees("club")
 
