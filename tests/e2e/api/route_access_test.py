@@ -23,7 +23,7 @@ SCOPES = {
 }
 # These answer a limited key with its own events only, or read none. All other routes without such a parameter refuse it.
 FILTERED = {"/admin/v1/session", "/admin/v1/customers/search", "/admin/v1/customers/history", "/api/v1/door/events",
-            "/admin/v1/event-files/convert"}
+            "/admin/v1/event-files/convert", "/admin/v1/reports/ledger"}
 
 
 class RouteAccess(Case):
@@ -69,6 +69,7 @@ class RouteAccess(Case):
             self.assertNotIn(b'"other"', answer.body)
             self.assertEqual(b'"own"' in answer.body, "ann" in body.values())
         self.assertEqual([event["id"] for event in clerk.get("/api/v1/door/events").json["events"]], ["own"])
+        self.assertEqual([row["event"] for row in clerk.get("/admin/v1/reports/ledger").json["rows"]], ["own"])
 
     def test_a_body_cannot_name_an_event_out_of_scope(self):
         operator = self.node.client(self.keys["operator", "event"])
