@@ -111,6 +111,22 @@ TEST_CASE("limit: a payment that outlives the party's visit still counts for its
   CHECK(allowance(g, "bob") == 2);
 }
 
+TEST_CASE("limit: the seats of a leader's rebooking count for the same people", "[domain][party]") {
+  queue_sale g;
+  g.now.level = pin_level;
+  g.apply();
+  g.enters("ann", {"bob"});
+  REQUIRE(g.books("ann", 4) == errc::ok);
+  auto booking = group::reservation_named(g.holds_made);
+  g.enters("ann");
+  auto again = wish(g, "ann", 4);
+  again.replaces = replaced_items{booking, group::number, {group::places(1, 4)}};
+  g.get<hold_reply>(session_of("ann"), again);
+  g.pay("ann", g.admission_of("ann"), g.holds_made, g.holds_made, payment_method::free);
+  REQUIRE(g.of("ann").state().reservations.at(booking).state == reservation_state::cancelled);
+  CHECK(allowance(g, "bob") == 0);
+}
+
 TEST_CASE("limit: two devices in one log entry share one allowance", "[domain][party]") {
   queue_sale g;
   g.apply();
