@@ -54,7 +54,8 @@ void add_pin(bridge& b, const call_ptr& c, replacement_request& request, const r
 
 void prepare_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
                          replacement_handlers then, int tries) {
-  auto on_reply = [&b, c, request, owner, then, tries](const domain::reply& reply, log_index) mutable {
+  auto on_reply = [&b, c, request, owner, then = std::move(then), tries](const domain::reply& reply,
+                                                                         log_index) mutable {
     constexpr milliseconds pause{100};
     const auto* why = std::get_if<domain::refusal>(&reply);
     if (why == nullptr) {
