@@ -18,23 +18,28 @@ namespace {
 
 constexpr wall_time last_entry{1'000h};
 
-/// One letter for each partition: the node [l]eads it, counts itself as a [v]oter but knows no leader, or has no replica.
+/// One letter for each partition: the node [l]eads it, is elected and [r]eplays its log, counts itself as a [v]oter but knows no leader, or has no replica.
 struct scripted_node final : local_node {
   explicit scripted_node(std::string_view letters) : roles{letters} {}
 
   partition::status replica_of(partition_id partition) override {
     partition::status s;
     s.leading = roles[partition.value] == 'l';
+    if (s.leading || roles[partition.value] == 'r') {
+      s.consensus.leader = node_id{1};
+      s.applied = s.consensus.last_index = 1;
+    }
     if (roles[partition.value] != '-')
       s.consensus.members.voters.insert(node_id{1});
     return s;
   }
 
-  void request_checkpoint(partition_id) override {}
+  void request_checkpoint(partition_id) override { ++checkpoints; }
 
   bool is_removed(node_id) override { return false; }
 
   std::string_view roles;
+  int checkpoints = 0;
 };
 
 /// The heartbeat of such a node, so long after the last entry.
@@ -85,6 +90,20 @@ TEST_CASE("backup end: a heartbeat of version 0.4 has one time for all partition
   CHECK(end_with(beat, {}).reached == last_entry + 60s);
   beat.set_time_ms(to_ms(last_entry + 66s));
   CHECK(end_with(beat, {}).is_behind());
+}
+
+TEST_CASE("copier: a base backup waits until the leader has replayed its log", "[backup]") {
+  test::temp_folder folder;
+  storage::rocks_store store{{folder.path()}};
+  test::memory_destination files;
+  scripted_node node{"r"};
+  copier copies{{.node = {1}, .partitions = 1}, store, node, files, "sluice-1", last_entry};
+  copies.buffer().add({0}, {{1, 1, nullptr, 0}}, last_entry);
+  copies.step({host_time{1s}, last_entry + 1s});
+  CHECK(node.checkpoints == 0);
+  node.roles = "l";
+  copies.step({host_time{2s}, last_entry + 2s});
+  CHECK(node.checkpoints > 0);
 }
 
 } // namespace backup_end_test

@@ -320,8 +320,9 @@ bool copier::is_base_due(const partition::reading& now) const {
   if (now.host < next_base_)
     return false;
   for (partition_id partition{0}; partition.value < settings_.partitions; ++partition.value)
-    if (auto replica = node_.replica_of(partition); replica.applied == 0 && replica.consensus.leader == settings_.node)
-      return false; // a new partition, which the base backup would leave out
+    if (auto replica = node_.replica_of(partition);
+        (replica.applied == 0 || !replica.leading) && replica.consensus.leader == settings_.node)
+      return false; // it is new or replays its log, so the base backup would lack entries that earlier series have
   if (progress_.base_series() == 0 || !status_.latest_base || progress_.base_settings() != settings_.base_settings)
     return true;
   if (const auto& v = status_.verification;
