@@ -182,8 +182,9 @@ struct payout_record {
   wall_time at{};
   std::string by;
   std::uint64_t request = 0; // tells a repeat from a colleague's command
+  std::uint32_t repeats = 0; // of a forwarded refund: how often staff have asked again
 
-  static void fields(auto& m, auto& f) { f(1, m.at)(2, m.by).fixed(3, m.request); }
+  static void fields(auto& m, auto& f) { f(1, m.at)(2, m.by).fixed(3, m.request)(4, m.repeats); }
 
   friend bool operator==(const payout_record&, const payout_record&) = default;
 };

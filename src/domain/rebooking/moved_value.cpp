@@ -14,13 +14,9 @@ namespace sluice::domain {
 
 namespace {
 
-/// "ID#ATTEMPT", which the reply repeats. Staff can ask again, since a restore may have lost the request.
-std::string attempt_name(const reservation_id& booking, const refund_record& refund) {
-  return refund_id(booking, refund) + '#' + std::to_string(refund.payout.value().request);
-}
-
-std::string refund_id_in(const std::string& attempt) {
-  return attempt.substr(0, attempt.find('#'));
+/// Identifies the latest request. Staff can ask again, since a restore may have lost it.
+std::uint64_t attempt_of(const payout_record& payout) {
+  return payout.request + payout.repeats;
 }
 
 /// What has moved to this booking, and has not come back.
@@ -59,20 +55,21 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
     move_refund(r, c.number, refund_state::payout_due, &c);
     advance_refunds(r);
   } else if (refund.state == refund_state::payout_due) {
-    ++refund.payout.value().request;
+    ++refund.payout.value().repeats;
   }
   const auto& old = r->replaces.value().old;
   // A note also within one event, so that a long chain of moves takes no more supersteps.
   ctx.out.emplace_back(
       note{entity_ref::of_event(old.event),
-           forward_refund{old.reservation, r.id(), ctx.event, attempt_name(r.id(), refund), refund.amount,
-                          refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts)}});
+           forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
+                          refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts),
+                          attempt_of(refund.payout.value())}});
 }
 
 void moved_value_handler::on(const relayed<forward_refund>& t) {
   const auto& m = t.message;
   auto failure = refund_moved_value(t);
-  send_to_event(ctx_.out, ctx_.event, m.event, refund_forwarded{m.booking, m.refund, std::move(failure)});
+  send_to_event(ctx_.out, ctx_.event, m.event, refund_forwarded{m.booking, m.refund, std::move(failure), m.attempt});
 }
 
 std::string moved_value_handler::refund_moved_value(const relayed<forward_refund>& t) {
@@ -80,7 +77,7 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   auto r = reservations_.open(ctx_, m.reservation);
   if (!r)
     return std::string{code_of(errc::reservation_unknown)};
-  if (std::ranges::count(r->refunds, refund_id_in(m.refund), &refund_record::forwarded_from) > 0 &&
+  if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
       !is_planted(planted::forwards_twice))
     return {};
   auto due = is_refunded_at_provider(*r, m) ? 0 : m.amount;
@@ -95,7 +92,7 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   auto refund = refund_by(refund_source::admin, {}, m.by);
   refund.amount = due;
   refund.moved = -m.amount;
-  refund.forwarded_from = refund_id_in(m.refund);
+  refund.forwarded_from = m.refund;
   if (!raises_a_share(m.shares))
     refund.given_up = m.shares;
   if (r->dispute == dispute_state::lost) { // that settles it, and a won appeal makes it owed
@@ -113,12 +110,12 @@ void moved_value_handler::on(const relayed<refund_forwarded>& t) {
   auto r = reservations_.open(ctx_, m.booking);
   if (!r)
     return;
-  auto refund = std::ranges::find(r->refunds, refund_id_in(m.refund),
-                                  [&](const refund_record& one) { return refund_id(m.booking, one); });
+  auto refund =
+      std::ranges::find(r->refunds, m.refund, [&](const refund_record& one) { return refund_id(m.booking, one); });
   if (refund == r->refunds.end() || refund->state != refund_state::payout_due)
     return;
   // A later attempt may still succeed, so nobody may pay it out yet.
-  if (!m.failure.empty() && (!refund->payout || m.refund != attempt_name(m.booking, *refund)))
+  if (!m.failure.empty() && (!refund->payout || m.attempt != attempt_of(*refund->payout)))
     return;
   resolve_refund by_operator{.reservation = m.booking, .by = refund->payout ? refund->payout->by : ""};
   refund->is_forwarded = m.failure.empty();

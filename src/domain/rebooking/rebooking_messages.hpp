@@ -77,11 +77,12 @@ struct forward_refund {
   std::int64_t amount = 0;
   std::string by = {};
   std::vector<amount_share> shares = {}; // of what that booking has returned
+  std::uint64_t attempt = 0;             // the reply repeats it
 
   static constexpr std::uint32_t wire_number = 254;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares);
+    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares)(8, m.attempt);
   }
 };
 
@@ -90,10 +91,11 @@ struct refund_forwarded {
   reservation_id booking;
   std::string refund;
   std::string failure = {}; // empty: the old booking has a refund of this amount
+  std::uint64_t attempt = 0;
 
   static constexpr std::uint32_t wire_number = 255;
 
-  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.refund)(3, m.failure); }
+  static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.refund)(3, m.failure)(4, m.attempt); }
 };
 
 /// Tell of the new booking's session. Only its event knows whether the booking is about to be cancelled.

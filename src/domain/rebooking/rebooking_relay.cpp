@@ -64,7 +64,7 @@ std::optional<std::pair<event_number, rebooking_relay::message>> rebooking_relay
   if (const auto* one = std::get_if<check_pin>(&m))
     return {{one->event, release_pin{one->reservation, one->pin.id}}};
   if (const auto* one = std::get_if<forward_refund>(&m))
-    return {{one->event, refund_forwarded{one->booking, one->refund, failure}}};
+    return {{one->event, refund_forwarded{one->booking, one->refund, failure, one->attempt}}};
   if (const auto* one = std::get_if<replace_items>(&m);
       one != nullptr && (why != errc::event_unknown || one->old.is_pinned))
     return {{one->event, replacement_settled{one->booking, failure}}};

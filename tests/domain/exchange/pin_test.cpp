@@ -282,13 +282,15 @@ TEST_CASE_METHOD(pinning, "moved value: nobody pays it out while the original pa
   get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
   resolve_refund by_hand{id, 1, false, "paid", "colleague", 2};
   CHECK(refused(session_of("bob"), by_hand) == errc::action_not_allowed);
-  auto attempt = sent<forward_refund>().at(0).refund;
+  auto first = sent<forward_refund>().at(0);
+  auto attempt = first.attempt;
   if (GENERATE(false, true)) { // a second request is on its way when the first one fails
     get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
-    run(queue, refund_forwarded{id, std::exchange(attempt, sent<forward_refund>().back().refund), "DISPUTED"});
+    run(queue,
+        refund_forwarded{id, first.refund, "DISPUTED", std::exchange(attempt, sent<forward_refund>().back().attempt)});
     CHECK(refused(session_of("bob"), by_hand) == errc::action_not_allowed);
   }
-  run(queue, refund_forwarded{id, attempt, "EVENT_UNKNOWN"});
+  run(queue, refund_forwarded{id, first.refund, "EVENT_UNKNOWN", attempt});
   CHECK(get<reservation_reply>(session_of("bob"), by_hand).state == reservation_state::refunded);
   CHECK(board().payouts_due == 0);
 }
