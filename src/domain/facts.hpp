@@ -326,12 +326,12 @@ struct user_rescheduled {
   }
 };
 
-using fact =
-    large_variant<std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined,
-                               stock_moved, reservation_moved, cluster_changed, seats_named, presence_changed,
-                               places_drawn, order_stated, visits_renewed, payment_stepped, user_called, sale_checked,
-                               refund_moved, payment_noted, items_held, rules_defined, user_rescheduled, ticket_scanned,
-                               tickets_requested, contact_noted, off_sale_changed, items_exchanged, waiting_entry_moved,
-                               users_erased, holder_messaged, selection_saved, group_grant_changed, areas_moved>>;
+using fact = large_variant<
+    std::variant<event_changed, user_joined, users_admitted, turn_claimed, ticket_ended, stock_defined, stock_moved,
+                 reservation_moved, cluster_changed, seats_named, presence_changed, places_drawn, order_stated,
+                 visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted, items_held,
+                 rules_defined, user_rescheduled, ticket_scanned, tickets_requested, contact_noted, off_sale_changed,
+                 items_exchanged, waiting_entry_moved, users_erased, holder_messaged, selection_saved,
+                 group_grant_changed, areas_moved, awaited_area_changed>>;
 
 } // namespace sluice::domain

@@ -163,6 +163,8 @@ constexpr std::uint32_t issuer_level = 7;
 constexpr std::uint32_t revocation_level = 7;
 /// Every node accepts mail from the others.
 constexpr std::uint32_t mail_relay_level = 7;
+/// A capacity can fall below the bookings; waiting lists and holders are notified of an area's new times and credits.
+constexpr std::uint32_t correction_level = 7;
 
 /// The level that a program needs to execute this command.
 template <class Command>

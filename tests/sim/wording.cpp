@@ -120,6 +120,7 @@ std::string words_for(const domain::fact& f) {
           [](const domain::user_called& x) { return x.user + " is called"; },
           [](const domain::holder_messaged& x) { return x.user + " gets a message"; },
           [](const domain::areas_moved& x) { return x.user + " is told of other times"; },
+          [](const domain::awaited_area_changed& x) { return x.user + " is told of other terms on a waiting list"; },
           [](const domain::user_rescheduled& x) { return x.user + " is told of the new schedule"; },
           [](const domain::sale_checked& x) { return "check: " + x.what; },
           [](const domain::visits_renewed& x) {

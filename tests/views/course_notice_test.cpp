@@ -109,4 +109,25 @@ TEST_CASE("notices: a student reads of courses with their times, never of ticket
                                              Contains("취소된 과목: Art · 월 09:00-10:15"));
 }
 
+TEST_CASE("notices: new credits are told with the previous ones", "[views]") {
+  auto event = term(english);
+  event.definition.areas[0].credits = 3;
+  domain::areas_moved changed{"ann", {}, {{{1}, {weekly(0, 9)}, 150}}, {{1}, {2}}};
+  CHECK_THAT(text_for(changed, event), Contains("The credits have changed") &&
+                                           Contains("Credits: 3\nPrevious credits: 1.5\n") && !Contains("Clash"));
+  changed.moves[0].credits_before = 300;
+  CHECK_FALSE(delivery::notice_of(changed, event));
+}
+
+TEST_CASE("notices: a waiting student learns of new terms and of a cancellation", "[views]") {
+  auto event = term(english);
+  domain::awaited_area_changed changed{{1}, "ann", {1}, 2, true};
+  domain::waiting_entry_moved closed{{1}, "ann", domain::waiting_state::closed, {"Art"}};
+  CHECK_THAT(text_for(changed, event), Contains("Art\nTimes: Mon 09:00-10:15") && Contains("swap is paused"));
+  CHECK_THAT(text_for(closed, event), Contains("A waiting list has ended") && !Contains("cancelled"));
+  event.definition.areas.erase(event.definition.areas.begin());
+  CHECK_THAT(text_for(closed, event), Contains("waiting for is cancelled") && Contains(": Art\n"));
+  CHECK_FALSE(delivery::notice_of(changed, event));
+}
+
 } // namespace course_notice_test

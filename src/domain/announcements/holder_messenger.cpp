@@ -1,5 +1,7 @@
 #include "domain/announcements/holder_messenger.hpp"
 
+#include "domain/definition/area_edits.hpp"
+#include "domain/definition/credits.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/schedule/schedule_announcement.hpp"
 #include "domain/seating/places.hpp"
@@ -33,29 +35,32 @@ void holder_messenger::follow_definition(event_context& ctx, const event_definit
   if (!ctx.is_active(registration_level) || ctx.definition().notices == notice_languages::off ||
       stock.total().confirmed == 0)
     return;
-  id_index former{before.areas};
-  id_index current{ctx.definition().areas};
-  std::map<block_number, std::vector<time_slot>> moved;
-  for (const auto& block : ctx.placed().blocks) {
-    const auto* counts = block.area ? stock.find(block.number) : nullptr;
-    if (counts == nullptr || counts->confirmed == 0)
-      continue;
-    const auto* was = former.find(block.id);
-    const auto* area = current.find(block.id);
-    if (was != nullptr && area != nullptr && !area->cancelled && !std::ranges::is_permutation(was->slots, area->slots))
-      moved.emplace(block.number, was->slots);
+  id_index blocks{ctx.placed().blocks};
+  std::map<block_number, area_move> moved;
+  for (auto& edit : area_edits(before, ctx.definition())) {
+    auto block = blocks.find(edit.before.id)->number;
+    const auto* counts = stock.find(block);
+    area_move move{block, std::move(edit.before.slots)};
+    if (edit.has_new_credits && ctx.is_active(correction_level))
+      move.credits_before = credit_hundredths(edit.before.credits, before.credit_decimals);
+    if (counts != nullptr && counts->confirmed > 0 && (edit.has_new_times || move.credits_before))
+      moved.emplace(block, std::move(move));
   }
   if (moved.empty())
     return;
   if (state_.pending.size() > 1 && !state_.pending.back().moves.empty()) { // nobody has heard of those yet
-    for (auto& move : state_.pending.back().moves)
-      moved.insert_or_assign(move.block, std::move(move.before));
+    for (auto& earlier : state_.pending.back().moves) {
+      auto& merged = moved[earlier.block];
+      if (!earlier.credits_before)
+        earlier.credits_before = merged.credits_before;
+      merged = std::move(earlier);
+    }
     state_.pending.pop_back();
   }
   holder_message notice{0, {}, {}};
-  for (auto& [block, slots] : moved) {
+  for (auto& [block, move] : moved) {
     notice.blocks.push_back(block);
-    notice.moves.push_back({block, std::move(slots)});
+    notice.moves.push_back(std::move(move));
   }
   enqueue(ctx, std::move(notice));
 }

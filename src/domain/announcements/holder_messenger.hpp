@@ -37,7 +37,7 @@ public:
   const stored& state() const { return state_; }
 
   void on(event_context& ctx, const message_holders& c, bool is_cancelled);
-  /// Queues a notice if areas in which places are booked have other times.
+  /// Queues a notice if areas in which places are booked have other times or credits.
   void follow_definition(event_context& ctx, const event_definition& before, const inventory& stock);
   /// Tells at most `sessions`, if a step is due.
   void advance(event_context& ctx, const owner_directory& owners, const ticket_book& book, std::uint32_t sessions);

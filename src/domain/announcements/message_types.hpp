@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,8 +34,10 @@ struct message_holders {
 struct area_move {
   block_number block;
   std::vector<time_slot> before = {};
+  std::optional<std::uint32_t> credits_before =
+      std::nullopt; // in hundredths, if they have changed; since `correction_level`
 
-  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.before); }
+  static void fields(auto& m, auto& f) { f(1, m.block)(2, m.before)(3, m.credits_before); }
 
   friend bool operator==(const area_move&, const area_move&) = default;
 };
@@ -73,7 +76,7 @@ struct holder_messaged {
   }
 };
 
-/// Feed record: areas that the user has booked have other times. One for each address of the bookings concerned.
+/// Feed record: areas that the user has booked have other times or credits. One for each address of the bookings concerned.
 struct areas_moved {
   std::string user;
   reservation_id reservation;

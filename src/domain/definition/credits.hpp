@@ -17,6 +17,11 @@ constexpr std::uint32_t credit_units(std::uint32_t decimals) {
   return decimals == 0 ? 1 : decimals == 1 ? 10 : 100;
 }
 
+/// With `credit_decimals_max`, in which the credits of two definitions can be compared.
+constexpr std::uint32_t credit_hundredths(std::uint32_t units, std::uint32_t decimals) {
+  return units * (credit_units(credit_decimals_max) / credit_units(decimals));
+}
+
 /// "3" or "1.5", which is also a JSON number.
 std::string credits_text(std::uint64_t units, std::uint32_t decimals);
 

@@ -34,6 +34,11 @@ std::string phase_conflict(const event_definition& before, const event_definitio
 struct taken_places {
   std::uint64_t total = 0;
   std::map<std::string, std::uint64_t> by_area;
+
+  std::uint64_t in(const std::string& area) const {
+    auto found = by_area.find(area);
+    return found == by_area.end() ? 0 : found->second;
+  }
 };
 
 /// Warnings about rules that become stricter while buyers have places that may break them.

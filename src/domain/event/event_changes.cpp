@@ -78,8 +78,10 @@ void event::apply_definition(event_context& ctx, const define_event& c, const ta
   hold_routing::record_rules(ctx, before.get());
   if (before) {
     announcement_.follow_definition(ctx, before->definition, c.by, queue_.book().last());
-    if (!cancellation_.is_cancelled())
+    if (!cancellation_.is_cancelled()) {
       messages_.follow_definition(ctx, before->definition, stock_);
+      waitlists_.follow_terms(ctx, before->definition);
+    }
   }
   publish_placement(ctx);
   ctx.respond(event_reply{number_, ctx.placed().revision, true, std::move(conflicts)});

@@ -215,7 +215,7 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
 std::optional<refusal> hold_routing::screen_offer(const event_context& ctx, const sources& from,
                                                   const waiting_entry& entry, const list_id& pool,
                                                   const buyer_standing& buyer) {
-  auto request = request_for_turn(entry.wish, pool.area, buyer);
+  auto request = request_for_turn(entry.effective_wish(), pool.area, buyer);
   if (const auto* code = std::get_if<errc>(&request))
     return *code == errc::ok ? std::nullopt : std::optional{refusal{*code, {}, {}}};
   router_.prepare(ctx.placement(), ctx.entry());

@@ -2,6 +2,7 @@
 
 #include "base/core/planted.hpp"
 #include "domain/changes/override_rules.hpp"
+#include "domain/definition/area_edits.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/feature_level.hpp"
@@ -120,6 +121,17 @@ void event_waitlists::define(event_context& ctx, const stock_sources& from, bool
   ctx.mark_board_changed();
 }
 
+void event_waitlists::follow_terms(const event_context& ctx, const event_definition& before) {
+  if (!lists().was_used() || !ctx.is_active(correction_level))
+    return;
+  id_index blocks{ctx.placed().blocks};
+  std::set<block_number> changed;
+  for (const auto& edit : area_edits(before, ctx.definition()))
+    if (edit.has_new_terms())
+      changed.insert(blocks.find(edit.before.id)->number);
+  state_.lists.change_terms(changed);
+}
+
 void event_waitlists::find_share_ends(const event_context& ctx) {
   auto& last = state_.last_share_end = std::nullopt;
   auto& next = state_.next_share_end = std::nullopt;
@@ -233,7 +245,7 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
 void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-                            const inventory& stock) {
+                            const inventory& stock, const waiting_lists::screen& screen) {
   const auto& c = t.command;
   if (!is_valid_wish(c.wish))
     return ctx.refuse(errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100");
@@ -244,6 +256,8 @@ void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase 
       continue;
     if (known.wish != c.wish)
       return ctx.refuse(errc::already_listed, "you are on this list with other choices; leave it, and join again");
+    if (known.hold != c.hold && state_.lists.accept_terms(number))
+      reconsider(t.user, screen);
     return ctx.respond(waiting_list_reply{{lists().listed(number)}, known.hold == c.hold});
   }
   if (auto why = why_not_enrol(ctx, t, list, phase, book, stock))
@@ -365,6 +379,11 @@ void event_waitlists::advance(event_context& ctx, event_phase phase, const waiti
     return;
   for (auto number : state_.lists.close_orphans(now))
     record_entry(ctx, moved_record(*lists().find(number)));
+  for (auto number : state_.lists.take_notifications()) {
+    const auto& e = *lists().find(number);
+    bool pauses_exchange = e.state == waiting_state::waiting && e.effective_wish() != e.wish;
+    ctx.record(awaited_area_changed{number, e.user, e.list.area, ctx.placed().revision, pauses_exchange});
+  }
   if (!makes_offers(phase))
     return;
   const auto& d = ctx.definition();
@@ -373,7 +392,7 @@ void event_waitlists::advance(event_context& ctx, event_phase phase, const waiti
     record_entry(ctx, moved_record(*lists().find(number)));
   for (const auto& [number, pool] : taken.attempts) {
     const auto& entry = *lists().find(number);
-    ctx.send_to_session(entry.user, try_offer{number, entry.offer(), entry.wish, pool.area,
+    ctx.send_to_session(entry.user, try_offer{number, entry.offer(), entry.effective_wish(), pool.area,
                                               now + std::chrono::seconds{d.offer_seconds},
                                               std::chrono::seconds{d.payment_window_seconds}});
   }

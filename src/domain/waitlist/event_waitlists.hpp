@@ -51,6 +51,8 @@ public:
 
   /// Sets up the lists of the current definition. A cancelled event has none.
   void define(event_context& ctx, const stock_sources& from, bool is_cancelled);
+  /// Notifies those who wait for an area whose terms differ from `before`, and pauses their automatic exchanges.
+  void follow_terms(const event_context& ctx, const event_definition& before);
   /// Counts the stock of the block that has `changed`; 0: of all.
   void count_stock(const event_context& ctx, const stock_sources& from, block_number changed = {});
   /// A seat that a hold has claimed counts as taken for the rest of that entry, even if the hold fails.
@@ -70,8 +72,8 @@ public:
 
   // Entries
 
-  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-             const inventory& stock);
+  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book, const inventory& stock,
+             const waiting_lists::screen& screen);
   void remove(event_context& ctx, const leave_waiting_list& c);
   void pause(event_context& ctx, const pause_offers& c, const waiting_lists::screen& screen);
   /// Ends the user's entries that still wait.

@@ -16,6 +16,10 @@ hold_id waiting_entry::offer() const {
   return id;
 }
 
+waiting_wish waiting_entry::effective_wish() const {
+  return has_unseen_terms ? waiting_wish{wish.area, wish.category, wish.quantity, wish.ticket_type} : wish;
+}
+
 // ---- the index ------------------------------------------------------------------------------------------------------
 
 void waiting_lists::lookup::insert(const waiting_entry& e) {
@@ -125,6 +129,21 @@ void waiting_lists::set_standing(const buyer_standing& buyer, const screen& why_
 void waiting_lists::pause(const std::string& user, wall_time until) {
   for (auto number : entries_of(user))
     entries_.at(number).paused_until = until;
+}
+
+void waiting_lists::change_terms(const std::set<block_number>& areas) {
+  auto queued = std::exchange(to_notify_, {});
+  for (auto& [number, e] : entries_)
+    if (is_live(e.state) && areas.contains(e.list.area)) {
+      e.has_unseen_terms = true;
+      to_notify_.push_back(number);
+    } else if (std::ranges::binary_search(queued, number)) {
+      to_notify_.push_back(number);
+    }
+}
+
+bool waiting_lists::accept_terms(entry_number number) {
+  return std::exchange(entries_.at(number).has_unseen_terms, false);
 }
 
 bool waiting_lists::is_waiting(const std::string& user) const {
@@ -250,7 +269,7 @@ entry_number waiting_lists::next_waiting(const stock_pool& p, entry_number from)
 
 std::optional<log_time> waiting_lists::due(bool may_offer) const {
   const auto& index = indexed();
-  if (index.orphans.empty() && (!may_offer || index.passing.empty()))
+  if (index.orphans.empty() && to_notify_.empty() && (!may_offer || index.passing.empty()))
     return std::nullopt;
   return next_step_;
 }
@@ -263,6 +282,15 @@ std::vector<entry_number> waiting_lists::close_orphans(log_time now) {
   while (!index.orphans.empty() && closed.size() < closed_per_step)
     closed.push_back(end(index.waiting.at(*index.orphans.begin()).back(), waiting_state::closed).number);
   return closed;
+}
+
+std::vector<entry_number> waiting_lists::take_notifications() {
+  constexpr std::size_t notified_per_step = 100;
+  std::vector<entry_number> taken;
+  for (; !to_notify_.empty() && taken.size() < notified_per_step; to_notify_.pop_back())
+    if (const auto* e = find(to_notify_.back()); e != nullptr && is_live(e->state))
+      taken.push_back(e->number);
+  return taken;
 }
 
 waiting_lists::turns_taken waiting_lists::step(log_time now, const screen& why_refused) {

@@ -87,11 +87,17 @@ public:
   const waiting_entry& end(entry_number number, waiting_state state);
   void rename(const alias_table& aliases);
   void pause(const std::string& user, wall_time until);
+  /// Marks the live entries of these areas as having unseen terms, and queues their notifications.
+  void change_terms(const std::set<block_number>& areas);
+  /// False: the entry had no unseen terms.
+  bool accept_terms(entry_number number);
 
-  /// When `close_orphans` and `step` have work. `may_offer`: otherwise only the former counts.
+  /// When the next three have work. Without `may_offer`, `step` does not count.
   std::optional<log_time> due(bool may_offer) const;
   /// Ends waiting entries whose list no longer exists, a bounded number at a time.
   std::vector<entry_number> close_orphans(log_time now);
+  /// Live entries whose users are to be notified of new terms, a bounded number at a time.
+  std::vector<entry_number> take_notifications();
   /// Continues the passes. Each of the attempts must be settled before the next step.
   turns_taken step(log_time now, const screen& why_refused);
   const waiting_entry& settle(const offer_settled& outcome);
@@ -132,11 +138,12 @@ public:
     f.values(1, m.entries_, [](const waiting_entry& e) -> const entry_number& { return e.number; });
     f(2, m.pools_)(3, m.last_)(4, m.next_step_);
     f.values(5, m.standings_, [](const buyer_standing& b) -> const std::string& { return b.user; });
+    f(6, m.to_notify_);
   }
 
   friend bool operator==(const waiting_lists& a, const waiting_lists& b) {
     return a.last_ == b.last_ && a.next_step_ == b.next_step_ && a.pools_ == b.pools_ && a.entries_ == b.entries_ &&
-           a.standings_ == b.standings_;
+           a.standings_ == b.standings_ && a.to_notify_ == b.to_notify_;
   }
 
 private:
@@ -187,6 +194,7 @@ private:
   std::vector<stock_pool> pools_;                   // ascending by id
   entry_number last_;
   log_time next_step_{};
+  std::vector<entry_number> to_notify_;      // ascending
   std::map<entry_number, list_id> attempts_; // to their pools; empty between log entries
   std::uint32_t level_ = 0;
   mutable std::optional<lookup> lookup_;

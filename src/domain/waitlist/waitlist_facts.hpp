@@ -1,4 +1,4 @@
-// The feed record of waiting lists. Feature level 5.
+// The feed records of waiting lists. Feature level 5.
 #pragma once
 
 #include "domain/waitlist/waitlist_messages.hpp"
@@ -26,6 +26,19 @@ struct waiting_entry_moved {
   static void fields(auto& m, auto& f) {
     f(1, m.entry)(2, m.user)(3, m.state)(4, m.wish)(5, m.skipped_for)(6, m.hold)(7, m.parts)(8, m.expires)(9, m.by);
   }
+};
+
+/// The area that an entry waits for, or is offered, has other times or credits. Since `correction_level`.
+struct awaited_area_changed {
+  entry_number entry;
+  std::string user;
+  block_number area;
+  std::uint32_t revision = 0;   // of a definition that has the change
+  bool pauses_exchange = false; // see `waiting_entry::effective_wish`
+
+  static constexpr std::uint32_t wire_number = 244;
+
+  static void fields(auto& m, auto& f) { f(1, m.entry)(2, m.user)(3, m.area)(4, m.revision)(5, m.pauses_exchange); }
 };
 
 } // namespace sluice::domain

@@ -63,7 +63,7 @@ struct waiting_wish {
   friend bool operator==(const waiting_wish&, const waiting_wish&) = default;
 };
 
-/// Command to a session, answered with `waiting_list_reply`. A repeat gets the same entry.
+/// Command to a session, answered with `waiting_list_reply`. A repeat gets the same entry, and with another `hold` it accepts the area's current terms.
 struct join_waiting_list {
   waiting_wish wish;
   hold_id hold; // random, from the bridge, with the user's queue entry; the ids of offers are derived from it
@@ -145,17 +145,20 @@ struct waiting_entry {
   hold_id hold; // of the command that made it
   wall_time joined{};
   waiting_state state = waiting_state::waiting;
-  std::uint32_t attempts = 0;  // to make it an offer
-  wall_time expires{};         // of its offer
-  errc skipped_for = errc::ok; // why the last attempt failed
-  wall_time paused_until{};    // see `pause_offers`
+  std::uint32_t attempts = 0;    // to make it an offer
+  wall_time expires{};           // of its offer
+  errc skipped_for = errc::ok;   // why the last attempt failed
+  wall_time paused_until{};      // see `pause_offers`
+  bool has_unseen_terms = false; // its area has other times or credits than when the user last joined
 
   /// The id of the hold of its latest attempt.
   hold_id offer() const;
+  /// With unseen terms it gives nothing, so that the user gets an offer instead of an automatic exchange.
+  waiting_wish effective_wish() const;
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.user)(3, m.list)(4, m.wish)(5, m.hold)(6, m.joined)(7, m.state)(8, m.attempts)(9, m.expires);
-    f(10, m.skipped_for)(11, m.paused_until);
+    f(10, m.skipped_for)(11, m.paused_until)(12, m.has_unseen_terms);
   }
 
   friend bool operator==(const waiting_entry&, const waiting_entry&) = default;

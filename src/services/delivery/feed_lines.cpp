@@ -28,6 +28,8 @@ bool is_internal(const domain::fact& f) {
 
 /// Whether the plan can be the one that the record was written under, or a later one.
 bool has_reached(const views::plan_view& plan, const domain::fact& f) {
+  if (const auto* changed = std::get_if<domain::awaited_area_changed>(&f))
+    return plan.placed().revision >= changed->revision;
   const auto* moved = std::get_if<domain::areas_moved>(&f);
   return views::can_name(plan, f) &&
          (moved == nullptr || standing_moves(*moved, plan.placed()).size() == moved->moves.size());

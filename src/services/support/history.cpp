@@ -353,4 +353,8 @@ void customer_history::tell(const domain::areas_moved& m) {
     added.parts.push_back({move.block, true, {}, 1});
 }
 
+void customer_history::tell(const domain::awaited_area_changed& m) {
+  add("waitlist.changed").parts = {{m.area, true, {}, 1}};
+}
+
 } // namespace sluice::support

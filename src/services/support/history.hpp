@@ -91,6 +91,7 @@ private:
   void tell(const domain::group_grant_changed& m);
   void tell(const domain::user_rescheduled& m);
   void tell(const domain::areas_moved& m);
+  void tell(const domain::awaited_area_changed& m);
 
   std::string user_;
   bool is_known_ = false;

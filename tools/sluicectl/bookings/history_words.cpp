@@ -66,6 +66,7 @@ constexpr code_words history_sentences[] = {
     {"group.revoked", "was removed from the buyer group {group}"},
     {"waitlist.joined", "joined the waiting list for {list}"},
     {"waitlist.skipped", "was passed over on the waiting list for {list}"},
+    {"waitlist.changed", "was told of a change while waiting for {items}"},
     {"waitlist.offered", "was offered {items} until {until}"},
     {"waitlist.accepted", "accepted the offer from the waiting list for {list}"},
     {"waitlist.exchanged", "got {items} in exchange, from the waiting list"},
@@ -75,7 +76,7 @@ constexpr code_words history_sentences[] = {
     {"waitlist.removed", "was removed from the waiting list for {list}"},
     {"waitlist.closed", "the waiting list for {list} was closed"},
     {"event.rescheduled", "was told of a new schedule; the event starts at {until}"},
-    {"event.moved", "was told of new times for {items}"},
+    {"event.moved", "was told of new times or credits for {items}"},
     {"event.closed", "the sale was closed"},
     {"event.cancelled", "the event was cancelled"},
 };

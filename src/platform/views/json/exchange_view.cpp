@@ -128,6 +128,8 @@ void write_listed_entry(json::json_writer& w, const plan_view& plan, const domai
     w.field("position", listed.position);
   if (listed.position > 0 && e.skipped_for != errc::ok)
     w.field("skippedFor", code_of(e.skipped_for));
+  if (e.has_unseen_terms && is_live(e.state))
+    w.field("termsChanged", true);
   if (e.state == domain::waiting_state::offered) {
     w.key("offer").begin_object().field("holdId", to_text(e.offer()));
     w.field("expiresAt", json::to_text(e.expires)).end_object();

@@ -4,6 +4,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "domain/definition/credits.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/item_view.hpp"
@@ -65,6 +66,7 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "hold.exchanged",
                                            "waitlist.joined",
                                            "waitlist.skipped",
+                                           "waitlist.changed",
                                            "waitlist.offered",
                                            "waitlist.accepted",
                                            "waitlist.exchanged",
@@ -197,12 +199,20 @@ struct data_writer {
     for (const auto& move : f.moves) {
       w.begin_object();
       block(move.block);
+      if (move.credits_before)
+        w.key("creditsBefore").raw(domain::credits_text(*move.credits_before, domain::credit_decimals_max));
       w.key("slotsBefore").begin_array();
       for (const auto& slot : move.before)
         w.string(text_of(slot));
       w.end_array().end_object();
     }
     w.end_array();
+  }
+
+  void operator()(const domain::awaited_area_changed& f) const {
+    w.field("entryId", f.entry.value).field("userId", f.user).field("exchangePaused", f.pauses_exchange);
+    if (plan != nullptr && plan->has(f.area))
+      w.field("area", plan->block(f.area).id);
   }
 
   void operator()(const domain::group_grant_changed& f) const {
@@ -404,6 +414,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::user_rescheduled&) { return "event.rescheduled"; },
           [](const domain::holder_messaged&) { return "event.message"; },
           [](const domain::areas_moved&) { return "event.moved"; },
+          [](const domain::awaited_area_changed&) { return "waitlist.changed"; },
           [](const domain::turn_claimed&) { return "ticket.claimed"; },
           [](const domain::ticket_ended&) { return "ticket.ended"; },
           [](const domain::presence_changed&) { return "ticket.presence"; },

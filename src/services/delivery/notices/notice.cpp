@@ -3,6 +3,7 @@
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
 #include "domain/billing/tax_statement.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "formats/tickets/document_words.hpp"
@@ -26,7 +27,7 @@ bool are_cancelled_areas(std::span<const domain::priced_part> parts, const domai
 std::string link_of(const notice_content& told, const domain::event_definition& d, const notice_links& links) {
   if (links.public_url.empty())
     return {};
-  if (told.phrase == &notice_wording::offered)
+  if (told.is_about_waiting_list())
     return links.public_url + "/#/waiting/" + d.id;
   bool has_links = d.tickets || d.contact != domain::contact_policy::off || told.is_from_box_office;
   return has_links && told.reservation != nullptr && told.is_booked
@@ -67,6 +68,8 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     if (moved->is_readmitted || moved->is_checked_in)
       to.text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
   }
+  if (told.awaited != nullptr && told.awaited->pauses_exchange)
+    to.text.append(" ").append(words.exchange_paused);
   if (told.is_reissue)
     to.text.append(" ").append(words.reissued);
   if (told.is_refunded_by_hand)
@@ -101,13 +104,24 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   if (told.new_times != nullptr) {
     for (const auto& area : moves.areas) {
       to.text.append("\n").append(area.name).append("\n");
-      line(words.new_times, area.times);
+      line(area.times_before.empty() ? words.times : words.new_times, area.times);
       line(words.previous_times, area.times_before);
+      line(words.credits, area.credits_before.empty() ? "" : area.credits);
+      line(words.previous_credits, area.credits_before);
     }
     to.text.append("\n");
     for (const auto& clash : moves.clashes)
       line(words.clash, clash);
     return line(d.tickets ? words.tickets_link : words.booking_link, link);
+  }
+  if (told.closed_list != nullptr)
+    return line(words.items, list_name(*told.closed_list, event));
+  if (told.awaited != nullptr) {
+    auto area = describe_area(*area_at(event, told.awaited->area), d, words);
+    line(words.items, area.name);
+    line(words.times, area.times);
+    line(words.credits, d.wording == domain::wording_style::courses || area.credits != "0" ? area.credits : "");
+    return line(words.list_link, link);
   }
   if (told.phrase == &notice_wording::offered) {
     line(words.begins, when(d.starts_at));
@@ -154,6 +168,18 @@ void word_refund_by_hand(notice_content& told) {
 
 } // namespace
 
+/// Adapts a notice about a changed area to the current definition. Clears its phrase if a later change has superseded it.
+void word_area_change(notice_content& told, const domain::placed_event& event) {
+  auto is_gone = [](const domain::area_definition* area) { return area == nullptr || area->cancelled; };
+  if (told.new_times != nullptr && !has_new_times(*told.new_times, event))
+    told.phrase = standing_moves(*told.new_times, event).empty() ? nullptr : &notice_wording::credits_changed;
+  if (told.awaited != nullptr && is_gone(area_at(event, told.awaited->area)))
+    told.phrase = nullptr;
+  if (const auto* list = told.closed_list;
+      list != nullptr && !list->area.empty() && is_gone(domain::find_by_id(event.definition.areas, list->area)))
+    told.phrase = &notice_wording::awaited_cancelled;
+}
+
 std::string signature_of(const tickets::document_words& words) {
   const auto& d = words.definition();
   std::vector lines{d.organiser.name, words.contact()};
@@ -182,7 +208,8 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
   if (d.notices == domain::notice_languages::off)
     return std::nullopt;
   auto told = addressed_content_of(f);
-  if (told.phrase == nullptr || (told.new_times != nullptr && standing_moves(*told.new_times, event).empty()))
+  word_area_change(told, event);
+  if (told.phrase == nullptr)
     return std::nullopt;
   bool is_cancelled = told.phrase == &notice_wording::event_cancelled || told.phrase == &notice_wording::event_refunded;
   if (is_cancelled && (!std::get<domain::refund_moved>(f).cancels || are_cancelled_areas(told.parts, event)))
@@ -201,7 +228,7 @@ std::optional<notice> notice_of(const domain::fact& f, const domain::placed_even
                       (told.reservation != nullptr &&
                        (told.moved != nullptr || told.message != nullptr || told.new_times != nullptr)) ||
                       (d.contact != domain::contact_policy::off &&
-                       (told.phrase == &notice_wording::offered || (told.reservation != nullptr && told.is_booked)));
+                       (told.is_about_waiting_list() || (told.reservation != nullptr && told.is_booked)));
   made.has_tickets = told.has_tickets && d.tickets;
   if (told.amount > 0 || told.phrase == &notice_wording::resent)
     made.receipt = domain::has_billing_settings(d) ? told.receipt : std::nullopt;

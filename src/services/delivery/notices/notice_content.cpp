@@ -137,7 +137,13 @@ notice_content content_of(const domain::items_exchanged& f) {
   return told;
 }
 
+notice_content content_of(const domain::awaited_area_changed& f) {
+  return {.phrase = &notice_wording::awaited_changed, .user = f.user, .awaited = &f};
+}
+
 notice_content content_of(const domain::waiting_entry_moved& f) {
+  if (f.state == domain::waiting_state::closed)
+    return {.phrase = &notice_wording::list_closed, .user = f.user, .closed_list = &f.wish};
   if (f.state != domain::waiting_state::offered || f.skipped_for != errc::ok)
     return {};
   notice_content told{&notice_wording::offered, f.user, nullptr, f.expires, f.parts};

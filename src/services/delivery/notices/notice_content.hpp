@@ -28,6 +28,12 @@ struct notice_content {
   bool is_reissue = false;
   const domain::areas_moved* new_times = nullptr;
   const domain::items_exchanged* exchange = nullptr;
+  const domain::awaited_area_changed* awaited = nullptr;
+  const domain::waiting_wish* closed_list = nullptr;
+
+  bool is_about_waiting_list() const {
+    return cause == notice_cause::offer || awaited != nullptr || closed_list != nullptr;
+  }
 };
 
 /// Its phrase is null also if the record has nobody to tell.

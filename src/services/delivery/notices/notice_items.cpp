@@ -1,5 +1,6 @@
 #include "services/delivery/notices/notice_items.hpp"
 
+#include "domain/definition/credits.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/places.hpp"
 
@@ -59,7 +60,10 @@ std::vector<domain::area_move> standing_moves(const domain::areas_moved& f, cons
   auto moves = f.moves;
   std::erase_if(moves, [&](const domain::area_move& move) {
     const auto* area = area_at(event, move.block);
-    return area == nullptr || area->cancelled || std::ranges::is_permutation(area->slots, move.before);
+    if (area == nullptr || area->cancelled)
+      return true;
+    auto credits = domain::credit_hundredths(area->credits, event.definition.credit_decimals);
+    return std::ranges::is_permutation(area->slots, move.before) && move.credits_before.value_or(credits) == credits;
   });
   return moves;
 }
@@ -70,7 +74,12 @@ move_texts describe_moves(const domain::areas_moved& f, const domain::placed_eve
   std::set<block_number> compared;
   for (const auto& move : standing_moves(f, event)) {
     const auto& area = *area_at(event, move.block);
-    texts.areas.push_back({area_name(area), times_text(area.slots, words), times_text(move.before, words)});
+    auto& text = texts.areas.emplace_back(describe_area(area, event.definition, words));
+    if (move.credits_before)
+      text.credits_before = domain::credits_text(*move.credits_before, domain::credit_decimals_max);
+    if (std::ranges::is_permutation(area.slots, move.before))
+      continue;
+    text.times_before = times_text(move.before, words);
     compared.insert(move.block);
     for (auto block : f.booked) {
       const auto* other = compared.contains(block) ? nullptr : area_at(event, block);
@@ -82,6 +91,26 @@ move_texts describe_moves(const domain::areas_moved& f, const domain::placed_eve
     }
   }
   return texts;
+}
+
+bool has_new_times(const domain::areas_moved& f, const domain::placed_event& event) {
+  return std::ranges::any_of(standing_moves(f, event), [&event](const domain::area_move& move) {
+    return !std::ranges::is_permutation(area_at(event, move.block)->slots, move.before);
+  });
+}
+
+move_texts::area describe_area(const domain::area_definition& area, const domain::event_definition& event,
+                               const notice_wording& words) {
+  return {
+      area_name(area), times_text(area.slots, words), {}, domain::credits_text(area.credits, event.credit_decimals)};
+}
+
+std::string list_name(const domain::waiting_wish& wish, const domain::placed_event& event) {
+  auto name_in = [](const auto& all, const std::string& id) {
+    const auto* found = domain::find_by_id(all, id);
+    return found == nullptr || found->name.empty() ? id : found->name;
+  };
+  return wish.area.empty() ? name_in(event.definition.categories, wish.category) : name_in(event.blocks, wish.area);
 }
 
 } // namespace sluice::delivery

@@ -17,14 +17,16 @@ const domain::area_definition* area_at(const domain::placed_event& event, block_
 std::vector<std::string> item_texts(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                                     const notice_wording& words);
 
-/// The record's moves, without those whose area is cancelled or has its former times in this definition.
+/// The record's moves, without those whose area is cancelled or has its former times and credits in this definition.
 std::vector<domain::area_move> standing_moves(const domain::areas_moved& f, const domain::placed_event& event);
 
 struct move_texts {
   struct area {
     std::string name;
     std::string times;
-    std::string times_before;
+    std::string times_before; // empty: they are the same
+    std::string credits = {};
+    std::string credits_before = {};
   };
 
   std::vector<area> areas;
@@ -32,5 +34,13 @@ struct move_texts {
 };
 
 move_texts describe_moves(const domain::areas_moved& f, const domain::placed_event& event, const notice_wording& words);
+
+/// Whether any of the standing moves is to other times.
+bool has_new_times(const domain::areas_moved& f, const domain::placed_event& event);
+/// With its current times and credits.
+move_texts::area describe_area(const domain::area_definition& area, const domain::event_definition& event,
+                               const notice_wording& words);
+/// The name of the list's area or category, also after it was removed.
+std::string list_name(const domain::waiting_wish& wish, const domain::placed_event& event);
 
 } // namespace sluice::delivery

@@ -69,6 +69,20 @@ constexpr notice_wording tickets_in_english{
     .areas_moved = {"The times have changed",
                     "Part of your booking takes place at other times. Your booking stays valid."},
     .message = {},
+    .credits_changed = {"The credits have changed",
+                        "What you have below now counts for a different number of credits. You keep it."},
+    .awaited_changed =
+        {"What you are waiting for has changed",
+         "The item below has new times or credits. You keep your position on its waiting list, or your offer."},
+    .awaited_cancelled =
+        {"What you were waiting for is cancelled",
+         "We are sorry: the item below is cancelled. Its waiting list and any offer from it have ended."},
+    .list_closed = {"A waiting list has ended", "The waiting list below has ended, and will make no more offers."},
+    .exchange_paused = "Your automatic swap is paused. To resume it, open the page and confirm the change.",
+    .times = "Times",
+    .credits = "Credits",
+    .previous_credits = "Previous credits",
+    .list_link = "Your waiting lists",
     .reissued = "Earlier links and tickets of this booking are no longer valid.",
     .booking_link = "Your booking",
     .tickets_link = "Booking and tickets",
@@ -148,6 +162,13 @@ constexpr notice_wording courses_in_english = [] {
       w.area_cancelled.subject,
       "We are sorry: the course below is cancelled, and you are no longer registered for it. The amount below is being refunded. Your bank may take a few days to show the money."};
   w.areas_moved = {"Class times have changed", "The courses below have new times. You stay registered."};
+  w.credits_changed.text = "The courses below have a different number of credits. You stay registered.";
+  w.awaited_changed = {
+      "A course that you are waiting for has changed",
+      "The course below has new times or credits. You keep your position on its waiting list, or your offer."};
+  w.awaited_cancelled = {
+      "A course that you were waiting for is cancelled",
+      "We are sorry: the course below is cancelled. Its waiting list and any offer from it have ended."};
   w.clash_advice =
       "The new times clash with another of your courses. Drop or swap one of the two, or contact the registrar.";
   w.reissued = "Earlier links to this registration are no longer valid.";

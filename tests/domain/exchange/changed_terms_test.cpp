@@ -1,0 +1,80 @@
+// An area gets other times or credits while people have it or wait for it.
+#include "support/listed_sale.hpp"
+
+namespace changed_terms_test {
+
+using namespace sluice;
+using namespace sluice::test;
+
+namespace {
+
+/// Bob has the lab's only place. Ann waits for it, and gives maths for it.
+struct awaited_lab : listed_sale {
+  explicit awaited_lab(std::uint32_t level = correction_level) {
+    now.level = level;
+    file.notices = notice_languages::english;
+    apply();
+    taken = buys("bob", {one(lab)});
+    wish = {"lab", {}, 1, {}, buys("ann", {one(maths)}), {one(maths)}};
+    waiting = lists("ann", wish);
+  }
+
+  void move_lab() {
+    area_at(lab).slots = {hours(20, 21)};
+    apply();
+    settles();
+  }
+
+  waiting_state after_return() {
+    refund("bob", taken, {});
+    settles();
+    return state(waiting);
+  }
+
+  reservation_id taken;
+  waiting_wish wish;
+  entry_number waiting;
+};
+
+} // namespace
+
+TEST_CASE_METHOD(awaited_lab, "changed terms: an exchange waits for the user to accept them", "[domain]") {
+  move_lab();
+  auto told = all<awaited_area_changed>();
+  REQUIRE(told.size() == 1);
+  CHECK(told[0].user == "ann");
+  CHECK(told[0].pauses_exchange);
+  SECTION("without that, the turn is an offer") {
+    CHECK(after_return() == waiting_state::offered);
+  }
+  SECTION("a late copy of the first request accepts nothing") {
+    get<waiting_list_reply>(session_of("ann"), join_waiting_list{wish, entry(waiting).entry.hold});
+    CHECK(after_return() == waiting_state::offered);
+  }
+  SECTION("joining again accepts them, and keeps the position") {
+    CHECK(lists("ann", wish) == waiting);
+    CHECK(after_return() == waiting_state::exchanged);
+  }
+}
+
+TEST_CASE_METHOD(awaited_lab, "changed terms: a file that also adds places exchanges nothing", "[domain]") {
+  ++area_at(lab).capacity;
+  move_lab();
+  CHECK(state(waiting) == waiting_state::offered);
+  auto credits = area_at(lab).credits++;
+  apply();
+  settles();
+  CHECK(all<awaited_area_changed>().size() == 2); // the second one for the offer
+  CHECK(all<areas_moved>().back().moves.at(0).credits_before == credits * 100);
+}
+
+TEST_CASE("changed terms: feature level 6 tells no waiting list, and nobody of credits", "[domain]") {
+  awaited_lab g{correction_level - 1};
+  ++g.area_at(g.maths).credits;
+  g.move_lab();
+  CHECK(g.all<awaited_area_changed>().empty());
+  CHECK(g.all<areas_moved>().size() == 1);
+  CHECK(g.after_return() == waiting_state::exchanged);
+}
+
+} // namespace changed_terms_test
