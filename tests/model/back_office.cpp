@@ -84,6 +84,8 @@ private:
       done(audit::search_reservations(all, *plan, request));
     else if (request.task == rpc::sale_task::cancellation_refund)
       done(std::to_string(audit::cancellation_refund(all)));
+    else if (request.task == rpc::sale_task::timetables)
+      done(audit::timetables(all, plan->placed(), request.place));
     else
       unsupported();
   }

@@ -250,13 +250,10 @@ TEST_CASE_METHOD(event_files, "sale settings: a stricter rule warns if buyers ma
   CHECK_THAT(warnings("limitPerUser: 4", "limitPerUser: 3"), StartsWith("/categories/0/limitPerUser is stricter"));
   CHECK_THAT(warnings("quota: 50", "quota: 5"), StartsWith("/ticketTypes/1/quota is stricter"));
   CHECK_THAT(warnings("capacity: 9", "capacity: 9, groups: labs"), StartsWith("/groups/0/limitPerUser is stricter"));
-  CHECK_THAT(warnings("13:00-15:00", "10:00-15:00"), Contains("make 'talk' clash with 'lab'"));
-  CHECK_THAT(warnings("capacity: 9", "capacity: 9, cancelled: true"), Contains("takes 2 held or booked places"));
-  taken.by_area["lab"] = 0;
   CHECK(warnings("13:00-15:00", "10:00-15:00").empty());
 }
 
-TEST_CASE("sale settings: every cancellation is announced, before all other warnings", "[tools][sale_file]") {
+TEST_CASE("sale settings: warnings say when some are left out", "[tools][sale_file]") {
   domain::event_definition before;
   domain::taken_places taken{200, {}};
   for (int n = 0; n < 200; ++n)
@@ -264,11 +261,8 @@ TEST_CASE("sale settings: every cancellation is announced, before all other warn
   auto after = before;
   for (std::size_t n = 0; n < 100; ++n) {
     after.areas[n].limit_per_user = 1;
-    after.areas[n + 100].cancelled = true;
   }
   auto warnings = domain::doubts_about_rule_change(before, after, taken);
-  CHECK(warnings.at(0).pointer == "/areas/100/cancelled");
-  CHECK(warnings.at(99).pointer == "/areas/199/cancelled");
   CHECK_THAT(warnings.back().detail, Contains("left out"));
 }
 

@@ -79,7 +79,7 @@ std::string can_not_go(const std::string& place) {
 }
 
 std::optional<error> keep_owned_places(const placed_event& before, placed_event& made, const taken_stock& taken,
-                                       bool force) {
+                                       bool force, bool allows_cuts) {
   for (auto& area : made.blocks) {
     if (!area.area)
       continue;
@@ -91,7 +91,7 @@ std::optional<error> keep_owned_places(const placed_event& before, placed_event&
       continue; // nothing was asked: nothing is lost
     area.kept = count->second > area.capacity ? count->second - area.capacity : 0;
     bool is_lower = was != nullptr && area.capacity < was->capacity;
-    if (area.kept > 0 && is_lower && !force)
+    if (area.kept > 0 && is_lower && !force && (area.retired || !allows_cuts))
       return error{errc::event_in_sale, area.retired ? can_not_go(area.id) : too_few_places(area.id, count->second)};
   }
   if (auto why = keep_sold_names(before, made, taken))

@@ -246,7 +246,7 @@ stock_question question_for(const placed_event& before, const event_definition& 
 
 result<placed_event> place(event_number number, const placed_event* before,
                            const std::map<block_number, stock_counts>& stock, const event_definition& definition,
-                           const taken_stock* taken, bool force) {
+                           const taken_stock* taken, bool force, bool allows_cuts) {
   placer p{number, before, stock, definition.categories, taken};
   for (const auto& section : definition.sections)
     for (const auto& block : section.blocks)
@@ -260,7 +260,7 @@ result<placed_event> place(event_number number, const placed_event* before,
     return made;
   if (auto why = keep_owned_seats(*before, *made, *taken, force))
     return *why;
-  if (auto why = keep_owned_places(*before, *made, *taken, force))
+  if (auto why = keep_owned_places(*before, *made, *taken, force, allows_cuts))
     return *why;
   return made;
 }

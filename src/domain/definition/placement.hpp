@@ -36,11 +36,11 @@ struct taken_stock {
 /// A seat is its id within the event. One that is held or sold stays in its block and at its printed place (block, row,
 /// number): anything else is refused, by name. With `force` such seats stay as they are, `kept`, and what may be the same chair in
 /// the new definition is `withheld`: sold to nobody until a later definition finds the owner gone. Areas likewise keep the
-/// places that are somebody's.
+/// places that are somebody's; `allows_cuts` does that for a lower capacity alone.
 /// `taken` is null below feature level 4: then only whole blocks are looked at.
 result<placed_event> place(event_number number, const placed_event* before,
                            const std::map<block_number, stock_counts>& stock, const event_definition& definition,
-                           const taken_stock* taken, bool force);
+                           const taken_stock* taken, bool force, bool allows_cuts = false);
 
 /// Some seat is kept or withheld: the same definition may give another placement than the last time.
 bool has_conflicts(const placed_event& placed);

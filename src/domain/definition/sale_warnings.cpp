@@ -125,18 +125,12 @@ public:
       compare_area(after_.areas[i], pointer_to("/areas", i));
     for (std::size_t i = 0; i < after_.groups.size(); ++i)
       compare_group(after_.groups[i], pointer_to("/groups", i));
-    doubts_.insert(doubts_.begin(), cancellations_.begin(), cancellations_.end());
     return std::move(doubts_);
   }
 
 private:
-  struct taken_area {
-    const area_definition* was;
-    const area_definition* is;
-  };
-
   static std::uint32_t hundredths(const event_definition& d, std::uint32_t credits) {
-    return credits * (credit_units(credit_decimals_max) / credit_units(d.credit_decimals));
+    return credit_hundredths(credits, d.credit_decimals);
   }
 
   void stricter(std::string pointer) {
@@ -163,37 +157,20 @@ private:
 
   void compare_area(const area_definition& area, const std::string& here) {
     const auto* was = areas_before_.find(area.id);
-    auto count = taken_.by_area.find(area.id);
-    if (was == nullptr || count == taken_.by_area.end() || count->second == 0)
-      return;
-    if (area.cancelled && !was->cancelled)
-      cancellations_.push_back(
-          {here + "/cancelled", "takes " + std::to_string(count->second) + " held or booked places in '" + area.id +
-                                    "' from their buyers and refunds them, which cannot be undone"});
-    if (area.cancelled)
+    if (was == nullptr || taken_.in(area.id) == 0 || area.cancelled)
       return;
     compare_rules(*was, area, here);
     if (hundredths(after_, area.credits) > hundredths(before_, was->credits) && after_.credits_per_user != 0)
       stricter(here + "/credits");
-    bool is_moved = area.slots != was->slots;
-    for (const auto& other : is_moved ? taken_areas_ : moved_areas_)
-      if (const auto* slot = first_clash(area.slots, other.is->slots);
-          slot != nullptr && first_clash(was->slots, other.was->slots) == nullptr)
-        add_doubt(doubts_, here + "/slots",
-                  "make '" + area.id + "' clash with '" + other.is->id + "' on " + text_of(*slot) +
-                      ": buyers who have both keep both. With `notices`, they get a mail; otherwise tell them");
-    taken_areas_.push_back({was, &area});
-    if (is_moved)
-      moved_areas_.push_back({was, &area});
     for (const auto& group : area.groups)
-      members_[group].push_back({was, &area});
+      members_[group].push_back(was);
   }
 
   void compare_group(const area_group_definition& group, const std::string& here) {
     const auto* was = groups_before_.find(group.id);
     bool is_lower = is_lowered(was != nullptr ? was->limit_per_user : 0, group.limit_per_user);
-    auto is_affected = [&](const taken_area& area) {
-      return is_lower || std::ranges::count(area.was->groups, group.id) == 0;
+    auto is_affected = [&](const area_definition* area) {
+      return is_lower || std::ranges::count(area->groups, group.id) == 0;
     };
     if (group.limit_per_user != 0 && std::ranges::any_of(members_[group.id], is_affected))
       stricter(here + "/limitPerUser");
@@ -204,10 +181,7 @@ private:
   const taken_places& taken_;
   id_index<area_definition> areas_before_{before_.areas};
   id_index<area_group_definition> groups_before_{before_.groups};
-  std::vector<taken_area> taken_areas_;
-  std::vector<taken_area> moved_areas_;                    // of those, the ones with other slots
-  std::map<std::string, std::vector<taken_area>> members_; // likewise, by their new groups
-  std::vector<definition_error> cancellations_;            // they come first, and have no limit
+  std::map<std::string, std::vector<const area_definition*>> members_; // taken areas as they were, by their new groups
   std::vector<definition_error> doubts_;
 };
 

@@ -42,12 +42,13 @@ struct define_event {
   bool force = false;           // although seats have owners: those keep what they have
   bool after_restore = false;   // the lost cluster may have sold under this definition; see restores.hpp
   std::optional<std::uint32_t> expected_revision = std::nullopt; // that the preview was made for; 0: no event
+  bool allows_cuts = false;                                      // an area may get fewer places than are held or sold
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
     f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force)(6, m.after_restore);
-    f(7, m.expected_revision);
+    f(7, m.expected_revision)(8, m.allows_cuts);
   }
 
   std::uint32_t level() const {
@@ -60,7 +61,7 @@ struct define_event {
                      has_floors_or_shapes(definition) ? places_level : 1u,
                      has_billing_settings(definition) ? billing_level : 1u, expected_revision ? counter_level : 1u,
                      definition.retention_seconds == 0 ? 1u : erasure_level,
-                     needs_catalogue_level(definition) ? catalogue_level : 1u,
+                     needs_catalogue_level(definition) ? catalogue_level : 1u, allows_cuts ? correction_level : 1u,
                      needs_registration_level(definition) ? registration_level : 1u,
                      level_of<event_definition>(definition, event_table),
                      level_of<admission_settings>(definition.admission, admission_table)});

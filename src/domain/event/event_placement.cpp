@@ -16,7 +16,7 @@ bool event_placement::define(event_context& ctx, const define_event& c, const in
     ctx.respond(outdated_refusal());
     return false;
   }
-  auto next = place(ctx.number(), before, stock.state().blocks, c.definition, taken, c.force);
+  auto next = place(ctx.number(), before, stock.state().blocks, c.definition, taken, c.force, c.allows_cuts);
   if (!next) {
     ctx.refuse(next.why().code, next.why().detail, next.why().cause);
     return false;

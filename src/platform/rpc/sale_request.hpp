@@ -18,11 +18,12 @@ enum class sale_task : std::uint8_t {
   rehearse,
   report,
   deletion_check,
-  cancellation_refund // what cancelling the event would refund, as a number
+  cancellation_refund, // what cancelling the event would refund, as a number
+  timetables           // see `audit::timetables`; `place` has the areas' ids with blanks between them
 };
 
 constexpr bool is_known(sale_task t) {
-  return t <= sale_task::cancellation_refund;
+  return t <= sale_task::timetables;
 }
 
 /// What is empty or zero does not narrow it down.

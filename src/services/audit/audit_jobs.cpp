@@ -45,6 +45,7 @@ void audit_jobs::run(const rpc::sale_request& request, const rpc::on_text& done)
   case rpc::sale_task::replay:
   case rpc::sale_task::report:
   case rpc::sale_task::cancellation_refund:
+  case rpc::sale_task::timetables:
     break;
   }
   parts_.feeds.read(
@@ -63,6 +64,8 @@ result<std::string> audit_jobs::search_or_replay(const indexing::event_feed& fee
     return report_page(archive{parts_.store, feed}, plan->placed(), request);
   if (request.task == rpc::sale_task::cancellation_refund)
     return std::to_string(cancellation_refund(archive{parts_.store, feed}));
+  if (request.task == rpc::sale_task::timetables)
+    return timetables(archive{parts_.store, feed}, plan->placed(), request.place);
   return replay_sale(feed, history_, *plan, request);
 }
 

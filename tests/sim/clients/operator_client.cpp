@@ -126,6 +126,7 @@ void operator_client::define(std::size_t which, domain::event_definition d, bool
       entity_ref::of_event(number),
       [this, d, seed, force] {
         domain::define_event command{d, seed, "operator", {}, force};
+        command.allows_cuts = seed % 4 == 0 && run_.level() >= domain::correction_level;
         if (run_.options.level_max >= domain::pin_level && run_.settings.level_5_from == 0)
           command.definition.series = {"season", "Season"}; // buyers rebook only within a series
         return command;

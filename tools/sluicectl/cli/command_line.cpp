@@ -105,6 +105,7 @@ struct arguments {
   bool dry_run = false;
   std::string expect;
   bool force = false;
+  bool confirm = false;
   bool yes = false;
   std::string event;
   std::string seal;
@@ -220,13 +221,17 @@ void add_event_commands(CLI::App& app, arguments& a) {
   auto& event = *app.add_subcommand("event", "Create and manage events");
   event.require_subcommand(1);
 
-  auto* apply = add(event, a, "apply", "Create or update events from files",
-                    [&a] { apply_events(a.common, a.files, a.dry_run, a.force, a.yes, a.expect); });
+  auto* apply = add(event, a, "apply", "Create or update events from files", [&a] {
+    apply_events(a.common, a.files, {a.dry_run, a.force, a.yes, a.confirm, a.expect});
+  });
   add_files(apply, a);
-  apply->add_flag("--dry-run", a.dry_run, "Show the changes without applying them");
+  apply->add_flag("--dry-run", a.dry_run, "Show the changes and their consequences without applying them");
   apply->add_option("--expect", a.expect, "Apply only if files and events are as in the dry run that printed this code")
       ->type_name("CODE");
   apply->add_flag("--yes", a.yes, "Do not ask for confirmation of warnings (sluicectl asks only on a terminal)");
+  apply->add_flag(
+      "--confirm", a.confirm,
+      "Cancel booked areas that the file lacks, allow capacities below the bookings, and keep cancelled areas cancelled");
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
                   "not sold again");

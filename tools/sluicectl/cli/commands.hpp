@@ -17,10 +17,16 @@ namespace sluice::ctl {
 
 // events (event_commands.cpp)
 void check_events(const settings& s, const std::vector<std::string>& files);
-/// `force`: apply files even if they would take held or sold seats from their owners; these seats stay as they are. `yes`: do
-/// not ask about warnings, which happens only at a terminal.
-void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes,
-                  const std::string& expect = {});
+
+struct apply_options {
+  bool dry_run = false;
+  bool force = false;      // held or sold seats that a file would take from their owners stay as they are
+  bool yes = false;        // do not ask about warnings
+  bool confirm = false;    // cancel booked areas that a file lacks, and allow capacities below the bookings
+  std::string expect = {}; // the code of a dry run
+};
+
+void apply_events(const settings& s, const std::vector<std::string>& files, const apply_options& options);
 
 /// What is empty or 0 does not restrict the list.
 struct event_list_options {

@@ -1,4 +1,5 @@
 // Setting events up and running them.
+#include "base/core/text/ascii.hpp"
 #include "base/core/text/percent_encoding.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
@@ -134,10 +135,17 @@ public:
   /// What the node has doubts about, and this program.
   void print(const loaded_event& file, const json::document& answer) {
     std::vector<domain::definition_error> all;
+    std::string consequences;
     for (const auto& w : list_in(answer, "warnings"))
-      all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
+      if (w.find("area") == nullptr)
+        all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
+      else
+        consequences += "\n  " + printable(ascii_lower_case(text_in(w, "kind")) + ": " + text_in(w, "detail"));
     print(file, all);
     print(file, file.doubts);
+    if (!consequences.empty()) // last, so that they stay on the screen
+      say(*printed_.insert(printable(file.definition.id) + ": consequences for people, gravest first" + consequences)
+               .first);
   }
 
   bool has_printed() const { return !printed_.empty(); }
@@ -219,12 +227,19 @@ void put_check_summary(const settings& s, std::span<const loaded_event> events) 
 /// One run of `event apply`.
 class event_applier {
 public:
-  event_applier(const settings& s, bool force) : settings_{s}, api_{s}, force_{force} {}
+  event_applier(const settings& s, const apply_options& options)
+      : settings_{s}, api_{s}, force_{options.force}, confirms_all_{options.confirm} {}
 
   /// Tries the events of one file before anything is applied. With `asks`, somebody confirms its warnings.
   void rehearse(std::span<const loaded_event> events, bool asks) {
     for (const auto& file : events) {
-      auto plan = try_file(file, file.is_date).body;
+      auto plan = try_file(file).body;
+      if (asks && flag_in(plan, "needsConfirmation")) { // the question below gets it
+        confirmed_.insert(file.definition.id);
+        plan = try_file(file).body;
+      }
+      if (file.is_date)
+        note_refusal(file, plan);
       if (asks && (!flag_in(plan, "exists") || differs(plan)))
         warnings_.print(file, plan);
     }
@@ -239,7 +254,8 @@ public:
   }
 
   void show_dry_run(const loaded_event& file) {
-    auto plan = try_file(file, true);
+    auto plan = try_file(file);
+    note_refusal(file, plan.body);
     if (!settings_.json) {
       show_difference(file, plan.body);
       warnings_.print(file, plan.body);
@@ -258,10 +274,7 @@ public:
 
   void apply(const loaded_event& file, bool shows_warnings) {
     const auto& id = file.definition.id;
-    auto target = path_of(id) + query();
-    if (auto expect = expected_[id]; !expect.empty())
-      target.append(force_ ? "&" : "?").append("expect=").append(percent_encoded(expect));
-    auto done = send_file(api_, file, verb::put, target, force_);
+    auto done = send_file(api_, file, verb::put, path_of(id) + query(file, expected_[id]), force_);
     std::string outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
     if (settings_.json)
       return put_applied_json(file, outcome, done.body);
@@ -317,23 +330,36 @@ private:
     put_line(text);
   }
 
-  std::string query() const { return force_ ? "?force=true" : ""; }
+  std::string query(const loaded_event& file, const std::string& expect = {}) const {
+    std::string text;
+    for (const auto& [is_set, parameter] : {std::pair<bool, std::string>{force_, "force=true"},
+                                            {confirms_all_ || confirmed_.contains(file.definition.id), "confirm=true"},
+                                            {!expect.empty(), "expect=" + percent_encoded(expect)}})
+      if (is_set)
+        text.append(text.empty() ? "?" : "&").append(parameter);
+    return text;
+  }
 
-  admin_api::answer try_file(const loaded_event& file, bool notes_refusal) {
-    auto plan = send_file(api_, file, verb::post, path_of(file.definition.id) + "/plan" + query(), force_);
+  admin_api::answer try_file(const loaded_event& file) {
+    auto plan = send_file(api_, file, verb::post, path_of(file.definition.id) + "/plan" + query(file), force_);
     expected_[file.definition.id] = text_in(plan.body, "expect");
     would_change_ = would_change_ || !flag_in(plan.body, "exists") || differs(plan.body);
-    if (const auto* refusal = plan.body.find("refusal"); refusal != nullptr && notes_refusal) {
+    return plan;
+  }
+
+  void note_refusal(const loaded_event& file, const json::document& plan) {
+    if (const auto* refusal = plan.find("refusal")) {
       auto why = text_in(*refusal, "detail");
       refused_.push_back(
           {file.path, 0, {}, (file.is_date ? file.definition.id + ": " : "") + why + force_hint(*refusal, force_)});
     }
-    return plan;
   }
 
   const settings& settings_;
   admin_api api_;
   bool force_;
+  bool confirms_all_;
+  std::set<std::string> confirmed_; // events, on the terminal
   warning_printer warnings_;
   std::vector<mistake> refused_;
   std::map<std::string, std::string> expected_; // by event, from its dry run
@@ -352,13 +378,14 @@ void check_events(const settings& s, const std::vector<std::string>& files) {
       put_check_summary(s, of_file);
 }
 
-void apply_events(const settings& s, const std::vector<std::string>& files, bool dry_run, bool force, bool yes,
-                  const std::string& expect) {
+void apply_events(const settings& s, const std::vector<std::string>& files, const apply_options& options) {
+  bool dry_run = options.dry_run;
+  const auto& expect = options.expect;
   // All files are sound before the first one is sent.
   auto events = read_all(s, files);
-  event_applier applier{s, force};
+  event_applier applier{s, options};
   bool reads_input = std::find(files.begin(), files.end(), "-") != files.end();
-  bool asks = !dry_run && !yes && !s.json && !reads_input && is_interactive();
+  bool asks = !dry_run && !options.yes && !s.json && !reads_input && is_interactive();
   // The dates of a series are applied one by one, so a refusal must be known before the first.
   for (auto of_file : by_file(events))
     if (asks || (!dry_run && (of_file.front().is_date || !expect.empty())))

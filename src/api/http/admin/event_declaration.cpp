@@ -28,8 +28,29 @@ namespace {
 
 using on_defined = std::function<void(const domain::reply&)>;
 
-void write_warnings(json::json_writer& w, const std::vector<domain::definition_error>& warnings) {
+constexpr const char* confirmation_advice =
+    ". Check the dry run, then confirm the file with --confirm or `confirm=true`: that cancels booked areas which it lacks, allows "
+    "capacities below the bookings, and leaves cancelled areas cancelled";
+
+bool is_confirmed(const call_ptr& c) {
+  return c->req.parameter("confirm").value_or("") == "true";
+}
+
+bool allows_cuts(bridge& b, const call_ptr& c) {
+  return is_confirmed(c) && b.services().models.catalogue()->feature_level >= domain::correction_level;
+}
+
+void write_warnings(json::json_writer& w, const std::vector<domain::consequence>& consequences,
+                    const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
+  for (const auto& one : consequences) {
+    w.begin_object().field("pointer", one.pointer).field("detail", one.detail).field("kind", word_of(one.kind));
+    if (!one.area.empty())
+      w.field("area", one.area);
+    if (one.people)
+      w.field("people", *one.people).field("waiting", one.waiting);
+    w.end_object();
+  }
   for (const auto& warning : warnings)
     w.begin_object()
         .field("pointer", warning.pointer)
@@ -90,6 +111,16 @@ void adapt_to_level(declared_event& declared, std::uint32_t level) {
   if (level < domain::cancel_deadline_level && definition.sells())
     doubts.push_back({"/cancelUntil", "is not enforced below feature level 5: buyers can cancel for a full refund even "
                                       "after the event (sluicectl cluster activate-feature 5)"});
+}
+
+void compare_areas(const call_ptr& c, const views::event_view& event, declared_event& declared, std::uint32_t level) {
+  const auto& before = declared.compared->definition();
+  declared.edits = domain::area_edits(before, declared.definition);
+  declared.taken = views::taken_places_of(event, *declared.compared);
+  if (is_confirmed(c))
+    domain::add_cancellations(declared.definition, before, declared.taken, is_forced(c));
+  else
+    declared.needs_confirmation = !is_forced(c) && domain::needs_confirmation(declared.edits, declared.taken, level);
 }
 
 /// Returns the number of changes that were left out.
@@ -157,6 +188,7 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
     };
     domain::define_event command{declared->definition,  seed,         c->key_name,
                                  rpc::new_request_id(), is_forced(c), after_restore};
+    command.allows_cuts = allows_cuts(b, c);
     if (c->req.parameter("expect") && catalogue->feature_level >= domain::counter_level)
       command.expected_revision = declared->revision;
     b.partitions().propose(entity_ref::of_event(registered.number), command, defined);
@@ -232,6 +264,10 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   }
   auto level = b.services().models.catalogue()->feature_level;
   adapt_to_level(declared, level);
+  auto event = b.services().models.find(declared.definition.id);
+  const auto& plan = declared.compared = event ? event->plan() : nullptr;
+  if (plan)
+    compare_areas(c, *event, declared, level);
   domain::define_event command{std::move(declared.definition), 0, c->key_name};
   if (!b.is_active(c, command.level()))
     return false;
@@ -246,8 +282,6 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
       definition.contact != domain::contact_policy::off && accounts != nullptr && accounts->public_url().empty())
     declared.doubts.push_back(
         {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
-  auto event = b.services().models.find(definition.id);
-  auto plan = event ? event->plan() : nullptr;
   declared.revision = plan ? plan->placed().revision : 0;
   if (c->req.method == net::method::post || c->req.parameter("expect"))
     declared.fingerprint = hash_of(event_file::write_event_file(definition, event_file::access_codes::hidden),
@@ -257,6 +291,7 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   if (level < domain::catalogue_level)
     domain::keep_buyer_group_order(plan->definition(), definition);
   declared.is_applied = definition == plan->definition();
+  declared.consequences = views::undone_changes(*event, *plan, definition, level, b.clock().wall());
   append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
   append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
   return true;
@@ -291,7 +326,7 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
   w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
   if (!plan) {
     w.end_array().field("leftOut", 0);
-    write_warnings(w, warnings);
+    write_warnings(w, declared.consequences, warnings);
     return write_refusal(w, forbidden);
   }
   const auto& current = plan->definition();
@@ -307,7 +342,7 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
     warnings.push_back({current.lanes.empty() ? "/buyerGroups" : "/lanes",
                         "have access codes, of which only the number was compared: use a key of role operator to "
                         "compare the codes"});
-  write_warnings(w, warnings);
+  write_warnings(w, declared.consequences, warnings);
   if (forbidden)
     return write_refusal(w, forbidden);
   bool has_buyers =
@@ -316,8 +351,12 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
       !why.empty() && has_buyers && !is_forced(c) &&
       b.services().models.catalogue()->feature_level >= domain::issuer_level)
     return write_refusal(w, error{errc::event_in_sale, why});
-  auto tried =
-      views::try_definition(*event, *plan, definition, is_forced(c), b.services().models.catalogue()->feature_level);
+  auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(b, c),
+                                     b.services().models.catalogue()->feature_level);
+  if (!tried && declared.needs_confirmation) {
+    w.field("needsConfirmation", true);
+    return write_refusal(w, error{tried.why().code, tried.why().detail + confirmation_advice, tried.why().cause});
+  }
   if (!tried)
     return write_refusal(w, tried.why());
   w.field("seatsChange", tried->changes_seats);
@@ -331,7 +370,10 @@ void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const d
   register_and_define(b, c, declared, 40, [&b, declared, then](const domain::reply& reply) {
     if (const auto* defined = std::get_if<domain::event_reply>(&reply))
       return when_spread(b, declared->definition.id, *defined, [then, reply] { then(reply); });
-    then(reply);
+    auto why = std::get<domain::refusal>(reply);
+    if (why.why == errc::event_in_sale && declared->needs_confirmation)
+      why.detail += confirmation_advice;
+    then(why);
   });
 }
 
@@ -344,7 +386,7 @@ void write_defined(json::json_writer& w, const std::string& id, const domain::ev
   if (!reply.conflicts.empty())
     w.field("conflicts", reply.conflicts);
   if (declared != nullptr)
-    write_warnings(w, declared->doubts);
+    write_warnings(w, declared->consequences, declared->doubts);
 }
 
 void when_spread(bridge& b, const std::string& id, const domain::event_reply& reply,

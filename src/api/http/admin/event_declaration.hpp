@@ -3,6 +3,7 @@
 
 #include "api/http/routes.hpp"
 #include "base/json/document.hpp"
+#include "domain/definition/consequences.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/replies.hpp"
 
@@ -19,6 +20,11 @@ struct declared_event {
   std::uint32_t revision = 0;    // of the event that it was compared with; 0: there is none
   std::uint64_t fingerprint = 0; // of the file and that revision
   bool is_applied = false;       // the event has this definition
+  bool needs_confirmation = false;
+  std::shared_ptr<const views::plan_view> compared = {}; // the event as it was; null: there is none
+  std::vector<domain::area_edit> edits = {};
+  domain::taken_places taken = {};
+  std::vector<domain::consequence> consequences = {};
 };
 
 /// Whether the request has `force=true`.

@@ -1,5 +1,6 @@
 // Admin routes that define, control and delete events.
 #include "api/http/admin/admin_calls.hpp"
+#include "api/http/admin/event_consequences.hpp"
 #include "api/http/admin/event_declaration.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
@@ -72,9 +73,11 @@ void put_event(bridge& b, const call_ptr& c) {
   bool force = is_forced(c);
   if (force && !b.is_active(c, domain::define_event{{}, 0, {}, {}, force}.level()))
     return;
-  auto shared = std::make_shared<const declared_event>(std::move(*declared));
-  define_declared(b, c, shared,
-                  [&b, c, shared](const domain::reply& reply) { answer_defined(b, c, reply, shared.get()); });
+  auto shared = std::make_shared<declared_event>(std::move(*declared));
+  add_consequences(b, c, {shared}, [&b, c, shared] {
+    define_declared(b, c, shared,
+                    [&b, c, shared](const domain::reply& reply) { answer_defined(b, c, reply, shared.get()); });
+  });
 }
 
 void get_event_file(bridge& b, const call_ptr& c) {
@@ -98,11 +101,14 @@ void plan_event(bridge& b, const call_ptr& c) {
   auto declared = event_file(b, c);
   if (!declared)
     return;
-  std::string text;
-  json::json_writer w{text};
-  write_dry_run(w.begin_object(), b, c, *declared);
-  w.end_object();
-  b.answer_json(c, 200, std::move(text));
+  auto shared = std::make_shared<declared_event>(std::move(*declared));
+  add_consequences(b, c, {shared}, [&b, c, shared] {
+    std::string text;
+    json::json_writer w{text};
+    write_dry_run(w.begin_object(), b, c, *shared);
+    w.end_object();
+    b.answer_json(c, 200, std::move(text));
+  });
 }
 
 void event_action(bridge& b, const call_ptr& c) {

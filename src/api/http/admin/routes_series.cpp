@@ -1,4 +1,5 @@
 // Admin routes that apply a series file, which stands for one event per date.
+#include "api/http/admin/event_consequences.hpp"
 #include "api/http/admin/event_declaration.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
@@ -11,10 +12,8 @@ namespace sluice::http::routes {
 
 namespace {
 
-using declared_dates = std::vector<std::shared_ptr<const declared_event>>;
-
 /// The dates of the valid series file in the body. Empty: the call was answered.
-declared_dates series_file(bridge& b, const call_ptr& c) {
+declared_events series_file(bridge& b, const call_ptr& c) {
   const auto& id = c->parameters.front();
   auto body = is_valid_name(id) ? json_body(c->req, b.limits())
                                 : error{errc::bad_id, "a series id is 1 to 64 characters of A-Z a-z 0-9 . _ ~ -"};
@@ -37,16 +36,16 @@ declared_dates series_file(bridge& b, const call_ptr& c) {
     }
   if (!b.accept(c, mistakes))
     return {};
-  declared_dates prepared;
+  declared_events prepared;
   for (auto& date : dates) {
     if (!prepare_declared(b, c, date))
       return {};
-    prepared.push_back(std::make_shared<const declared_event>(std::move(date)));
+    prepared.push_back(std::make_shared<declared_event>(std::move(date)));
   }
   return prepared;
 }
 
-std::uint64_t fingerprint_of(const declared_dates& dates) {
+std::uint64_t fingerprint_of(const declared_events& dates) {
   std::uint64_t all = 0;
   for (const auto& date : dates)
     all = mix(all ^ date->fingerprint);
@@ -54,7 +53,7 @@ std::uint64_t fingerprint_of(const declared_dates& dates) {
 }
 
 /// Begins the answer with the total admission rate and the dates that the file no longer has, and opens `dates`.
-void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, const declared_dates& dates) {
+void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, const declared_events& dates) {
   std::uint64_t rate = 0;
   for (const auto& date : dates)
     rate += date->definition.admission.users_per_minute;
@@ -69,7 +68,7 @@ void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, con
 }
 
 /// Writes the dry run of every date. Returns the first refusal.
-std::optional<error> write_series_plan(std::string& text, bridge& b, const call_ptr& c, const declared_dates& dates) {
+std::optional<error> write_series_plan(std::string& text, bridge& b, const call_ptr& c, const declared_events& dates) {
   std::optional<error> first;
   json::json_writer w{text};
   begin_series_answer(w, b, c, dates);
@@ -86,7 +85,7 @@ std::optional<error> write_series_plan(std::string& text, bridge& b, const call_
 /// Applies the dates one after the other, and stops at the first that is refused.
 class series_run : public std::enable_shared_from_this<series_run> {
 public:
-  series_run(bridge& b, call_ptr c, declared_dates dates) : b_{b}, c_{std::move(c)}, dates_{std::move(dates)} {
+  series_run(bridge& b, call_ptr c, declared_events dates) : b_{b}, c_{std::move(c)}, dates_{std::move(dates)} {
     begin_series_answer(writer_, b_, c_, dates_);
   }
 
@@ -115,7 +114,7 @@ private:
 
   bridge& b_;
   call_ptr c_;
-  declared_dates dates_;
+  declared_events dates_;
   std::size_t applied_ = 0;
   std::string text_;
   json::json_writer writer_{text_};
@@ -129,16 +128,18 @@ void put_series(bridge& b, const call_ptr& c) {
   std::string unused;
   if (auto why = write_series_plan(unused, b, c, dates))
     return b.fail(c, *why);
-  std::make_shared<series_run>(b, c, std::move(dates))->apply_next();
+  add_consequences(b, c, dates, [&b, c, dates] { std::make_shared<series_run>(b, c, dates)->apply_next(); });
 }
 
 void plan_series(bridge& b, const call_ptr& c) {
   auto dates = series_file(b, c);
   if (dates.empty())
     return;
-  std::string text;
-  write_series_plan(text, b, c, dates);
-  b.answer_json(c, 200, std::move(text));
+  add_consequences(b, c, dates, [&b, c, dates] {
+    std::string text;
+    write_series_plan(text, b, c, dates);
+    b.answer_json(c, 200, std::move(text));
+  });
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "platform/views/json/dry_run.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/definition/placement.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/exchange/exchange_rules.hpp"
@@ -13,17 +14,6 @@
 namespace sluice::views {
 
 namespace {
-
-domain::taken_places taken_places_of(const event_view& event, const plan_view& plan) {
-  domain::taken_places taken;
-  for (const auto& block : plan.placed().blocks)
-    event.with_block(block.number, [&](const block_view& b) {
-      taken.total += b.counts.held + b.counts.confirmed;
-      if (block.area)
-        taken.by_area[block.id] = b.counts.held + b.counts.confirmed;
-    });
-  return taken;
-}
 
 std::set<std::string_view> seats_listed_off_sale(const domain::event_definition& d) {
   std::set<std::string_view> ids;
@@ -74,8 +64,20 @@ void doubt_second_draws(const event_view& event, const domain::event_definition&
 
 } // namespace
 
+domain::taken_places taken_places_of(const event_view& event, const plan_view& plan) {
+  domain::taken_places taken;
+  for (const auto& block : plan.placed().blocks)
+    event.with_block(block.number, [&](const block_view& b) {
+      taken.total += b.counts.held + b.counts.confirmed;
+      if (block.area)
+        taken.by_area[block.id] = b.counts.held + b.counts.confirmed;
+    });
+  return taken;
+}
+
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
-                                        const domain::event_definition& next, bool force, std::uint32_t feature_level) {
+                                        const domain::event_definition& next, bool force, bool allows_cuts,
+                                        std::uint32_t feature_level) {
   const auto& placed = plan.placed();
   bool joined = event.with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
   if (auto why = domain::buyer_group_conflict(placed.definition, next, feature_level); joined && !why.empty())
@@ -105,16 +107,17 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
           taken.seats[block.number].push_back(seat);
     });
   bool looks = feature_level >= domain::seat_ownership_level;
-  auto made = domain::place(placed.number, &placed, stock, next, looks ? &taken : nullptr, force);
+  auto made = domain::place(placed.number, &placed, stock, next, looks ? &taken : nullptr, force, allows_cuts);
   if (!made)
     return made.why();
   return tried_definition{made->blocks != placed.blocks, looks ? domain::describe_conflicts(*made) : std::string{}};
 }
 
-std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
-                                                        const domain::event_definition& next,
-                                                        std::uint32_t feature_level, wall_time now) {
-  std::vector<domain::definition_error> doubts;
+std::vector<domain::consequence> undone_changes(const event_view& event, const plan_view& plan,
+                                                const domain::event_definition& next, std::uint32_t feature_level,
+                                                wall_time now) {
+  constexpr auto undone = domain::consequence_kind::undone;
+  std::vector<domain::consequence> all;
   const auto& current = plan.definition();
   const auto& set_live = plan.placed().set_live;
   // Below level 5 the log does not say where a setting came from.
@@ -129,7 +132,8 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
     detail.append(was_set_live ? ", set" : ", possibly set")
         .append(" with `sluicectl event set`. To keep ")
         .append(live);
-    doubts.push_back({"/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
+    all.push_back(
+        {undone, "/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
   }
   std::string phase{event.with_board([](const serving_board& board) { return word_of(board.figures().phase); })};
   bool is_closed_early = phase == "CLOSED" && (!current.sale_closes_at || now < *current.sale_closes_at);
@@ -138,17 +142,31 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                         : is_closed_early                        ? "close"
                                                                  : "";
   auto due = domain::phase_at(next, now);
-  bool moves_opening = due->opens_at != domain::phase_at(current, now)->opens_at;
   if (!command.empty() && domain::schedules_opening(current, next, now))
-    doubts.push_back({domain::pointer_in_phase(next, *due, "opensAt"),
-                      "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
-                          json::local_text(*due->opens_at, next.time_zone) + ". Choose a time at which it may open"});
-  doubt_second_draws(event, next, now, doubts);
+    all.push_back({undone, domain::pointer_in_phase(next, *due, "opensAt"),
+                   "undoes `sluicectl event " + command + "`: the sale opens by itself on " +
+                       json::local_text(*due->opens_at, next.time_zone) + ". Choose a time at which it may open"});
   if (auto former = domain::phase_named(current, due->id);
       !due->id.empty() && former->id == due->id && former->has_closed_by(now) && !due->has_closed_by(now))
-    doubts.push_back({domain::pointer_in_phase(next, *due, "closesAt"),
-                      "reopens this phase. To leave it closed, write the time at which it closed: " +
-                          json::local_text(*former->closes_at, next.time_zone)});
+    all.push_back({undone, domain::pointer_in_phase(next, *due, "closesAt"),
+                   "reopens this phase. To leave it closed, write the time at which it closed: " +
+                       json::local_text(*former->closes_at, next.time_zone)});
+  domain::id_index groups{next.buyer_groups};
+  for (const auto& group : current.buyer_groups)
+    if (group.codes.empty() && group.conditions().empty() && groups.find(group.id) == nullptr)
+      all.push_back({undone, "/buyerGroups",
+                     "no longer have '" + group.id + "': anybody whom staff have added to it loses what it allows"});
+  return all;
+}
+
+std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
+                                                        const domain::event_definition& next,
+                                                        std::uint32_t feature_level, wall_time now) {
+  std::vector<domain::definition_error> doubts;
+  const auto& current = plan.definition();
+  auto due = domain::phase_at(next, now);
+  bool moves_opening = due->opens_at != domain::phase_at(current, now)->opens_at;
+  doubt_second_draws(event, next, now, doubts);
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
     doubts.push_back({"/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/result.hpp"
+#include "domain/definition/consequences.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>
@@ -16,9 +17,17 @@ struct tried_definition {
 
 /// The outcome, or why the event would refuse `next`.
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
-                                        const domain::event_definition& next, bool force, std::uint32_t feature_level);
+                                        const domain::event_definition& next, bool force, bool allows_cuts,
+                                        std::uint32_t feature_level);
 
-/// Warnings about what `next` would do to the running sale: settings and commands that it undoes, and bookings whose date moves.
+domain::taken_places taken_places_of(const event_view& event, const plan_view& plan);
+
+/// The settings and commands of staff that `next` would undo.
+std::vector<domain::consequence> undone_changes(const event_view& event, const plan_view& plan,
+                                                const domain::event_definition& next, std::uint32_t feature_level,
+                                                wall_time now);
+
+/// Warnings about what `next` would do to the running sale: stricter rules, and bookings whose date moves.
 std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
                                                         const domain::event_definition& next,
                                                         std::uint32_t feature_level, wall_time now);

@@ -2,6 +2,12 @@
 
 #include "services/reports/event_report.hpp"
 
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <sstream>
+
 namespace sluice::audit {
 
 namespace {
@@ -72,6 +78,28 @@ std::int64_t cancellation_refund(const archive& all) {
     return true;
   });
   return sum;
+}
+
+std::string timetables(const archive& all, const domain::placed_event& event, const std::string& areas) {
+  std::istringstream words{areas};
+  std::set<std::string, std::less<>> wanted{std::istream_iterator<std::string>{words},
+                                            std::istream_iterator<std::string>{}};
+  std::map<std::string, std::set<std::string_view>> by_user;
+  all.each(0, std::nullopt, [&](std::uint64_t, const bookings::booking& b) {
+    for (const auto& part : b.last.parts)
+      if (part.area && b.last.state == domain::reservation_state::confirmed && part.block.value <= event.blocks.size())
+        by_user[b.last.user].insert(event.blocks[part.block.value - 1].id);
+    return true;
+  });
+  std::string text;
+  for (const auto& [user, booked] : by_user) {
+    if (std::ranges::none_of(booked, [&wanted](std::string_view id) { return wanted.contains(id); }))
+      continue;
+    for (auto id : booked)
+      text.append(id).append(" ");
+    text.back() = '\n';
+  }
+  return text;
 }
 
 } // namespace sluice::audit

@@ -12,4 +12,7 @@ result<std::string> report_page(const archive& all, const domain::placed_event& 
 /// What cancelling the event would refund now. Blocks.
 std::int64_t cancellation_refund(const archive& all);
 
+/// One line for each user with a booking in one of `areas`, with all areas that they have booked. Both are ids with blanks between them. Blocks.
+std::string timetables(const archive& all, const domain::placed_event& event, const std::string& areas);
+
 } // namespace sluice::audit
