@@ -122,4 +122,33 @@ TEST_CASE("sale settings: buyer groups can be reordered and removed after people
   CHECK(node.send("PUT", "/admin/v1/events/show", renamed, test_node::admin_key).status == 200);
 }
 
+TEST_CASE_METHOD(theatre, "series: a date that is over is left alone, and admits only on request", "[http][series]") {
+  auto season = [](const std::string& more, const std::string& first = "2027-01-15T10:00") {
+    return R"({"tickets":true,)" + more +
+           file(R"({"id":"first","startsAt":")" + first + R"("},"2031-05-02T20:00")").substr(1);
+  };
+  REQUIRE(put(season(R"("venue":"Old",)")).status == 200);
+  customer ann{node, "first", "ann"};
+  ann.enter();
+  auto booking = ann.pay(ann.hold({"A-1-1"}));
+  REQUIRE(node.within(10s, [&] { return node.get(booking, ann.token).text("/state") == "CONFIRMED"; }));
+  auto scan = R"({"scanId":"s","code":")" + node.get(booking + "/tickets", ann.token).text("/tickets/0/code") + "\"}";
+  node.pass(4h, 1min); // three hours after its start
+  CHECK_FALSE(node.admin("POST", "/series/hamlet/plan", season(R"("venue":"New",)")).has("/dates/0/over"));
+  node.pass(2h, 1min);
+
+  CHECK(put(season(R"("venue":"New","retention":"400d",)")).has("/dates/0/over"));
+  CHECK(node.admin("GET", "/events/first").text("/venue") == "Old");
+  CHECK(node.admin("GET", "/events/first").has("/retention"));
+  CHECK(node.admin("GET", "/events/hamlet-2031-05-02").text("/venue") == "New");
+
+  std::string door = "/api/v1/door/events/first";
+  CHECK(node.get(door, test_node::admin_key).has("/over"));
+  CHECK(node.post(door + "/check-ins?unlessOver=true", scan, test_node::admin_key).problem() == "409 EVENT_CLOSED");
+  CHECK(node.post(door + "/check-ins", scan, test_node::admin_key).status == 200);
+
+  CHECK_FALSE(put(season(R"("venue":"New",)", "2031-05-01T20:00")).has("/dates/0/over")); // postponed
+  CHECK(node.admin("GET", "/events/first").text("/venue") == "New");
+}
+
 } // namespace series_routes_test

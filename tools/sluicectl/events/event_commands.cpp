@@ -259,7 +259,7 @@ public:
     if (!settings_.json) {
       show_difference(file, plan.body);
       warnings_.print(file, plan.body);
-      return put_conflicts(plan.body);
+      return put_remarks(plan.body);
     }
     std::string text;
     json::json_writer w{text};
@@ -284,7 +284,7 @@ public:
       put_line("  " + current_state(api_, file.definition));
     if (shows_warnings)
       warnings_.print(file, done.body);
-    put_conflicts(done.body);
+    put_remarks(done.body);
   }
 
   void finish_file(std::span<const loaded_event> events) {
@@ -312,7 +312,9 @@ private:
     return !list_in(plan, "changes").empty() || number_in(plan, "leftOut") > 0 || flag_in(plan, "seatsChange");
   }
 
-  static void put_conflicts(const json::document& answer) {
+  static void put_remarks(const json::document& answer) {
+    if (flag_in(answer, "over"))
+      put_line("  this date is over, so it is left as it is");
     if (auto conflicts = text_in(answer, "conflicts"); !conflicts.empty())
       put_line("  " + printable(conflicts));
   }
@@ -334,6 +336,7 @@ private:
     std::string text;
     for (const auto& [is_set, parameter] : {std::pair<bool, std::string>{force_, "force=true"},
                                             {confirms_all_ || confirmed_.contains(file.definition.id), "confirm=true"},
+                                            {file.is_date, "unlessOver=true"},
                                             {!expect.empty(), "expect=" + percent_encoded(expect)}})
       if (is_set)
         text.append(text.empty() ? "?" : "&").append(parameter);

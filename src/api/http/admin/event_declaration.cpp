@@ -6,6 +6,7 @@
 #include "base/json/times.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/definition/issuer.hpp"
+#include "domain/definition/past_date.hpp"
 #include "domain/definition/sale_checks.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/payment/restores.hpp"
@@ -266,6 +267,9 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   adapt_to_level(declared, level);
   auto event = b.services().models.find(declared.definition.id);
   const auto& plan = declared.compared = event ? event->plan() : nullptr;
+  if (plan && declared.is_from_series &&
+      domain::leave_past_date(declared.definition, plan->definition(), b.clock().wall()))
+    declared.is_left_alone = true;
   if (plan)
     compare_areas(c, *event, declared, level);
   domain::define_event command{std::move(declared.definition), 0, c->key_name};
@@ -323,6 +327,8 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
   auto warnings = declared.doubts;
   auto forbidden = is_viewer(c) ? std::nullopt : why_forbidden(b, c, definition); // a viewer plans for another key
   w.field("expect", views::expectation_text(declared.fingerprint));
+  if (declared.is_left_alone)
+    w.field("over", true);
   w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
   if (!plan) {
     w.end_array().field("leftOut", 0);
@@ -385,6 +391,8 @@ void write_defined(json::json_writer& w, const std::string& id, const domain::ev
       .field("changed", reply.changed);
   if (!reply.conflicts.empty())
     w.field("conflicts", reply.conflicts);
+  if (declared != nullptr && declared->is_left_alone)
+    w.field("over", true);
   if (declared != nullptr)
     write_warnings(w, declared->consequences, declared->doubts);
 }

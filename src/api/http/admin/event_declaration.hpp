@@ -20,6 +20,8 @@ struct declared_event {
   std::uint32_t revision = 0;    // of the event that it was compared with; 0: there is none
   std::uint64_t fingerprint = 0; // of the file and that revision
   bool is_applied = false;       // the event has this definition
+  bool is_from_series = false;   // it is one date of a series file
+  bool is_left_alone = false;    // that file would have changed a date that is over
   bool needs_confirmation = false;
   std::shared_ptr<const views::plan_view> compared = {}; // the event as it was; null: there is none
   std::vector<domain::area_edit> edits = {};

@@ -23,6 +23,7 @@ std::optional<declared_event> event_file(bridge& b, const call_ptr& c) {
     return reject(b, c, body.why());
   std::vector<json::document_error> mistakes;
   declared_event declared;
+  declared.is_from_series = c->req.parameter("unlessOver") == "true";
   declared.definition = event_file::read_event_file(*body, mistakes, event_file::file_of::people, &declared.doubts);
   if (mistakes.empty() && declared.definition.id != slug)
     mistakes.push_back({errc::definition_invalid, "/id", "must be the id in the path", 0});

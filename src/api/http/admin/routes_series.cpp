@@ -38,6 +38,7 @@ declared_events series_file(bridge& b, const call_ptr& c) {
     return {};
   declared_events prepared;
   for (auto& date : dates) {
+    date.is_from_series = true;
     if (!prepare_declared(b, c, date))
       return {};
     prepared.push_back(std::make_shared<declared_event>(std::move(date)));

@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
+#include "domain/definition/past_date.hpp"
 #include "platform/views/json/ticket_names.hpp"
 
 #include <algorithm>
@@ -99,6 +100,8 @@ void scan_ticket(bridge& b, const call_ptr& c) {
     find_ticket(b, c, scan->code, [&b, c, scan_id = scan->scan_id](const found_ticket& found) {
       if (is_called_off(*c, found.ticket.key.block))
         return b.fail(c, errc::ticket_cancelled, "the event, or this part of it, is cancelled");
+      if (c->req.parameter("unlessOver") == "true" && domain::is_past_date(c->plan->definition(), b.clock().wall()))
+        return b.fail(c, errc::event_closed, "this date is over; choose the current one");
       propose_scan<domain::check_in_ticket>(b, c, found, scan_id, "ADMITTED");
     });
 }
@@ -110,8 +113,11 @@ void undo_ticket_scan(bridge& b, const call_ptr& c) {
     });
 }
 
-void write_door_event(json::json_writer& w, const views::event_view& event, const views::plan_view& plan) {
+void write_door_event(json::json_writer& w, const views::event_view& event, const views::plan_view& plan,
+                      wall_time now) {
   write_door_event_fields(w.begin_object(), plan.definition());
+  if (domain::is_past_date(plan.definition(), now))
+    w.field("over", true);
   event.with_board([&](const views::serving_board& board) {
     w.field("sold", board.figures().sold).field("checkedIn", board.figures().checked_in);
   });
@@ -129,7 +135,7 @@ void list_door_events(bridge& b, const call_ptr& c) {
   json::json_writer w{text};
   w.begin_object().field("keyName", c->key_name).key("events").begin_array();
   for (const auto& [event, plan] : events)
-    write_door_event(w, *event, *plan);
+    write_door_event(w, *event, *plan, b.clock().wall());
   w.end_array().end_object();
   b.answer_json(c, 200, std::move(text));
 }
@@ -137,7 +143,7 @@ void list_door_events(bridge& b, const call_ptr& c) {
 void show_door_event(bridge& b, const call_ptr& c) {
   std::string text;
   json::json_writer w{text};
-  write_door_event(w, *c->event, *c->plan);
+  write_door_event(w, *c->event, *c->plan, b.clock().wall());
   b.answer_json(c, 200, std::move(text));
 }
 

@@ -48,4 +48,6 @@ export const korean = {
   '{0}, scanned by {1}': '{0}, 담당 {1}',
   'Being rebooked': '재예매 진행 중',
   'This ticket is valid again once the buyer releases the new seats, or their hold expires.': '구매자가 새 좌석 선택을 취소하거나 결제 시간이 지나면 이 티켓을 다시 사용할 수 있습니다.',
+  'This date is over': '종료된 회차입니다',
+  'Press Change event, and choose the current date. If this one is still running, choose it again.': '행사 변경을 눌러 현재 회차를 선택하세요. 이 회차가 아직 진행 중이면 다시 선택하세요.',
 };

@@ -5,13 +5,14 @@ import { browser } from '../connection/platform.js';
 import { request } from '../connection/request.js';
 
 /**
- * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, sold?: number, checkedIn?: number}} DoorEvent
+ * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, sold?: number, checkedIn?: number, over?: boolean}} DoorEvent
  * @typedef {{code: string, scanId: string, at: number}} OpenScan
- * @typedef {{key?: string, event?: DoorEvent, unanswered?: OpenScan[]}} Post
+ * @typedef {{key?: string, event?: DoorEvent, chosenAt?: number, unanswered?: OpenScan[]}} Post
  */
 
 const entry = 'sluice.door';
 const retryWithin = 120_000;
+const pastDateAdmitsFor = 12 * 3_600_000; // if it was chosen when it was over already
 
 /** @type {Post} */
 let remembered = {}; // for browsers that block storage
@@ -67,8 +68,9 @@ export async function checkIn(event, code) {
   const others = () => open().filter((scan) => scan.code !== code);
   const scanId = open().find((scan) => scan.code === code)?.scanId ?? newKey();
   changePost({ unanswered: [...others(), { code, scanId, at: Date.now() }] }); // now, since the tab may be closed meanwhile
+  const isDeliberate = post().event?.over && Date.now() - post().chosenAt < pastDateAdmitsFor;
   try {
-    const answer = await call('POST', `/${event}/check-ins`, { expect: 'ticket', body: { code, scanId } });
+    const answer = await call('POST', `/${event}/check-ins${isDeliberate ? '' : '?unlessOver=true'}`, { expect: 'ticket', body: { code, scanId } });
     changePost({ unanswered: others() });
     return answer;
   } catch (problem) {

@@ -31,6 +31,8 @@ export function explainRefusal({ code, status, body, final }) {
       return [t`Booking cancelled`, t`This ticket is no longer valid.`];
     case 'WRONG_EVENT':
       return [t`Wrong date or event`, event ? t`This ticket is for ${event.name}, ${date(event)}, ${clock(event)}.` : ''];
+    case 'EVENT_CLOSED':
+      return [t`This date is over`, t`Press Change event, and choose the current date. If this one is still running, choose it again.`];
     case 'TICKET_UNKNOWN':
       return [t`Not a valid ticket`, t`Scan it again, or type its short code.`];
     case 'RESERVATION_UNKNOWN':
