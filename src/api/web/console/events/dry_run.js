@@ -2,7 +2,7 @@
 import { badge, count, el, facts, moment, money, note, table } from '../frame/index.js';
 import { t } from './words.js';
 
-/** @typedef {{pointer: string, detail: string}} Warning */
+/** @typedef {{pointer: string, detail: string, kind?: string, area?: string}} Warning */
 
 export const wouldChange = (/** @type {any} */ plan) => !plan.exists || plan.changes.length > 0 || plan.leftOut > 0 || Boolean(plan.seatsChange);
 
@@ -19,17 +19,39 @@ function valueText(pointer, value, { currency, timeZone }) {
 }
 
 /** @returns {HTMLElement | false} each warning once */
-export function warningNote(/** @type {Warning[]} */ warnings) {
+function warningNote(/** @type {Warning[]} */ warnings) {
   const distinct = [...new Map(warnings.map((w) => [w.pointer + w.detail, w])).values()];
   const lines = distinct.map(({ pointer, detail }) => el('li', {}, el('code', { text: pointer }), ` ${detail}`));
   return lines.length > 0 && el('div', { class: 'note warn' }, el('strong', { text: t`Warnings` }), el('ul', { lang: 'en' }, lines));
 }
+
+/** @type {Record<string, () => HTMLElement>} */
+const kindBadges = {
+  CANCELLED: () => badge(t`To be cancelled`, 'bad'),
+  MISSING: () => badge(t`Not in the file`, 'bad'),
+  CLASH: () => badge(t`Time clash`, 'warn'),
+  CUT: () => badge(t`Capacity cut`, 'warn'),
+  UNDONE: () => badge(t`Cancelled earlier`, 'warn'),
+  CHANGED: () => badge(t`New times or credits`),
+};
+
+function consequenceNote(/** @type {{id: string, warnings?: Warning[]}} */ { id, warnings = [] }) {
+  const lines = warnings.filter((w) => w.area).map((w) => el('li', {}, kindBadges[w.kind]?.(), ' ', el('span', { lang: 'en', text: w.detail })));
+  return lines.length > 0 && el('div', { class: 'note warn' }, el('strong', { text: t`Consequences for people in ${id}` }), el('ul', {}, lines));
+}
+
+/** @type {(plans: any[], warnings?: Warning[]) => (HTMLElement | false)[]} */
+export const warningReport = (plans, warnings = []) => [
+  ...plans.map(consequenceNote),
+  warningNote([...warnings, ...plans.flatMap((plan) => plan.warnings ?? [])].filter((w) => !w.area)),
+];
 
 /** @type {(text: string, detail: string, tone: string) => HTMLElement} */
 const explained = (text, detail, tone) => el('p', { class: `note ${tone}` }, el('strong', { text }), ' ', el('span', { lang: 'en', text: detail }));
 
 function outcomeBadge(/** @type {any} */ plan) {
   if (plan.refusal) return badge(t`Would be refused`, 'bad');
+  if (plan.over && !wouldChange(plan)) return badge(t`Over, and left as it is`);
   if (!plan.exists) return badge(t`Would be created`, 'good');
   return wouldChange(plan) ? badge(t`Would change`, 'warn') : badge(t`No changes`);
 }
@@ -70,6 +92,6 @@ export const dryRunReport = (answer, plans, file, warnings) => [
     [t`Admitted per minute, all dates together`, answer.dates && count(answer.usersPerMinute)],
     [t`Not in the file, and left as they are`, answer.dropped?.join(', ')],
   ]),
-  warningNote([...warnings, ...plans.flatMap((plan) => plan.warnings ?? [])]),
+  ...warningReport(plans, warnings),
   ...plans.map((plan) => planDetails(plan, file)),
 ];

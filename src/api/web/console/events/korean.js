@@ -61,4 +61,12 @@ export const korean = {
   'Choose one event file, and only the files that it names.': '이벤트 파일 하나와, 그 파일이 참조하는 파일만 선택하세요.',
   'The event was changed after the dry run, so nothing was applied. This is a new dry run.': '미리 보기 이후 이벤트가 변경되어 적용하지 않았습니다. 아래는 새 미리 보기입니다.',
   'Choose the file together with those that it includes, and its logo. Nothing changes until you apply it.': '포함하는 파일과 로고도 함께 선택하세요. 적용하기 전에는 아무것도 바뀌지 않습니다.',
+  'To be cancelled': '취소 예정',
+  'Not in the file': '파일에 없음',
+  'Time clash': '시간 중복',
+  'Capacity cut': '정원 축소',
+  'Cancelled earlier': '이미 취소됨',
+  'New times or credits': '시간·학점 변경',
+  'Consequences for people in {0}': '{0}의 신청자에게 미치는 영향',
+  'Over, and left as it is': '종료되어 변경하지 않음',
 };

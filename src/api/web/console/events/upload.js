@@ -1,7 +1,7 @@
 // Uploading an event file: the node converts it, a dry run shows what it would do, and the operator applies it.
 import { actionButton, actions, api, button, can, card, confirmAction, download, el, field, forgetEvent, href, note, path, problemNote, say } from '../frame/index.js';
 import { conversionRequest } from './chosen_files.js';
-import { dryRunReport, warningNote, wouldChange } from './dry_run.js';
+import { dryRunReport, warningReport, wouldChange } from './dry_run.js';
 import { t } from './words.js';
 
 /** @typedef {import('../frame/index.js').Context} Context */
@@ -25,7 +25,7 @@ function uploadCards(signal, event) {
   /** @type {(name: string, file: any, force: boolean, show: (...content: any[]) => void) => Promise<void>} */
   async function dryRun(name, file, force, show) {
     const target = file.isSeries ? path`/series/${file.id}` : path`/events/${file.id}`;
-    const request = { body: file.json, query: { force: force || undefined } };
+    const request = { body: file.json, query: { force: force || undefined, confirm: true } }; // the dialog below confirms it
     const answer = await api('POST', `${target}/plan`, { ...request, signal });
     /** @type {any[]} */
     const plans = answer.dates ?? [{ ...answer, id: file.id }];
@@ -44,7 +44,7 @@ function uploadCards(signal, event) {
         'div',
         { class: 'stack' },
         el('p', { text: t`The changes take effect at once, also for buyers who are in the queue. A new event without a sale window goes on sale at once.` }),
-        warningNote((latestAnswer.dates ?? [latestAnswer]).flatMap((/** @type {any} */ plan) => plan.warnings ?? [])),
+        ...warningReport(latestAnswer.dates ?? [{ ...latestAnswer, id: file.id }]),
       );
       if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, commit) }))) return;
       const link = file.isSeries ? href('/events', {}, { q: file.id }) : href('/events/:event/live', { event: file.id });

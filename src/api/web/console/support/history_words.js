@@ -89,7 +89,8 @@ export function sentenceOf(entry, timeZone) {
     'waitlist.removed': () => [t`Was removed from the waiting list for ${list}`],
     'waitlist.closed': () => [t`The waiting list for ${list} was closed`],
     'event.rescheduled': () => [t`Was told of a new schedule; the event starts on ${until}`],
-    'event.moved': () => [t`Was told of new times for ${items}`],
+    'event.moved': () => [t`Was told of new times or credits for ${items}`],
+    'waitlist.changed': () => [t`Was told of a change while waiting for ${items}`],
     'event.closed': () => [t`The sale was closed`],
     'event.cancelled': () => [t`The event was cancelled`, 'warn'],
   };
