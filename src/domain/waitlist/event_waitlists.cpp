@@ -86,8 +86,11 @@ bool has_booked_limit(const event_definition& d, const waiting_entry& e, const b
   return area != nullptr && area->limit_per_user != 0 && booked >= area->limit_per_user;
 }
 
-refusal reserved_for_list() {
-  return {errc::reserved_for_waiting_list, "returned seats and places go to the waiting list first", {}};
+refusal reserved_for_list(const event_context& ctx, const priced_part& part) {
+  refusal why{errc::reserved_for_waiting_list, "returned seats and places go to the waiting list first", {}};
+  if (part.area && ctx.is_active(correction_level))
+    why.rule = broken_rule{.kind = rule_kind::stock, .item = item_ref{part.block}};
+  return why;
 }
 
 void record_entry(event_context& ctx, waiting_entry_moved moved) {
@@ -231,7 +234,7 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
       goes_ahead = pool->next || is_short;
     }
     if (goes_ahead && !allowed.waiting_list)
-      return reserved_for_list();
+      return reserved_for_list(ctx, part);
     needed.waiting_list = needed.waiting_list || goes_ahead;
   }
   if (t.wish.terms.is_trial)
@@ -314,6 +317,9 @@ void event_waitlists::remove(event_context& ctx, const leave_waiting_list& c) {
     return ctx.refuse(errc::not_found, "there is no such entry on a waiting list");
   if (lists().is_attempted(c.entry))
     return ctx.refuse(errc::action_not_allowed, "the entry's turn has come at this very moment; read it again");
+  if (c.expected && entry->state != c.expected && entry->state <= waiting_state::exchanged)
+    return ctx.refuse(errc::preview_outdated,
+                      "the entry is " + std::string{word_of(entry->state)} + " by now, so it was not removed");
   auto by = clipped(c.by, reason_max);
   if (entry->state == waiting_state::offered) {
     offer_ended ending{c.entry, is_by_operator ? waiting_state::removed : waiting_state::declined, std::move(by)};

@@ -88,12 +88,13 @@ struct leave_waiting_list {
   std::string user; // empty: an operator
   entry_number entry;
   std::string by = {};
+  std::optional<waiting_state> expected = std::nullopt; // refused if the entry has got an offer or a place since
 
   static constexpr std::uint32_t wire_number = 123;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.entry)(3, m.by); }
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.entry)(3, m.by)(4, m.expected); }
 
-  static std::uint32_t level() { return waiting_list_level; }
+  std::uint32_t level() const { return expected ? correction_level : waiting_list_level; }
 };
 
 /// Command to the event, for a user who is blocked: their entries keep their positions, and are skipped until then.

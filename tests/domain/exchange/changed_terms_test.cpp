@@ -77,4 +77,13 @@ TEST_CASE("changed terms: feature level 6 tells no waiting list, and nobody of c
   CHECK(g.after_return() == waiting_state::exchanged);
 }
 
+TEST_CASE_METHOD(awaited_lab, "waiting lists: leaving can name the state that the user has seen", "[domain]") {
+  move_lab();
+  REQUIRE(after_return() == waiting_state::offered);
+  CHECK(refused(queue, leave_waiting_list{"ann", waiting, {}, waiting_state::waiting}) == errc::preview_outdated);
+  for (int copy = 0; copy < 2; ++copy)
+    get<done>(queue, leave_waiting_list{"ann", waiting, {}, waiting_state::offered});
+  CHECK(state(waiting) == waiting_state::declined);
+}
+
 } // namespace changed_terms_test
