@@ -61,7 +61,7 @@ void withhold_or_release(sale& s, dice& d) {
 void cancel_sales(sale& s, const std::string& date, const std::string& area) {
   auto path = "/admin/v1/events/" + date + (area.empty() ? "/actions" : "/areas/" + area) + "/cancel";
   auto& state = s.on[date];
-  if (state.is_cancelled)
+  if (state.is_cancelled || s.show.missing.contains(area))
     return;
   auto preview = s.api.send({"POST", path + "/preview"});
   expect(s.api.send({"POST", path, {{"reason", R"("illness")"}, {"expect", preview["expect"].json()}}}).is_ok(),
@@ -125,6 +125,9 @@ operation_list event_operations() {
   return {
       {"let time pass", 4, pass_time},
       {"edit the series", 2, edit_series},
+      {"leave an area out", 1, leave_area_out},
+      {"cut a capacity", 1, cut_capacity},
+      {"move the floor", 2, move_floor},
       {"stop or resume the sale", 1, stop_or_resume},
       {"withhold or release stock", 2, withhold_or_release},
       {"cancel a date", 1, [](sale& s, dice& d) { cancel_sales(s, d.one_of(dates), {}); }},

@@ -19,6 +19,11 @@ operation_list change_operations();
 operation_list money_operations();
 operation_list event_operations();
 
+// The organiser corrects the file's areas.
+void leave_area_out(sale& s, dice& d);
+void cut_capacity(sale& s, dice& d);
+void move_floor(sale& s, dice& d);
+
 /// A reissue ends the buyer's tokens. They enter again where they hold seats, and the shop gives them tokens elsewhere.
 void sign_in_again(sale& s, const std::string& user);
 

@@ -44,8 +44,9 @@ TEST_CASE("model: Sluice keeps its promises", "[promises]") {
 // Feature level 6 stands for planted bugs: its faults must stay as they were released.
 TEST_CASE("model: it finds the faults of feature level 6") {
   std::set<std::string> unfound{
-      "no more is refunded than is due", "a hold lasts until its deadline", "a rule holds unless an override named it",
-      "a seat that is refused belongs to somebody else", "a key with another body is refused"};
+      "no more is refunded than is due",          "a hold lasts until its deadline",
+      "a rule holds unless an override named it", "a seat that is refused belongs to somebody else",
+      "a key with another body is refused",       "nobody is swapped into times that they have not seen"};
   for (std::uint64_t seed = 1; seed <= 2'000 && !unfound.empty(); ++seed) {
     sale s{dice{seed}, domain::pin_level - 1};
     if (auto broken = play(s, steps_of(seed)))

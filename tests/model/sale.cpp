@@ -7,7 +7,7 @@
 
 namespace sluice::model {
 
-sale::sale(dice d, std::uint32_t level) : node{level}, show{d, node.now()} {
+sale::sale(dice d, std::uint32_t feature_level) : node{feature_level}, show{d, node.now()}, level{feature_level} {
   for (const auto* date : dates)
     on[date] = {};
   expect(api.send({"PUT", "/admin/v1/series/play", show.file()}).is_ok(), "the series file is accepted");
@@ -75,6 +75,7 @@ void sale::follow_waiting_list(const std::string& date) {
       offer.tickets = tickets_in(api.read({"GET", offer.path(), {}, token})["items"]);
       check_prices(offer.tickets);
     } else if (entry.state == "EXCHANGED" && entry.exchanges != nullptr) {
+      expect(entry.has_seen_terms, "nobody is swapped into times that they have not seen", entry.user);
       auto done = entry.exchanges->exchange(
           entry.gives, tickets_in(api.get("/admin/v1/reservations/" + entry.exchanges->id)["items"]));
       check_prices(done.took, done.gave);

@@ -13,7 +13,7 @@ struct sale {
   /// A step takes less than this many milliseconds, unless it waits on purpose.
   static constexpr std::int64_t step_time = 2'000;
 
-  explicit sale(dice d, std::uint32_t level = domain::feature_level());
+  explicit sale(dice d, std::uint32_t feature_level = domain::feature_level());
 
   /// Lets the node finish its work, and adds to the model what happened without a request: payments that ended, and offers.
   void settle();
@@ -43,6 +43,7 @@ struct sale {
   payment_provider provider{node};
   api_client api{node};
   series show;
+  std::uint32_t level;
   std::int64_t highest_limit = show.limit; // a lower limit takes nothing away
 
   std::map<std::string, date_state> on;

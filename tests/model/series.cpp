@@ -12,6 +12,8 @@ std::string json_time(std::int64_t time) {
 
 std::string areas_of(const series& s) {
   std::map<std::string, json_fields> areas{{"floor", {{"waitingList", "true"}}}};
+  if (!s.floor_slot.empty())
+    areas["floor"]["slots"] = json_array({json_string(s.floor_slot)});
   if (s.has_rules) {
     auto reserved = json_object({{"for", R"(["members"])"}, {"places", std::to_string(series::talk_reserved)}});
     areas["talk"] = {{"credits", "1"}, {"slots", R"(["Mon 09:00-10:30"])"}, {"reserved", json_array({reserved})}};
@@ -20,7 +22,8 @@ std::string areas_of(const series& s) {
   std::vector<std::string> all;
   for (const auto& [id, capacity] : s.capacities) {
     areas[id].insert({{"id", json_string(id)}, {"category", R"("standing")"}, {"capacity", std::to_string(capacity)}});
-    all.push_back(json_object(areas[id]));
+    if (!s.missing.contains(id))
+      all.push_back(json_object(areas[id]));
   }
   return json_array(all);
 }

@@ -4,6 +4,8 @@
 #include "model/dice.hpp"
 #include "model/tickets.hpp"
 
+#include <set>
+
 namespace sluice::model {
 
 inline const std::initializer_list<const char*> dates{"friday", "saturday"};
@@ -31,6 +33,8 @@ struct series {
   std::int64_t fee = 0;
   std::map<std::string, std::int64_t> prices{{"stalls", 3'000}, {"circle", 5'000}, {"standing", 1'000}};
   std::map<std::string, std::int64_t> capacities{{"floor", 3}, {"talk", 4}, {"tour", 4}};
+  std::set<std::string> missing; // areas that the file lacks
+  std::string floor_slot = {};
   bool has_rules = false; // see rules.cpp
   bool keeps_visits = false;
   std::int64_t presale_ends = 0; // 0: no phases

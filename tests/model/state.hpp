@@ -90,6 +90,7 @@ struct waiting_entry {
   ticket_list gives = {};
   std::string state = "WAITING";
   std::string offer = {}; // the hold's id
+  bool has_seen_terms = true;
 };
 
 struct date_state {
