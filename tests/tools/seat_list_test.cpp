@@ -236,4 +236,22 @@ TEST_CASE("seat_list: limits are checked before anything is expanded", "[tools][
   CHECK_THAT(seats_in("Seat\n1" + std::string(10'000, ',') + "x"), Catch::Contains("more cells"));
 }
 
+TEST_CASE("seat list: two columns give a row's first and last seat", "[tools][seats]") {
+  auto options = in("EUR", {{column_role::seat, "From"}, {column_role::last_seat, "To"}});
+  CHECK(seats_in("Row,From,To\nA,1,3\nB,10,9\nC,7,7\nD,8,\n", options) ==
+        seats_in("Row,Seat\nA,1-3\nB,10\nB,9\nC,7\nD,8\n"));
+  for (std::string ends : {"1,x", "A,5", "1,3-Jan", "1,\"1,002\"", "1,999999"})
+    CHECK_THAT(seats_in("Row,From,To\nA," + ends + "\n", options),
+               Catch::StartsWith("2 has") && Catch::Contains("first and last seat"));
+}
+
+TEST_CASE("seat list: --rewrite reads another notation", "[tools][seats]") {
+  auto options = in("EUR", {{column_role::row, "Place"}, {column_role::seat, "Place"}});
+  CHECK_THAT(seats_in("Place\nR1/12\n", options), Catch::Contains("--rewrite"));
+  options.rewrites = *rewrites_from({"row:R(.*)/.*=$1", "seat:.*/="}, column_role_named, "");
+  CHECK(seats_in("Place\nR1/12\n", options) == "Seats/1/12 Standard\n");
+  for (const char* option : {"seat", "seat:=", "chair:a=b", "seat:(=", "seat:a=$1"})
+    CHECK_FALSE(rewrites_from({option}, column_role_named, ""));
+}
+
 } // namespace seat_list_test

@@ -23,6 +23,7 @@
 #include "sluicectl/events/import_options.hpp"
 #include "sluicectl/events/seat_commands.hpp"
 #include "sluicectl/feed/feed_options.hpp"
+#include "sluicectl/import/headings.hpp"
 #include "sluicectl/load/load_command.hpp"
 
 #include <CLI/CLI.hpp>
@@ -199,12 +200,9 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
     plan->add_flag("--verbatim", a.plan.verbatim,
                    "Take rows and seats as written, even if they look like ranges, dates or placeholders");
   if (kind != import_kind::plan) {
-    plan->add_option(
-            "--column", a.plan.columns,
-            "Read a role from the column with this heading or number: 'price=Adult'; repeatable. Roles: " +
-                (kind == import_kind::areas
-                     ? area_column_names()
-                     : "floor, section, block, row, seat, category, price, accessibility, offSale, aisleAfter"))
+    plan->add_option("--column", a.plan.columns,
+                     "Read a role from the column with this heading or number: 'price=Adult'; repeatable. Roles: " +
+                         (kind == import_kind::areas ? area_column_names() : column_role_names))
         ->allow_extra_args(false)
         ->type_name("ROLE=HEADING");
     plan->add_option("--encoding", a.plan.encoding,

@@ -71,7 +71,8 @@ struct plan_command {
   std::string starts_at;
   std::vector<std::string> prices; // NAME=AMOUNT
   std::string default_price;
-  std::vector<std::string> columns; // ROLE=HEADING
+  std::vector<std::string> columns;       // ROLE=HEADING
+  std::vector<std::string> seat_rewrites; // ROLE:PATTERN=NEW
   bool verbatim = false;
   std::string ids_from; // an event file; empty: look for the event on the node and in `output`
   bool new_ids = false;

@@ -60,6 +60,11 @@ void add_seat_import_options(CLI::App* plan, plan_command& command) {
                      "Give these rows a section of their own: 'Balcony=AA-AG,BA'; repeatable")
         ->allow_extra_args(false)
         ->type_name("NAME=ROWS");
+  } else {
+    plan->add_option("--rewrite", command.seat_rewrites,
+                     "Replace what a regular expression matches in a column: 'seat:/=-'; repeatable")
+        ->allow_extra_args(false)
+        ->type_name("ROLE:PATTERN=NEW");
   }
   plan->add_option("--block-seats", command.options.block_seats)
       ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))

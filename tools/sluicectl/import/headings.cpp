@@ -12,7 +12,8 @@ namespace sluice::ctl {
 namespace {
 
 constexpr std::array<std::string_view, column_role_count> role_names = {
-    "section", "block", "row", "seat", "category", "price", "accessibility", "offSale", "aisleAfter", "floor"};
+    "section",       "block",   "row",        "seat",  "category", "price",
+    "accessibility", "offSale", "aisleAfter", "floor", "lastSeat"};
 constexpr std::size_t title_rows_max = 200;
 
 /// How surely a heading names its role. The best column of a role is read.
@@ -254,7 +255,8 @@ table_header find_header(std::string_view text, const column_choices& choices, c
   settle_columns(header, choices, currency);
   if (!best_score.first)
     header.errors.emplace_back("has no column for the seat: name one \"Seat\", and the others \"Block\", \"Row\", "
-                               "\"Category\" and \"Price\", or choose them with --column seat=HEADING");
+                               "\"Category\" and \"Price\", or choose them with --column seat=HEADING, "
+                               "and the end of a range with --column lastSeat=HEADING");
   refuse_earlier_table(header, text, choices, currency);
   settle_price_unit(header, choices, currency);
   note_unread_columns(header);

@@ -23,10 +23,13 @@ enum class column_role : std::uint8_t {
   accessibility,
   off_sale,
   aisle_after,
-  floor
+  floor,
+  last_seat
 };
 
-constexpr std::size_t column_role_count = 10;
+constexpr std::size_t column_role_count = 11;
+constexpr const char* column_role_names =
+    "floor, section, block, row, seat, lastSeat, category, price, accessibility, offSale, aisleAfter";
 
 std::string_view name_of(column_role role);
 std::optional<column_role> column_role_named(std::string_view name);

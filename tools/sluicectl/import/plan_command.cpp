@@ -12,6 +12,7 @@
 #include "sluicectl/import/pretix_plan.hpp"
 #include "sluicectl/import/seat_file.hpp"
 #include "sluicectl/import/section_split.hpp"
+#include "sluicectl/import/text_rewrite.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <cerrno>
@@ -304,11 +305,12 @@ struct import_source {
 };
 
 import_source read_seat_source(const plan_command& c) {
-  auto columns =
-      columns_from(c.columns, column_role_named,
-                   "floor, section, block, row, seat, category, price, accessibility, offSale and aisleAfter");
+  auto columns = columns_from(c.columns, column_role_named, column_role_names);
+  auto rewrites = rewrites_from(c.seat_rewrites, column_role_named, column_role_names);
+  if (!rewrites)
+    throw failure{exit_code::usage, rewrites.why().detail};
   auto seats = c.kind == import_kind::seats
-                   ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns, c.verbatim})
+                   ? read_seat_file(c.plan, c.encoding, {c.options.currency, columns, c.verbatim, *rewrites})
                    : read_pretix_plan(plan_in(c.plan));
   if (seats.errors.empty()) {
     mark_categories(seats, marks_for(seats, c.marks, c.options));

@@ -3,6 +3,7 @@
 #include "base/core/text/letters.hpp"
 #include "domain/definition/event_definition.hpp"
 #include "domain/money.hpp"
+#include "sluicectl/import/row_order.hpp"
 #include "sluicectl/import/seat_marks.hpp"
 #include "sluicectl/import/words.hpp"
 
@@ -41,6 +42,19 @@ struct running_total {
 /// Excel's number for a day from 2020 to 2039, which a cell shows after it became a date and was formatted as text.
 bool is_day_number(const std::string& text) {
   return text.size() == 5 && is_digits(text) && text >= "43831" && text <= "51135";
+}
+
+/// Counts up or down.
+std::optional<std::vector<std::string>> seats_between(const std::string& first, const std::string& last) {
+  if ((first + last).find_first_of(",;") != std::string::npos) // "1,001" would be read as a list
+    return std::nullopt;
+  bool descends = is_counted_before(last, first);
+  auto seats = seats_in_cell(descends ? last + "-" + first : first + "-" + last);
+  if (!seats || seats->back().find('-') != std::string::npos) // "A-5" is the name of one seat
+    return std::nullopt;
+  if (descends)
+    std::ranges::reverse(*seats);
+  return seats;
 }
 
 class list_reader {
@@ -102,9 +116,15 @@ private:
     if (auto price = header_.columns.find(column_role::price);
         unformatted && price != header_.columns.end() && !is_date(own[column_role::price]))
       own[column_role::price] = unformatted->cell(price->second);
+    for (const auto& [role, column] : header_.columns) {
+      auto cell = rewritten(std::move(own[role]), role, options_.rewrites);
+      if (!cell)
+        return fail(row.line, cell.why().detail);
+      own[role] = std::move(*cell);
+    }
     if (auto why = objection_to(row, own); !why.empty())
       return fail(row.line, std::move(why));
-    auto seats = read_seats(row.line, own[column_role::seat]);
+    auto seats = read_seats(row.line, own[column_role::seat], own[column_role::last_seat]);
     if (seats.empty())
       return;
     if (!options_.verbatim && adds_up(row.line, own))
@@ -187,15 +207,24 @@ private:
   }
 
   /// Empty after an error.
-  std::vector<std::string> read_seats(int line, const std::string& text) {
-    auto seats = options_.verbatim ? std::optional{std::vector{text}} : seats_in_cell(text);
+  std::vector<std::string> read_seats(int line, const std::string& text, const std::string& last) {
+    bool is_range = !last.empty() && last != text;
+    auto seats = is_range            ? seats_between(text, last)
+                 : options_.verbatim ? std::optional{std::vector{text}}
+                                     : seats_in_cell(text);
     auto is_long = [](const std::string& seat) { return seat.size() > list_number_bytes_max; };
     if (text.empty())
       fail(line, "has no seat number: fill it in, or delete the line");
+    else if (!seats && is_range)
+      fail(line, "has '" + text + "' and '" + last +
+                     "' as its first and last seat, which are not the ends of a range of at most " +
+                     std::to_string(domain::block_seats_max) + " (1 and 10, A10 and A1): correct or delete the line");
     else if (!seats)
       fail(line, "has '" + text +
                      "' as its seat, which is neither one seat (12, 12a, B) nor an ascending range of at most " +
-                     std::to_string(domain::block_seats_max) + " (1-10, A1-A10): correct or delete the line" +
+                     std::to_string(domain::block_seats_max) +
+                     " (1-10, A1-A10): correct or delete the line, or change the notation with "
+                     "--rewrite 'seat:PATTERN=NEW'" +
                      std::string{verbatim_hint});
     else if (std::any_of(seats->begin(), seats->end(), is_long))
       fail(line, "has a seat number of more than " + std::to_string(list_number_bytes_max) + " bytes: shorten it");

@@ -3,6 +3,7 @@
 
 #include "sluicectl/import/headings.hpp"
 #include "sluicectl/import/seating.hpp"
+#include "sluicectl/import/text_rewrite.hpp"
 
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@ struct seat_list_options {
   std::string currency = "EUR";
   column_choices columns;
   bool verbatim = false; // take names and seat numbers as they are written
+  column_rewrites<column_role> rewrites = {};
 };
 
 /// Every line becomes the seats that it names, or an error with its line number. `text` is CSV in UTF-8. For a workbook,

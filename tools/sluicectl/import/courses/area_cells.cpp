@@ -1,5 +1,6 @@
 #include "sluicectl/import/courses/area_cells.hpp"
 
+#include "sluicectl/import/text_rewrite.hpp"
 #include "sluicectl/import/words.hpp"
 
 namespace sluice::ctl {
@@ -44,14 +45,11 @@ result<area_cells> cells_in(const table_row& row, const std::optional<table_row>
       if (auto found = format.replacements.find({role, match_key(without_line_breaks(text))});
           found != format.replacements.end())
         text = found->second;
-    for (auto [rule, end] = format.rewrites.equal_range(role); rule != end; ++rule) {
-      auto rewritten = rule->second(text);
-      if (!rewritten)
-        return error{errc::bad_value, "takes too long to match: simplify the pattern of --rewrite"};
-      text = trimmed(*rewritten);
-    }
-    if (!text.empty())
-      cells[role] = std::move(text);
+    auto cell = rewritten(std::move(text), role, format.rewrites);
+    if (!cell)
+      return cell.why();
+    if (!cell->empty())
+      cells[role] = std::move(*cell);
   }
   return cells;
 }

@@ -16,31 +16,11 @@ bool add_line_filter(area_format& format, const std::string& text) {
   return true;
 }
 
-struct cell_rule {
-  area_column role;
-  std::string from;
-  std::string to;
-};
-
-std::optional<cell_rule> cell_rule_in(const std::string& text) {
-  auto colon = text.find(':');
-  auto equals = text.rfind('=');
-  auto role =
-      equals != std::string::npos && colon < equals ? area_column_named(trimmed(text.substr(0, colon))) : std::nullopt;
-  if (!role || colon + 1 == equals)
-    return std::nullopt;
-  return cell_rule{*role, composed(text.substr(colon + 1, equals - colon - 1)), composed(text.substr(equals + 1))};
-}
-
 bool add_replacement(area_format& format, const std::string& text) {
-  auto rule = cell_rule_in(text);
-  return rule && !match_key(rule->from).empty() &&
-         format.replacements.try_emplace({rule->role, match_key(rule->from)}, trimmed(rule->to)).second;
-}
-
-bool add_rewrite(area_format& format, const std::string& text) {
-  auto rule = cell_rule_in(text);
-  return rule && format.rewrites.emplace(rule->role, compile_rewrite(rule->from, rule->to))->second;
+  auto rule = cell_rule_in(text).value_or(cell_rule{});
+  auto role = area_column_named(rule.role);
+  return role && !match_key(rule.from).empty() &&
+         format.replacements.try_emplace({*role, match_key(rule.from)}, trimmed(rule.to)).second;
 }
 
 bool add_term(area_format& format, const std::string& text) {
@@ -68,12 +48,10 @@ result<area_format> area_format_from(const area_format_options& options) {
           errc::bad_value,
           "--replace must be ROLE:OLD=NEW, such as --replace 'days:S=Sat', once for each text. The roles are " +
               area_column_names()};
-  for (const auto& text : options.rewrites)
-    if (!add_rewrite(format, text))
-      return error{
-          errc::bad_value,
-          "--rewrite must be ROLE:PATTERN=NEW, with a regular expression that has each group which NEW names, such as --rewrite 'capacity:(\\d+) .*=$1'. The roles are " +
-              area_column_names()};
+  auto rewrites = rewrites_from(options.rewrites, area_column_named, area_column_names());
+  if (!rewrites)
+    return rewrites.why();
+  format.rewrites = std::move(*rewrites);
   for (const auto& text : options.terms)
     if (!add_term(format, text))
       return error{errc::bad_value,

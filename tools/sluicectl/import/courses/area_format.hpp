@@ -43,7 +43,7 @@ struct area_format {
   std::vector<class_period> periods;
   std::map<std::string, std::vector<std::string>> only; // by heading
   std::map<std::pair<area_column, std::string>, std::string> replacements;
-  std::multimap<area_column, text_rewrite> rewrites; // in the order of the options
+  column_rewrites<area_column> rewrites;
   std::map<std::string, day_range> terms;
   std::size_t section_length = 0; // 0: `section_in_code` is a separator, or empty
 };
