@@ -112,4 +112,27 @@ TEST_CASE_METHOD(series_files, "include: a file completes an import, and keeps i
   CHECK(d.series.id.empty());
 }
 
+TEST_CASE_METHOD(series_files, "include: an import resets no setting of another included file", "[tools][series]") {
+  write("sale.yaml", "timeZone: Asia/Seoul\nidentity: anonymous\nadmission: {usersPerMinute: 7}\n");
+  std::string show = "include: [sale.yaml, hall.yaml]\nid: show\nname: Show\nstartsAt: 2030-04-12T20:00\n";
+  auto imported = definition(hall + "admission: {maxActiveUsers: 5}\ncontact: required\nnotices: off\n");
+  auto included = [&](const std::set<std::string>& explicit_settings) {
+    auto text = ctl::write_yaml(imported, {}, {}, explicit_settings);
+    CHECK(definition(text) == imported);
+    write("hall.yaml", text);
+    return definition(show);
+  };
+  auto d = included({});
+  CHECK(d.time_zone == "Asia/Seoul");
+  CHECK(d.identity != imported.identity);
+  CHECK(d.admission == definition(hall + "admission: {maxActiveUsers: 5, usersPerMinute: 7}\n").admission);
+  CHECK(included({"timeZone"}).time_zone == "UTC");
+
+  write("sale.yaml", "currency: KRW\n");
+  CHECK(included({}).currency == "EUR"); // prices keep their currency
+  for (auto& category : imported.categories)
+    category.price = 0;
+  CHECK(included({}).currency == "KRW");
+}
+
 } // namespace series_file_test

@@ -34,8 +34,8 @@ class DemoSales(ClusterCase):
         sale, _ = self.run_sale(Theatre, 0.02)
         for kind in "reservation.exchanged", "checkin.admitted", "stock.released":
             self.assertTrue(sale.seen[kind], kind)
-        self.assertEqual((sale.folder / "imported/opera-house.yaml").read_text().partition("timeZone")[2],
-                         (DEMOS / "imported/opera-house.yaml").read_text().partition("timeZone")[2], "the demo is what the import writes")
+        self.assertEqual((sale.folder / "imported/opera-house.yaml").read_text().partition("currency")[2],
+                         (DEMOS / "imported/opera-house.yaml").read_text().partition("currency")[2], "the demo is what the import writes")
 
         def repeat(kind):
             """Repeats the record at once: later, its seat may have been returned."""

@@ -4,8 +4,6 @@
 id: courses
 name: courses
 startsAt: "2027-01-25T19:00"
-timeZone: UTC
-currency: EUR
 categories:
   - {id: Standard, price: 0}
 areas:
@@ -462,33 +460,3 @@ groups:
   - {id: SOC303, name: Demography, limitPerUser: 1}
   - {id: SOC401, name: Work and Society, limitPerUser: 1}
   - {id: SOC402, name: Social Theory, limitPerUser: 1}
-admission:
-  usersPerMinute: 600
-  maxActiveUsers: 1000
-  activeTtlSeconds: 600
-  claimWindowSeconds: 120
-  waitingTtlSeconds: 86400
-  batchMs: 100
-  maxWaitingUsers: 0
-  awayAfterSeconds: 0
-  awayTtlSeconds: 0
-  admitByStock: false
-  mode: auto
-  queueAbovePerMinute: 0
-  adaptive: false
-  slowestPerMinute: 0
-holdTtlSeconds: 300
-holdExtensionsMax: 1
-limitPerUser: 8
-paymentWindowSeconds: 120
-keepActiveAfterBooking: false
-identity: trusted
-preQueueSeconds: 0
-receipts: false
-raffle: false
-partySize: 0
-gate: off
-gateWhenDown: closed
-challenge: never
-warmUp: warn
-history: off

@@ -4,7 +4,6 @@
 id: opera-house
 name: Opera House
 startsAt: "2027-01-28T19:00"
-timeZone: UTC
 currency: EUR
 categories:
   - {id: Premium, price: 7900}
@@ -300,33 +299,3 @@ sections:
 focalPoint: [1000, 80]
 shapes:
   - {label: Stage, colour: "#dddddd", border: "#888888", stage: true, labelSize: 16, rectangle: [700, 20, 600, 120]}
-admission:
-  usersPerMinute: 600
-  maxActiveUsers: 1000
-  activeTtlSeconds: 600
-  claimWindowSeconds: 120
-  waitingTtlSeconds: 86400
-  batchMs: 100
-  maxWaitingUsers: 0
-  awayAfterSeconds: 0
-  awayTtlSeconds: 0
-  admitByStock: false
-  mode: auto
-  queueAbovePerMinute: 0
-  adaptive: false
-  slowestPerMinute: 0
-holdTtlSeconds: 300
-holdExtensionsMax: 1
-limitPerUser: 8
-paymentWindowSeconds: 120
-keepActiveAfterBooking: false
-identity: trusted
-preQueueSeconds: 0
-receipts: false
-raffle: false
-partySize: 0
-gate: "off"
-gateWhenDown: closed
-challenge: never
-warmUp: warn
-history: "off"

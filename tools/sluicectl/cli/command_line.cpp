@@ -183,8 +183,17 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
   plan->add_option("--starts-at", a.plan.starts_at,
                    "Start time of the event (default: a placeholder to edit in the file)")
       ->type_name("TIME");
-  plan->add_option("--time-zone", o.time_zone, "IANA time zone name")->type_name("ZONE")->capture_default_str();
-  plan->add_option("--currency", o.currency, "ISO 4217 currency code")->type_name("CODE")->capture_default_str();
+  auto sets = [&a](const char* field) {
+    return [&a, field](const std::string&) { a.plan.explicit_settings.insert(field); };
+  };
+  plan->add_option("--time-zone", o.time_zone, "IANA time zone name")
+      ->each(sets("timeZone"))
+      ->type_name("ZONE")
+      ->capture_default_str();
+  plan->add_option("--currency", o.currency, "ISO 4217 currency code")
+      ->each(sets("currency"))
+      ->type_name("CODE")
+      ->capture_default_str();
   plan->add_option("--price", a.plan.prices,
                    "Price of a category: 'Stalls=49.90', or 'Stalls=4990' in minor units; repeatable")
       ->type_name("CATEGORY=AMOUNT");

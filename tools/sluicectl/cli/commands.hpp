@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -76,9 +77,10 @@ struct plan_command {
   bool verbatim = false;
   std::string ids_from; // an event file; empty: look for the event on the node and in `output`
   bool new_ids = false;
-  std::string focal_point;           // X,Y
-  std::vector<std::string> sections; // NAME=ROWS
-  std::string picture;               // the file to write it to
+  std::string focal_point;                 // X,Y
+  std::vector<std::string> sections;       // NAME=ROWS
+  std::string picture;                     // the file to write it to
+  std::set<std::string> explicit_settings; // the fields of the event file that an option has set
   category_marks marks;
   area_rules rules;
   import_options options;

@@ -7,6 +7,7 @@
 #include "sluicectl/cli/failure.hpp"
 
 #include <filesystem>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -47,7 +48,9 @@ std::vector<mistake> located(const loaded_event& file, std::vector<mistake> mist
 
 /// Writes a definition as an event file for people, with short forms where possible. Reading it back gives an equal
 /// definition. `unpriced` categories are written without a price: nodes refuse the file until they have one.
+/// With `explicit_settings`, all other settings are left out where they have their default value.
 std::string write_yaml(const domain::event_definition& definition, const std::string& heading = {},
-                       const std::set<std::string>& unpriced = {});
+                       const std::set<std::string>& unpriced = {},
+                       const std::optional<std::set<std::string>>& explicit_settings = std::nullopt);
 
 } // namespace sluice::ctl

@@ -4,6 +4,7 @@
 #include "sluicectl/events/event_text.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -90,17 +91,41 @@ bool is_unset(const json::document_field& field, const domain::event_definition&
          (name == "notices" && value.text == "off" && d.contact == domain::contact_policy::off);
 }
 
-} // namespace
-
-std::string write_yaml(const domain::event_definition& definition, const std::string& heading,
-                       const std::set<std::string>& unpriced) {
+json::document editable_document(const domain::event_definition& definition) {
   auto text =
       event_file::write_event_file(definition, event_file::access_codes::shown, event_file::file_style::editable);
   auto file = json::parse_json(text, {.values_max = text.size(), .keys_max = text.size()});
   if (!file)
     throw failure{exit_code::refused, "cannot write the event as YAML: " + file.why().detail};
+  return std::move(*file);
+}
+
+void remove_defaults(json::document& object, const json::document& defaults, const std::set<std::string>& kept) {
+  for (const auto& [name, usual] : defaults.fields) {
+    auto field = std::ranges::find(object.fields, name, &json::document_field::name);
+    if (field == object.fields.end() || kept.contains(name) || usual.is == value_kind::array)
+      continue;
+    if (flow(field->value) == flow(usual))
+      object.fields.erase(field);
+    else
+      remove_defaults(field->value, usual, {});
+  }
+}
+
+} // namespace
+
+std::string write_yaml(const domain::event_definition& definition, const std::string& heading,
+                       const std::set<std::string>& unpriced,
+                       const std::optional<std::set<std::string>>& explicit_settings) {
+  auto file = editable_document(definition);
+  if (auto kept = explicit_settings) {
+    kept->insert({"startsAt", "notices"}); // one has no default, and that of the other depends on `contact`
+    if (std::ranges::any_of(definition.categories, [](const auto& category) { return category.price != 0; }))
+      kept->insert("currency");
+    remove_defaults(file, editable_document({}), *kept);
+  }
   auto out = heading;
-  for (auto& field : file->fields) {
+  for (auto& field : file.fields) {
     for (auto& entry : field.value.items)
       if (field.name == "categories" && unpriced.contains(std::string{entry.text_of("id")}))
         std::erase_if(entry.fields, [](const auto& member) { return member.name == "price"; });

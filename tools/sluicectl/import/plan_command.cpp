@@ -203,7 +203,7 @@ void keep_description(plan_command& c, const domain::event_definition& earlier, 
   if (!c.starts_at.empty())
     return;
   o.starts_at = earlier.starts_at;
-  if (o.time_zone == import_options{}.time_zone)
+  if (!c.explicit_settings.contains("timeZone"))
     o.time_zone = earlier.time_zone;
   c.starts_at = json::to_text(o.starts_at);
 }
@@ -365,7 +365,7 @@ void import_plan_file(const settings& s, plan_command c) {
   heading += "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
   if (c.starts_at.empty())
     heading += "# startsAt was not given and is assumed: change it.\n";
-  auto text = write_yaml(made.definition, heading, made.unpriced);
+  auto text = write_yaml(made.definition, heading, made.unpriced, c.explicit_settings);
   if (!c.picture.empty())
     write_file(c.picture, hall_map::picture_of(made.definition));
   shown.clear();
