@@ -3,6 +3,7 @@
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/area_builder.hpp"
+#include "sluicectl/import/carried_over.hpp"
 #include "sluicectl/import/encoding.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
 #include "sluicectl/import/seat_list.hpp"
@@ -169,6 +170,36 @@ TEST_CASE("import-plan: a drawn stage is the focal point", "[tools][plan]") {
   CHECK(plan_with(R"({"position":{"x":0,"y":0},"rectangle":{"width":10,"height":4},"text":{"text":"BÜHNE"}})")
             .focal_point == domain::plan_point{5, 202});
   CHECK_FALSE(plan_with(R"({"position":{"x":0,"y":0},"text":"Stage door"})").focal_point);
+}
+
+TEST_CASE("import-areas: importing again names what it carries over, and leaves out a missing section",
+          "[tools][areas]") {
+  auto first = imported("Code,Section,Capacity,Credits\nCS,01,30,3\nMA,1,9,3\nPH,1,9,3\n").definition;
+  auto list = read_area_list("Code,Section,Capacity,Credits\nCS,1,40,3\nMA,1,9,3\n", "EUR");
+  auto carried = [&] {
+    auto written = with_settings_of(first, build_areas(list, usual_options(), {}, first).definition);
+    CHECK(written.areas.size() == 2);
+    return describe_carried_over(domain::difference(areas_as_listed(list, usual_options(), {}, first), written));
+  };
+  CHECK(carried().empty());
+  first.credits_per_user = 18;
+  first.categories.at(0).price = 500;
+  first.areas.at(0).cancelled = true;
+  for (auto& area : first.areas)
+    area.waiting_list = true;
+  CHECK(carried() == std::vector<std::string>{"creditsPerUser", "areas CS-01: cancelled",
+                                              "areas CS-01, MA-1: waitingList", "categories Standard: price"});
+}
+
+TEST_CASE("import: a long list of what is carried over is cut, except for cancellations", "[tools][areas]") {
+  auto line_for = [](const std::string& field) {
+    std::vector<domain::definition_change> carried;
+    for (char id = 'A'; id <= 'G'; ++id)
+      carried.push_back({std::string{"/areas/"} + id + "/" + field, "", "true"});
+    return describe_carried_over(carried).at(0);
+  };
+  CHECK(line_for("waitingList") == "areas A, B, C, D, E and 2 more: waitingList");
+  CHECK(line_for("cancelled") == "areas A, B, C, D, E, F, G: cancelled");
 }
 
 } // namespace sale_import_test

@@ -263,6 +263,8 @@ class Plans(CtlCase):
         self.assertEqual(self.ctl_json(*options, key=False)[0]["keptSeats"], 21)  # from the output file
         done = self.ctl_json(*options)[0]  # from the node
         self.assertEqual((done["id"], done["keptSeats"], done["categories"][0]["price"]), ("again", 10, 1950))
+        self.assertIn("/name", done["carriedOver"])
+        self.assertRegex(self.ctl(*options).stdout, "carried over from the node: areas .*capacity")
         self.assertIn('startsAt: "2031-05-01T20:00"', (self.files / "again.yaml").read_text())
         self.assertIn("51 places", self.ctl("event", "apply", "-f", "again.yaml").stdout)  # with its area of 30
 

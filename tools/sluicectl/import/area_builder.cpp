@@ -67,8 +67,8 @@ void add_once(std::vector<std::string>& ids, const std::string& id) {
 class area_builder {
 public:
   area_builder(const area_list& list, const import_options& options, const area_rules& rules,
-               const domain::event_definition& earlier)
-      : list_{list}, options_{options}, rules_{rules}, earlier_{earlier} {}
+               const domain::event_definition& id_source, const domain::event_definition& earlier)
+      : list_{list}, options_{options}, rules_{rules}, id_source_{id_source}, earlier_{earlier} {}
 
   imported_event run() {
     d_ = described_event(options_, {});
@@ -103,10 +103,10 @@ private:
       for (const auto& name : listed.eligible)
         buyer_groups_.add(name);
     }
-    areas_.assign(earlier_.areas, "area");
-    categories_.assign(earlier_.categories, "category");
-    groups_.assign(earlier_.groups, "group");
-    buyer_groups_.assign(earlier_.buyer_groups, "buyers");
+    areas_.assign(id_source_.areas, "area");
+    categories_.assign(id_source_.categories, "category");
+    groups_.assign(id_source_.groups, "group");
+    buyer_groups_.assign(id_source_.buyer_groups, "buyers");
   }
 
   /// A category has one price, so areas without one are grouped by price, and one with several prices is split.
@@ -189,7 +189,8 @@ private:
   const area_list& list_;
   const import_options& options_;
   const area_rules& rules_;
-  const domain::event_definition& earlier_;
+  const domain::event_definition& id_source_;
+  const domain::event_definition& earlier_; // supplies what the table and the options do not say
   imported_event made_;
   domain::event_definition& d_ = made_.definition;
   std::map<std::string, std::set<std::optional<std::int64_t>>> prices_of_; // by category
@@ -206,9 +207,14 @@ imported_event build_areas(const area_list& list, const import_options& options,
   imported_event made;
   made.errors = list.errors;
   if (made.errors.empty())
-    made = area_builder{list, options, rules, earlier}.run();
+    made = area_builder{list, options, rules, earlier, earlier}.run();
   check_imported(made);
   return made;
+}
+
+domain::event_definition areas_as_listed(const area_list& list, const import_options& options, const area_rules& rules,
+                                         const domain::event_definition& earlier) {
+  return area_builder{list, options, rules, earlier, {}}.run().definition;
 }
 
 } // namespace sluice::ctl

@@ -23,4 +23,8 @@ struct area_rules {
 imported_event build_areas(const area_list& list, const import_options& options, const area_rules& rules,
                            const domain::event_definition& earlier = {});
 
+/// The same event with only the ids of `earlier`. It is not checked, and serves to tell what `build_areas` carries over.
+domain::event_definition areas_as_listed(const area_list& list, const import_options& options, const area_rules& rules,
+                                         const domain::event_definition& earlier);
+
 } // namespace sluice::ctl

@@ -34,6 +34,7 @@ struct imported_event {
   std::size_t numbered_categories = 0;      // that have no name for people in the file
   std::vector<std::string> unused_categories;
   std::set<std::string> unpriced; // ids of categories without a price; the 0 in the definition is a placeholder
+  std::vector<domain::definition_change> carried_over; // from the earlier definition, apart from ids
 };
 
 /// An event without stock. `name` is used if the options have none.

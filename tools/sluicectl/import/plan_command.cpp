@@ -7,6 +7,7 @@
 #include "sluicectl/events/earlier_event.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/carried_over.hpp"
 #include "sluicectl/import/hall_defaults.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
@@ -231,6 +232,9 @@ void put_import_json(const plan_command& c, const imported_event& made) {
       w.field("price", category.price);
     w.end_object();
   }
+  w.end_array().key("carriedOver").begin_array();
+  for (const auto& change : made.carried_over)
+    w.string(change.pointer);
   w.end_array().end_object();
   put_line(summary);
 }
@@ -273,9 +277,11 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
     tell("the file cannot be applied until every category has a price: fill them in, or give --price or "
          "--default-price");
   if (earlier && earlier->definition.id == d.id)
-    tell("the file updates the event '" + d.id + "' from " + earlier->source +
-         ": it keeps that event's settings, and replaces its " + stock +
+    tell("the file updates the event '" + d.id + "' from " + earlier->source + ": it replaces its " + stock +
          ", prices and currency; for another event, give --id");
+  if (earlier)
+    for (const auto& line : describe_carried_over(made.carried_over))
+      tell("carried over from " + earlier->source + ": " + line);
   if (made.kept_seats > 0)
     tell("ids kept from " + earlier->source + ": " + grouped(static_cast<std::int64_t>(made.kept_seats)) + " of the " +
          stock + " (--new-ids derives them anew)");
@@ -293,7 +299,8 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
 
 struct built_import {
   imported_event event;
-  std::string stage = {}; // for the operator: where the hall faces, and why
+  domain::event_definition as_listed; // has only ids from the earlier version
+  std::string stage = {};             // for the operator: where the hall faces, and why
 };
 
 /// What an input file has, as a step that builds the event once its earlier version is known.
@@ -320,7 +327,8 @@ import_source read_seat_source(const plan_command& c) {
   import_source source{seats.name, seats.notes, seats.errors, {}};
   source.build = [&c, focal_point, seats = std::move(seats)](const auto& earlier) mutable {
     auto stage = orient_hall(seats, focal_point, earlier);
-    return built_import{build_event(seats, c.options, earlier), std::move(stage)};
+    auto made = build_event(seats, c.options, earlier);
+    return built_import{made, made.definition, std::move(stage)};
   };
   return source;
 }
@@ -330,9 +338,22 @@ import_source read_area_source(const plan_command& c) {
                              columns_from(c.columns, area_column_named, area_column_names()), c.rules.format);
   import_source source{{}, list.notes, list.errors, {}};
   source.build = [&c, list = std::move(list)](const auto& earlier) {
-    return built_import{build_areas(list, c.options, c.rules, earlier)};
+    auto made = build_areas(list, c.options, c.rules, earlier);
+    return built_import{made,
+                        earlier.id.empty() ? made.definition : areas_as_listed(list, c.options, c.rules, earlier)};
   };
   return source;
+}
+
+/// `given`: the options before `keep_description`.
+std::vector<domain::definition_change> find_carried_over(domain::event_definition as_listed,
+                                                         const import_options& given,
+                                                         const domain::event_definition& written) {
+  as_listed.name = given.name;
+  as_listed.venue = given.venue;
+  as_listed.starts_at = given.starts_at;
+  as_listed.time_zone = given.time_zone;
+  return domain::difference(as_listed, written);
 }
 
 } // namespace
@@ -350,14 +371,20 @@ void import_plan_file(const settings& s, plan_command c) {
   bool has_name = !c.options.name.empty();
   auto earlier = identify_event(s, c, source.name);
   bool is_update = earlier && earlier->definition.id == c.options.id;
+  auto given = c.options;
+  if (!has_name && !c.ids_from.empty())
+    given.name.clear(); // it may be that of the other file
+  given.name = described_event(given, source.name).name;
   if (is_update)
     keep_description(c, earlier->definition, has_name);
   shown.show("importing …");
-  auto [made, stage] = earlier ? source.build(earlier->definition) : source.build({});
+  auto [made, as_listed, stage] = earlier ? source.build(earlier->definition) : source.build({});
   if (!made.errors.empty())
     refuse_import(c, made.errors);
   if (is_update)
     made.definition = with_settings_of(earlier->definition, std::move(made.definition));
+  if (earlier)
+    made.carried_over = find_carried_over(std::move(as_listed), given, made.definition);
   std::string heading = c.kind == import_kind::plan ? "# Made from a seating plan by sluicectl event import-plan.\n"
                         : c.kind == import_kind::seats
                             ? "# Made from a list of seats by sluicectl event import-seats.\n"
