@@ -133,6 +133,14 @@ class Hall(PageTest):
         self.look("hall-4-theatre-seats")
         self.no_complaints()
 
+    def test_a_schematic_map_says_so(self):
+        self.browser.size(390, 844, mobile=True)
+        self.enter({**THEATRE, "id": "listed", "shapes": [{"label": "Schematic plan", "at": [0, -128]}]})
+        self.browser.wait_text("This map is schematic", ".map-notice")
+        self.assertNotIn("Schematic plan", self.browser.text())
+        self.look("hall-schematic")
+        self.no_complaints()
+
     def test_the_map_has_the_stage_and_the_floors_and_no_trace_of_blocks(self):
         def block(block_id, name, rows):
             return {"id": block_id, "name": name, "category": "stalls", "rows": [curved_row(n, 440 + 60 * n, (-35, 35), 12 + n) for n in rows]}
@@ -145,6 +153,7 @@ class Hall(PageTest):
         self.assertEqual(len(self.browser.all("[data-place]")), 2)
         labels = self.browser.run("return [...document.querySelectorAll('.scenery text')].map((e) => e.textContent)")
         self.assertEqual(labels, ["Stage", "Ground floor", "First floor"])
+        self.assertNotIn("schematic", self.browser.text())
         self.look("hall-5-floors")
         self.browser.click('.place-picker option[value="a"]')
         self.browser.find(".seat-numbers text")

@@ -1,5 +1,6 @@
 // What an import makes of a hall's geometry: its stage, its sections, and positions for a list without any.
 #include "domain/seating/drawn_hall.hpp"
+#include "sluicectl/events/earlier_event.hpp"
 #include "sluicectl/import/event_builder.hpp"
 #include "sluicectl/import/hall_arrangement.hpp"
 #include "sluicectl/import/row_order.hpp"
@@ -10,6 +11,7 @@
 
 #include <catch2/catch.hpp>
 
+#include <map>
 #include <set>
 
 namespace hall_import_test {
@@ -28,8 +30,25 @@ seating_zone zone_of(const std::string& name, const names& rows) {
   return zone;
 }
 
-std::pair<std::int32_t, std::int32_t> position(const seating& seats, std::size_t zone, std::size_t row) {
-  return seats.zones.at(zone).rows.at(row).seats.front().at.value();
+/// Each line of the map from left to right, with a dot for each empty place. Or the error.
+names drawn(const std::string& csv, const std::string& arrangement = {}) {
+  auto seats = read_seat_list(csv);
+  arrange_hall(seats, arrangement);
+  if (!seats.errors.empty())
+    return {seats.errors.front().detail};
+  std::map<int, std::map<int, std::string>> numbers;
+  for (const auto& zone : seats.zones)
+    for (const auto& row : zone.rows)
+      for (const auto& seat : row.seats)
+        if (seat.at)
+          numbers[seat.at->second][seat.at->first] = seat.number;
+  names lines;
+  for (const auto& [y, row] : numbers) {
+    auto& line = lines.emplace_back();
+    for (int x = row.begin()->first; x <= row.rbegin()->first; x += 20)
+      line += row.contains(x) ? row.at(x) : ".";
+  }
+  return lines;
 }
 
 seating with_labels(const std::vector<std::pair<std::string, std::int32_t>>& sized) {
@@ -50,8 +69,8 @@ TEST_CASE("import: rows go from the front to the back, however a spreadsheet has
   auto from_front = [](const names& listed) {
     auto zone = zone_of("Stalls", listed);
     names ordered;
-    for (auto index : rows_from_front(zone.rows))
-      ordered.push_back(listed[index]);
+    for (const auto& parts : rows_from_front(zone.rows))
+      ordered.push_back(listed[parts.front()]);
     return ordered;
   };
   CHECK(from_front({"1", "10", "11", "2"}) == names{"1", "2", "10", "11"});
@@ -63,22 +82,55 @@ TEST_CASE("import: rows go from the front to the back, however a spreadsheet has
     CHECK(from_front(own) == own);
 }
 
-TEST_CASE("import: sides stand beside each other, and tiers behind each other", "[tools][plan]") {
-  seating seats;
-  seats.zones = {zone_of("Stalls right", {"A", "B"}), zone_of("Stalls left", {"A", "B"}), zone_of("Balcony", {"A"})};
-  REQUIRE(arrange_hall(seats));
-  CHECK(position(seats, 1, 0).first < position(seats, 0, 0).first);
-  CHECK(position(seats, 1, 0).second == position(seats, 0, 0).second);
-  CHECK(position(seats, 0, 0).second < position(seats, 0, 1).second);
-  CHECK(position(seats, 0, 1).second < position(seats, 2, 0).second);
-  CHECK_FALSE(arrange_hall(seats));
+TEST_CASE("import: only the columns and --arrange put sections side by side", "[tools][plan]") {
+  std::string hall = "Section,Seat\nStalls right,1-2\nStalls left,3-4\nBalcony,5-6\n";
+  CHECK(drawn(hall) == names{"12", "34", "56"});
+  CHECK(drawn(hall, "stalls left<, *right <") == names{"43...21", "56"});
+  CHECK(drawn(hall, "Balcony; S*l*t;") == names{"56", "12...34"});
+  CHECK_THAT(drawn(hall, "Balcony; Stalls").at(0),
+             Catch::Contains("'Stalls' matches no") && Catch::Contains("'Stalls left'"));
+  CHECK_THAT(drawn(hall, "*; Balcony").at(0), Catch::Contains("remove it"));
+  CHECK(drawn("Section,Block,Seat\nStalls,A,1\nCircle,A,2\nStalls,B,3\n") == names{"1...3", "2"});
+  CHECK(drawn("Floor,Section,Seat\nUpper,A,1\nLower,A,2\n", "Lower A") == names{"2", "1"});
 }
 
-TEST_CASE("import: an arena's sections stand in arcs, and no seats on top of each other", "[tools][plan]") {
+TEST_CASE("import: the parts of a row stand side by side, in the order of their seats", "[tools][plan]") {
+  CHECK(drawn("Row,Seat\n9 west,1-2\n9 east,6-7\n8,1-7\n") == names{"1234567", "12...67"});
+  CHECK(drawn("Row,Seat\nA left,1-4\nA right,1-2\nB left,1\nB right,1-2\n") == names{"1234.12", "1.12"});
+  CHECK(drawn("Row,Seat\nA3,3-4\nB3,1-2\n", "*<") == names{"43.21"});
+  CHECK(drawn("Row,Seat\n1A,1-2\n1B,1-3\n") == names{"12", "123"});
+  CHECK(drawn("Row,Seat\n1,1-2\n1A,3-4\n") == names{"12", "34"});
+  CHECK(drawn("Row,Seat\nRow A,1-2\nRow B,3-4\n") == names{"12", "34"});
+}
+
+TEST_CASE("import: seats keep their order, and missing seats leave a gap", "[tools][plan]") {
+  auto row_of = [](const std::string& seats) { return drawn("Row,Seat\nA,\"" + seats + "\"\n").at(0); };
+  CHECK(row_of("4,3,2,1") == "4321");
+  CHECK(row_of("5,3,1,2,4") == "53124");
+  CHECK(row_of("4-6,1-3,7-9") == "123456789");
+  CHECK(row_of("3,2,1,6,5,4") == "654321");
+  CHECK(row_of("1-3,7-9") == "123...789");
+  CHECK(row_of("1-3,5-7") == "123567");
+}
+
+TEST_CASE("import: a hall is marked as schematic until it gets real positions", "[tools][plan]") {
+  auto seats = read_seat_list("Row,Seat\nA,1-3\n");
+  CHECK(arrange_hall(seats) == "'Seats'");
+  auto listed = build_event(seats, {}).definition;
+  CHECK(is_schematic_notice(listed.shapes.at(0)));
+  auto earlier = listed;
+  earlier.shapes.emplace_back().label = "Bar";
+  CHECK(with_settings_of(earlier, listed).shapes.size() == 2);
+  seats.shapes.clear();
+  CHECK(arrange_hall(seats).empty());
+  CHECK(with_settings_of(earlier, build_event(seats, {}).definition).shapes == std::vector{earlier.shapes.back()});
+}
+
+TEST_CASE("import: an arena's sections form a grid, with no seats on top of each other", "[tools][plan]") {
   seating seats;
   for (int section = 101; section < 160; ++section)
     seats.zones.push_back(zone_of("Section " + std::to_string(section), {"1", "2", "3"}));
-  REQUIRE(arrange_hall(seats));
+  REQUIRE(arrange_hall(seats) == "'Section 101'");
   std::set<std::pair<std::int32_t, std::int32_t>> cells;
   for (const auto& zone : seats.zones)
     for (const auto& row : zone.rows)

@@ -79,6 +79,7 @@ struct plan_command {
   bool new_ids = false;
   std::string focal_point;                 // X,Y
   std::vector<std::string> sections;       // NAME=ROWS
+  std::string arrangement;                 // see `order_sections`
   std::string picture;                     // the file to write it to
   std::set<std::string> explicit_settings; // the fields of the event file that an option has set
   category_marks marks;

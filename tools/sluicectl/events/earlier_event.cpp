@@ -5,6 +5,7 @@
 #include "domain/definition/lookups.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
+#include "sluicectl/import/hall_arrangement.hpp"
 #include "sluicectl/import/seat_marks.hpp"
 
 #include <algorithm>
@@ -67,8 +68,10 @@ domain::event_definition with_settings_of(const domain::event_definition& earlie
     d.sections = std::move(imported.sections);
     d.off_sale = std::move(imported.off_sale);
     d.focal_point = imported.focal_point;
-    if (!imported.shapes.empty())
-      d.shapes = std::move(imported.shapes);
+    if (!std::ranges::all_of(imported.shapes, is_schematic_notice))
+      d.shapes.clear();
+    std::erase_if(d.shapes, is_schematic_notice);
+    d.shapes.insert(d.shapes.end(), imported.shapes.begin(), imported.shapes.end());
     std::erase_if(d.shapes, [&d](const domain::plan_shape& shape) {
       return !shape.section.empty() && domain::find_by_id(d.sections, shape.section) == nullptr;
     });

@@ -61,6 +61,10 @@ void add_seat_import_options(CLI::App* plan, plan_command& command) {
         ->allow_extra_args(false)
         ->type_name("NAME=ROWS");
   } else {
+    plan->add_option("--arrange", command.arrangement,
+                     "Sections from left to right and front to back: 'Left, Right; Balcony'. A name can have '*' for "
+                     "any text, and ends with '<' if its seats are listed from the right")
+        ->type_name("SECTIONS");
     plan->add_option("--rewrite", command.seat_rewrites,
                      "Replace what a regular expression matches in a column: 'seat:/=-'; repeatable")
         ->allow_extra_args(false)

@@ -2,7 +2,6 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "sluicectl/import/hall_arrangement.hpp"
-#include "sluicectl/import/row_order.hpp"
 #include "sluicectl/import/stage.hpp"
 #include "sluicectl/import/words.hpp"
 
@@ -37,15 +36,14 @@ category_marks marks_for(seating& seats, category_marks marks, const import_opti
   return marks;
 }
 
-std::string orient_hall(seating& seats, const std::optional<domain::plan_point>& focal_point,
-                        const domain::event_definition& earlier) {
+std::string orient_hall(seating& seats, const std::string& front_sections,
+                        const std::optional<domain::plan_point>& focal_point, const domain::event_definition& earlier) {
   constexpr const char* fix = " (--focal-point X,Y names another point)";
-  if (arrange_hall(seats)) {
+  if (!front_sections.empty()) {
     if (earlier.focal_point && !seats.focal_point)
-      seats.focal_point = front_of_first_rows(seats); // the earlier one was in other units
-    const auto& zone = seats.zones.front();
-    return "no positions and no stage in the file: the hall is drawn from its sections and rows, with " + zone.name +
-           ", row " + zone.rows[rows_from_front(zone.rows).front()].name + " at the front";
+      seats.focal_point = schematic_front; // the earlier one was in other units
+    return "no positions in the file: buyers see a schematic map, with the stage and the best seats at " +
+           front_sections + " (for a seat list, --arrange 'Left, Right; Balcony' places the sections)";
   }
   if (focal_point) {
     seats.focal_point = focal_point;

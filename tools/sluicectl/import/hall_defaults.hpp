@@ -12,9 +12,9 @@ namespace sluice::ctl {
 /// Adds the categories such as "Not available" to those that `marks` keeps off sale, unless they were given a price.
 category_marks marks_for(seating& seats, category_marks marks, const import_options& options);
 
-/// Settles the positions and the focal point, and says how.
-std::string orient_hall(seating& seats, const std::optional<domain::plan_point>& focal_point,
-                        const domain::event_definition& earlier);
+/// Settles the focal point, and says how. `front_sections` is the result of `arrange_hall`.
+std::string orient_hall(seating& seats, const std::string& front_sections,
+                        const std::optional<domain::plan_point>& focal_point, const domain::event_definition& earlier);
 
 /// Editors keep a seat's seat_guid, such as Stalls-A-7, when its row or number is changed. Empty: no id misleads.
 std::string misleading_ids_in(const domain::event_definition& d);

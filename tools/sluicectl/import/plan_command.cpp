@@ -8,6 +8,7 @@
 #include "sluicectl/events/event_rule_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/carried_over.hpp"
+#include "sluicectl/import/hall_arrangement.hpp"
 #include "sluicectl/import/hall_defaults.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/pretix_plan.hpp"
@@ -323,10 +324,11 @@ import_source read_seat_source(const plan_command& c) {
     mark_categories(seats, marks_for(seats, c.marks, c.options));
     split_sections(seats, c.sections);
   }
+  auto front_sections = seats.errors.empty() ? arrange_hall(seats, c.arrangement) : std::string{};
   auto focal_point = c.focal_point.empty() ? std::nullopt : std::optional{focal_point_from(c.focal_point)};
   import_source source{seats.name, seats.notes, seats.errors, {}};
-  source.build = [&c, focal_point, seats = std::move(seats)](const auto& earlier) mutable {
-    auto stage = orient_hall(seats, focal_point, earlier);
+  source.build = [&c, front_sections, focal_point, seats = std::move(seats)](const auto& earlier) mutable {
+    auto stage = orient_hall(seats, front_sections, focal_point, earlier);
     auto made = build_event(seats, c.options, earlier);
     return built_import{made, made.definition, std::move(stage)};
   };

@@ -4,8 +4,14 @@
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
-#include <numeric>
+#include <charconv>
+#include <cstdlib>
+#include <map>
+#include <optional>
+#include <string>
+#include <system_error>
 #include <tuple>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -28,27 +34,127 @@ bool is_roman(std::string_view name) {
   return name.find_first_not_of("IVXL") == std::string_view::npos;
 }
 
+std::optional<std::int32_t> seat_number_value(const seating_seat& seat) {
+  auto digits = std::get<std::string_view>(counting_key(seat.number));
+  std::int32_t value = 0;
+  auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  return parsed.ec == std::errc{} ? std::optional{value} : std::nullopt;
+}
+
+auto outer_seats(const seating_row& row) {
+  return std::ranges::minmax_element(row.seats, is_counted_before, &seating_seat::number);
+}
+
+bool is_numbered_below(const seating_row& a, const seating_row& b) {
+  return is_counted_before(outer_seats(a).max->number, outer_seats(b).min->number);
+}
+
+/// A row's name without what may mark a part of it.
+struct row_stem {
+  std::string text;               // empty: the name has no such mark
+  bool is_marked_by_word = false; // as in "9 left"; the mere letter of "9L" or "B9" can also mean another row
+};
+
+row_stem stem_of_row(const std::string& name) {
+  auto words = words_of(name);
+  if (words.size() != 2 || (is_digits(words[0]) && is_digits(words[1])))
+    return {};
+  if (is_digits(words[1]))
+    return {words[0].size() == 1 ? words[1] : ""};
+  bool is_word = words[1].size() > 2;
+  return {is_digits(words[0]) || (words[0].size() <= 2 && is_word) ? words[0] : "", is_word};
+}
+
+struct whole_row {
+  std::string name;
+  row_parts parts;
+};
+
+/// Sorts the parts by their seats. Returns false, and changes nothing, if their numbers overlap.
+bool order_parts(row_parts& parts, const std::vector<seating_row>& rows) {
+  auto sorted = parts;
+  std::ranges::stable_sort(sorted, is_counted_before,
+                           [&rows](std::size_t i) { return std::string_view{outer_seats(rows[i]).min->number}; });
+  for (std::size_t i = 1; i < sorted.size(); ++i)
+    if (!is_numbered_below(rows[sorted[i - 1]], rows[sorted[i]]))
+      return false;
+  if (counting_direction(rows[sorted.front()]) < 0)
+    std::ranges::reverse(sorted);
+  parts = std::move(sorted);
+  return true;
+}
+
+/// In the order of the file.
+std::vector<whole_row> join_row_parts(const std::vector<seating_row>& rows) {
+  constexpr std::size_t parts_max = 3; // left, middle and right
+  std::map<std::string, row_parts> by_stem;
+  std::vector<whole_row> whole(rows.size());
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    auto stem = stem_of_row(rows[i].name);
+    whole[i] = {stem.is_marked_by_word && !stem.text.empty() ? ascii_upper_case(stem.text) : rows[i].name, {i}};
+    if (!stem.text.empty())
+      by_stem[stem.text].push_back(i);
+  }
+  auto has_word = [&rows](std::size_t i) { return stem_of_row(rows[i].name).is_marked_by_word; };
+  for (auto& [stem, parts] : by_stem) {
+    auto first = parts.front();
+    if (parts.size() > parts_max || (!order_parts(parts, rows) && !std::ranges::all_of(parts, has_word)))
+      continue;
+    for (auto part : parts)
+      whole[part].parts.clear();
+    whole[first].parts = parts;
+  }
+  std::erase_if(whole, [](const whole_row& row) { return row.parts.empty(); });
+  return whole;
+}
+
+bool needs_sorting(const std::vector<whole_row>& rows) {
+  std::size_t steps_back = 0;
+  for (std::size_t i = 1; i < rows.size(); ++i)
+    steps_back += is_counted_before(rows[i].name, rows[i - 1].name) ? 1 : 0;
+  // Letters of several lengths can be in an order of their own: AA and BB in front of A, or Roman numerals.
+  bool is_numbered = std::ranges::all_of(rows, has_number, &whole_row::name);
+  bool has_one_length =
+      std::ranges::all_of(rows, [&rows](const whole_row& row) { return row.name.size() == rows.front().name.size(); });
+  bool is_sorted_as_text = steps_back > 0 && std::ranges::is_sorted(rows, {}, &whole_row::name) &&
+                           !std::ranges::all_of(rows, is_roman, &whole_row::name);
+  return is_numbered || (has_one_length && steps_back > 1) || is_sorted_as_text || steps_back + 1 == rows.size();
+}
+
+/// Whether the row consists of runs in one direction that together skip no number.
+bool is_one_range(const seating_row& row, int direction) {
+  auto [lowest, highest] = outer_seats(row);
+  auto turns_back = [direction](const auto& a, const auto& b) { return number_step(a, b) == -direction; };
+  return direction != 0 && number_step(*lowest, *highest) + 1 == std::ssize(row.seats) &&
+         std::ranges::adjacent_find(row.seats, turns_back) == row.seats.end();
+}
+
 } // namespace
 
 bool is_counted_before(std::string_view a, std::string_view b) {
   return counting_key(a) < counting_key(b);
 }
 
-std::vector<std::size_t> rows_from_front(const std::vector<seating_row>& rows) {
-  std::vector<std::size_t> order(rows.size());
-  std::iota(order.begin(), order.end(), 0);
-  std::size_t steps_back = 0;
-  for (std::size_t i = 1; i < rows.size(); ++i)
-    steps_back += is_counted_before(rows[i].name, rows[i - 1].name) ? 1 : 0;
-  // Letters of several lengths can be in an order of their own: AA and BB in front of A, or Roman numerals.
-  bool is_numbered = std::ranges::all_of(rows, has_number, &seating_row::name);
-  bool has_one_length = std::ranges::all_of(
-      rows, [&rows](const seating_row& row) { return row.name.size() == rows.front().name.size(); });
-  bool is_sorted_as_text = steps_back > 0 && std::ranges::is_sorted(rows, {}, &seating_row::name) &&
-                           !std::ranges::all_of(rows, is_roman, &seating_row::name);
-  if (is_numbered || (has_one_length && steps_back > 1) || is_sorted_as_text || steps_back + 1 == rows.size())
-    std::ranges::stable_sort(order, is_counted_before,
-                             [&rows](std::size_t i) { return std::string_view{rows[i].name}; });
+std::int64_t number_step(const seating_seat& from, const seating_seat& to) {
+  auto first = seat_number_value(from);
+  auto second = seat_number_value(to);
+  return first && second ? std::int64_t{*second} - *first : 0;
+}
+
+int counting_direction(const seating_row& row) {
+  std::int64_t balance = 0;
+  for (std::size_t i = 1; i < row.seats.size(); ++i)
+    if (auto step = number_step(row.seats[i - 1], row.seats[i]); std::abs(step) == 1)
+      balance += step;
+  return 2 * std::abs(balance) < std::ssize(row.seats) ? 0 : balance > 0 ? 1 : -1;
+}
+
+std::vector<row_parts> rows_from_front(const std::vector<seating_row>& rows) {
+  auto whole = join_row_parts(rows);
+  if (needs_sorting(whole))
+    std::ranges::stable_sort(whole, is_counted_before, &whole_row::name);
+  std::vector<row_parts> order(whole.size());
+  std::ranges::transform(whole, order.begin(), &whole_row::parts);
   return order;
 }
 
@@ -61,8 +167,13 @@ void order_seats(seating_row& row) {
   std::size_t turns = 0;
   for (std::size_t i = 2; i < seats.size(); ++i)
     turns += rises(i) != rises(i - 1) ? 1 : 0;
-  if (std::ranges::is_sorted(seats, {}, &seating_seat::number) || turns > std::max(turns_max, seats.size() / 3))
+  auto direction = counting_direction(row);
+  if (is_one_range(row, direction) || std::ranges::is_sorted(seats, {}, &seating_seat::number) ||
+      turns > std::max(turns_max, seats.size() / 3)) {
     std::ranges::stable_sort(seats, is_counted_before, &seating_seat::number);
+    if (direction < 0)
+      std::ranges::reverse(seats);
+  }
 }
 
 } // namespace sluice::ctl

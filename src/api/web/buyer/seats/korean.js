@@ -8,6 +8,7 @@ export const korean = {
   'Row {0}': '{0}열',
   'Seats. Arrow keys move, space chooses, Escape shows the whole hall.': '좌석. 화살표 키로 이동하고 스페이스 키로 선택합니다. Esc 키를 누르면 전체 배치도가 보입니다.',
   'Stage': '무대',
+  'This map is schematic. Actual positions and distances may differ.': '간략하게 표시한 배치도입니다. 실제 좌석 위치 및 간격과 다를 수 있습니다.',
   'What the symbols mean': '좌석 표시 안내',
   'Whole hall': '전체 보기',
   'Zoom in': '확대',

@@ -74,6 +74,8 @@ function extentOf({ corners, label, labelSize, at, rotation }) {
   return [...corners, ...text.map((p) => turned(p, at, rotation))];
 }
 
+const schematicLabel = 'Schematic plan'; // written by an import of seats without positions
+
 export class Plan {
   /** @param {any} written */
   constructor(written) {
@@ -91,7 +93,9 @@ export class Plan {
     /** @type {Place[]} */
     this.places = places.map((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock)).filter(Boolean);
     /** @type {Shape[]} */
-    this.shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
+    const shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
+    this.shapes = shapes.filter((shape) => shape.label !== schematicLabel);
+    this.isSchematic = this.shapes.length < shapes.length;
     /** @type {Map<string, Seat> | null} */
     this.index = null;
     const rows = written.blocks.flatMap((/** @type {any} */ block) => block.rows);

@@ -50,8 +50,9 @@ export class SeatMap {
     this.zoomIn = button('+', () => this.zoom(zoomStep), { class: 'zoom', 'aria-label': t`Zoom in` });
     this.inspector = el('p', { class: 'inspector muted', 'aria-hidden': 'true' });
     this.legend = el('div');
+    this.notice = el('p', { class: 'map-notice muted', text: t`This map is schematic. Actual positions and distances may differ.` });
     const tools = el('div', { class: 'map-tools' }, this.picker, this.zoomOut, this.zoomIn);
-    this.node = el('div', { class: 'seat-plan' }, tools, this.window, this.inspector, this.legend);
+    this.node = el('div', { class: 'seat-plan' }, tools, this.notice, this.window, this.inspector, this.legend);
     this.build(stock.plan);
     this.listen();
   }
@@ -60,6 +61,7 @@ export class SeatMap {
   build(plan) {
     const before = this.view;
     this.plan = plan;
+    this.notice.hidden = !plan.isSchematic;
     /** @type {Seat | Place | null | undefined} */
     this.inspected = null;
     const onSale = new Set(this.stock.categoriesOnSale());
