@@ -202,4 +202,9 @@ TEST_CASE("import: a long list of what is carried over is cut, except for cancel
   CHECK(line_for("cancelled") == "areas A, B, C, D, E, F, G: cancelled");
 }
 
+TEST_CASE("import-areas: empty credits get a note", "[tools][areas]") {
+  CHECK_THAT(read_area_list("Code,Capacity,Credits\nA,9,0\nB,9,\n", "EUR").notes.back(),
+             Contains("count as 0, such as in line 3: 1"));
+}
+
 } // namespace sale_import_test

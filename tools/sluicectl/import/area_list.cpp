@@ -167,6 +167,10 @@ private:
       made_.notes.push_back("lines that --only left out: " + std::to_string(left_out_));
     if (defaulted_ > 0)
       made_.notes.push_back("areas that got --default-capacity: " + std::to_string(defaulted_));
+    if (!lines_without_credits_.empty())
+      made_.notes.push_back("areas whose credits are empty and count as 0, such as in line " +
+                            std::to_string(lines_without_credits_.front()) + ": " +
+                            std::to_string(lines_without_credits_.size()));
     if (first_merged_line_ != 0 && format_.options.is_catalogue)
       made_.notes.push_back(
           "lines that repeat a section, such as line " + std::to_string(first_merged_line_) +
@@ -324,6 +328,8 @@ private:
     using enum area_column;
     area.capacity = read_capacity(cells, area.cancelled);
     area.credits = read_credits(cell_of(cells, credits));
+    if (header_.columns.contains(credits) && !cells.contains(credits))
+      lines_without_credits_.push_back(line_);
     area.limit = read_count(cells, limit, 10'000);
     area.type = cell_of(cells, type);
     area.price = read_area_price(cell_of(cells, price));
@@ -428,6 +434,7 @@ private:
   bool is_above_wanted_ = true;
   std::size_t left_out_ = 0;
   std::size_t defaulted_ = 0;
+  std::vector<int> lines_without_credits_;
   int first_merged_line_ = 0;
 };
 
