@@ -135,6 +135,32 @@ void list_all_entries(bridge& b, const call_ptr& c) {
   answer_entries(b, c, query, true);
 }
 
+/// An entry that has ended without a booking counts as unchanged, so that a repeated request succeeds.
+bool has_changed_from(std::string_view expected, domain::waiting_state state) {
+  using enum domain::waiting_state;
+  return word_of(state) != expected && (is_live(state) || state == accepted || state == exchanged);
+}
+
+void propose_leaving(bridge& b, const call_ptr& c, const domain::leave_waiting_list& command) {
+  b.partitions().propose(event_of(c), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+void leave_if_unchanged(bridge& b, const call_ptr& c, const domain::leave_waiting_list& command,
+                        const std::string& expected) {
+  if (expected != "WAITING" && expected != "OFFERED")
+    return b.fail(c, errc::bad_value, "expect must be WAITING or OFFERED");
+  auto check = [&b, c, command, expected](const domain::reply& reply, log_index) {
+    if (const auto* why = std::get_if<domain::refusal>(&reply))
+      return b.fail(c, *why);
+    for (const auto& listed : std::get<domain::waiting_list_reply>(reply).entries)
+      if (listed.entry.number == command.entry && has_changed_from(expected, listed.entry.state))
+        return b.fail(c, errc::preview_outdated, "the entry has changed, so nothing was done; read it again");
+    propose_leaving(b, c, command);
+  };
+  b.partitions().ask(event_of(c), domain::ask_waiting_list{command.user}, check);
+}
+
 /// An operator's call has no user.
 void end_list_entry(bridge& b, const call_ptr& c) {
   domain::leave_waiting_list command{c->who.user, {}, c->key_name};
@@ -142,9 +168,11 @@ void end_list_entry(bridge& b, const call_ptr& c) {
   auto read = std::from_chars(number.data(), number.data() + number.size(), command.entry.value);
   if (read.ec != std::errc{} || read.ptr != number.data() + number.size())
     return b.fail(c, errc::not_found, "there is no such entry on a waiting list");
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(event_of(c), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  if (!b.is_active(c, command.level()))
+    return;
+  if (auto expected = c->req.parameter("expect"); expected && !command.user.empty())
+    return leave_if_unchanged(b, c, command, *expected);
+  propose_leaving(b, c, command);
 }
 
 } // namespace

@@ -1,5 +1,5 @@
 // What a buyer has at one event: offers, bookings, waiting lists and the saved selection, each with its actions.
-import { adoptSelection } from '../client/account.js';
+import { adoptSelection, loadHoldings } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { el } from '../ui/dom.js';
@@ -7,6 +7,7 @@ import { clock, count, date, itemText, money, t } from '../ui/format.js';
 import { keepToken } from '../client/identity.js';
 import { coursesAddress, itemsOf } from '../items.js';
 import { offerBody } from '../booking/offer.js';
+import { explainLeaving } from '../booking/waiting_entries.js';
 import { askFirst, problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
 
@@ -36,10 +37,10 @@ function itemList(items, event) {
 /**
  * @param {Holdings} own
  * @param {AbortSignal} signal
+ * @param {ReturnType<typeof problemBox>} [box] that of the card which this one replaces
  * @returns {HTMLElement}
  */
-export function holdingsCard({ event, token, reservations, waitingList, selection }, signal) {
-  const box = problemBox();
+export function holdingsCard({ event, token, reservations, waitingList, selection }, signal, box = problemBox()) {
   const id = encodeURIComponent(event.id);
   const isByMail = Boolean(claimsOf(token).adr);
   const on = { click: () => isByMail || !claimsOf(token).sid || keepToken(token) }; // for the page that a link leads to
@@ -54,12 +55,21 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
   };
 
   /** @type {(method: string, path: string, body: object | undefined, then: () => void) => Promise<void>} */
-  const change = (method, path, body, then) => api.call(method, `${api.at(event.id)}/${path}`, { signal, token, body }).then(then, (problem) => void (signal.aborted || box.show(problem)));
+  const change = (method, path, body, then) => api.call(method, `${api.at(event.id)}/${path}`, { signal, token, body }).then(then, refused);
+
+  /** @param {{code: string}} problem */
+  async function refused(problem) {
+    const now = problem.code === 'PREVIEW_OUTDATED' && (await loadHoldings({ signal }).catch(() => {}));
+    if (signal.aborted) return;
+    const own = now && now.events.find((one) => one.event.id === event.id && claimsOf(one.token).sub === claimsOf(token).sub);
+    if (own) box.node.closest('.holdings').replaceWith(holdingsCard(own, signal, box));
+    box.show(explainLeaving(problem));
+  }
 
   /** @param {import('../client/account.js').Entry} entry */
   function entryRow(entry) {
     const name = entry.quantity > 1 ? `${entry.name} × ${count(entry.quantity)}` : entry.name;
-    const leave = (/** @type {string} */ text) => () => change('DELETE', `waiting-list/${entry.entryId}`, undefined, () => settle(node, `${name}: ${text}`));
+    const leave = (/** @type {string} */ text) => () => change('DELETE', `waiting-list/${entry.entryId}?expect=${entry.state}`, undefined, () => settle(node, `${name}: ${text}`));
     const isOffer = entry.state === 'OFFERED';
     const node = row(isOffer ? 'offer' : 'waiting', isOffer ? t`Offer` : t`Waiting list`, isOffer && entry.items ? itemList(entry.items, event) : el('p', { text: name }));
     if (isOffer) {

@@ -12,6 +12,7 @@ import { hasJustPaid, leaveFor, shopUrl } from './pay_elsewhere.js';
 import { noteRebooking, replacesText } from './rebooking.js';
 import { refundList } from './refund_list.js';
 import { headingOf, stageOf, words } from './reservation_words.js';
+import { returnOnce } from './returns.js';
 import { seatPictures } from '../seats/seat_legend.js';
 import * as store from '../client/store.js';
 import { follow } from '../client/stream.js';
@@ -109,7 +110,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
 
   function drawOrder() {
     setText(orderHeading, r.state === 'CONFIRMED' ? t`What you booked` : t`Your order`);
-    const content = JSON.stringify([r.items, r.seats, r.quantity, r.refunds]);
+    const content = JSON.stringify([r.items, r.seats, r.area, r.quantity, r.refunds]);
     if (ordered === content) return;
     ordered = content;
     order.replaceChildren(orderHeading, orderTable(r, event), ...refundList(r), tickets.receipts);
@@ -141,7 +142,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
     drawOrder();
     tickets.show(r, event, stage === 'CONFIRMED');
     offersCancel = stage === 'CONFIRMED' && !isDisputed() && canCancel(r.cancelUntil, api.now());
-    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, r.items, r.replaces]);
+    const look = JSON.stringify([stage, offersCancel, Boolean(kept), r.refunds, itemsOf(r), r.replaces]);
     if (shown === look) return;
     shown = look;
     state.dataset.stage = stage;
@@ -192,25 +193,29 @@ export async function showReservation(root, { id, token, signal, title, actions,
     return refund ? t`Your refund: ${money(refund, currency)}` : t`Nothing is refunded.`;
   }
 
-  const cancelButton = () =>
-    askFirst(t`Cancel this booking`, {
+  function cancelButton() {
+    const giveBack = returnOnce(event, r, itemsOf(r), { token, signal });
+    return askFirst(t`Cancel this booking`, {
       question: t`Cancel this booking?`,
       detail: refundOfCancellation,
       keep: t`Keep it`,
       sure: r.amount && !r.boxOffice?.unpaid ? t`Yes, cancel and refund` : t`Yes, cancel`,
       danger: true,
       act: async () => {
+        box.clear();
         try {
-          show(await api.cancel(id, token, { signal }));
+          show(await giveBack());
           listen();
         } catch (problem) {
           const rebooking = { text: t`You have begun an order that replaces tickets of this booking.`, next: t`Complete or release it first.` };
-          if (!signal.aborted) box.show(problem.code === 'NOT_EXCHANGEABLE' ? rebooking : problem);
-          // The organiser may have changed the deadline since the page was loaded.
-          if (problem.code === 'CANCELLATION_CLOSED') await api.reservation(id, token, { signal }).then(show, () => {});
+          // The items, the state or the deadline may have changed since the page was loaded.
+          if (problem.final) await lookAgain().catch(() => {});
+          if (signal.aborted || r.state !== 'CONFIRMED') return;
+          box.show(problem.code === 'NOT_EXCHANGEABLE' ? rebooking : problem);
         }
       },
     });
+  }
 
   function listen() {
     const over = new AbortController();

@@ -5,7 +5,7 @@ import * as api from '../client/api.js';
 import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, money, t } from '../ui/format.js';
 import { countOf, coursesAddress, hasCourses, itemsOf } from '../items.js';
-import { askFirst, eventHead, problemBox } from '../ui/parts.js';
+import { askFirst, eventHead, orderTable, problemBox } from '../ui/parts.js';
 import { requestItems } from '../purchase/choice.js';
 import { chooser } from '../purchase/chooser.js';
 import { labelled, numbers, select, ticked } from '../purchase/fields.js';
@@ -54,9 +54,19 @@ export async function mount(root, { id, rest: [area], signal, title }) {
   /** @type {Refused} */
   const showRefusal = (problem) => box.show(explainRefusal(event, problem));
 
+  /** The draft gives back what the booking no longer has. */
+  async function showCurrent(/** @type {{code: string}} */ problem) {
+    const now = await api.reservation(id, token, { signal });
+    choosing.abort();
+    store.setChange(id, null);
+    root.replaceChildren(root.firstChild, box.node, el('section', { class: 'card' }, el('h2', { text: t`What you booked` }), orderTable(now, event)));
+    box.show(problem, el('a', { class: 'button', href: address, text: t`Back to the booking` }));
+  }
+
   /** @type {(problem: any, refused: Refused) => void} */
   function failed(problem, refused) {
     if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
+    else if (problem.code === 'ITEM_NOT_OWNED') showCurrent(problem).catch(() => signal.aborted || refused(problem));
     else refused(problem);
     if (!problem.passing) api.checkCancelled(event.id, signal).then((now) => now?.cancelled && location.replace(address));
   }
@@ -219,6 +229,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
   title(t`Change your booking`);
   showActions();
   root.append(eventHead(event, t`Change your booking`), box.node, picking);
+  if (area && !asked && !draft.sent) return showCurrent({ code: 'ITEM_NOT_OWNED' });
   if (draft.sent) await send(draft.sent.path, draft.sent.body);
   if (draft.choosing && given().length && !sending && !noExchange) await choose();
 }

@@ -28,6 +28,10 @@ const outcomes = () => ({
   CLOSED: t`This waiting list is closed.`,
 });
 
+/** @param {{code: string}} problem of leaving a list or declining an offer */
+export const explainLeaving = (problem) =>
+  problem.code === 'PREVIEW_OUTDATED' ? { text: t`Your entry on the waiting list has changed meanwhile, so nothing was done.`, next: t`Check it, and decide again.` } : problem;
+
 /** @type {(list: HTMLElement, nodes: HTMLElement[]) => void} */
 function fill(list, nodes) {
   if (nodes.length !== list.children.length || nodes.some((node, i) => node !== list.children[i])) list.replaceChildren(...nodes);
@@ -51,10 +55,11 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
   /** @param {Entry} entry */
   async function leave(entry) {
     try {
-      await api.call('DELETE', `${api.at(id)}/waiting-list/${entry.entryId}`, { signal, token });
+      await api.call('DELETE', `${api.at(id)}/waiting-list/${entry.entryId}?expect=${entry.state}`, { signal, token });
       await refresh();
     } catch (problem) {
-      if (!signal.aborted) box.show(problem);
+      if (!signal.aborted) box.show(explainLeaving(problem));
+      await refresh().catch(() => {});
     }
   }
 

@@ -5,10 +5,10 @@ import { canCancel, cancelTerms, money, t } from '../ui/format.js';
 import { byId, countOf, itemsOf } from '../items.js';
 import { hasPreviews, previewChange } from '../booking/change_preview.js';
 import { possibleChanges } from '../booking/changes.js';
+import { returnOnce } from '../booking/returns.js';
 import { askFirst } from '../ui/parts.js';
 import { areaFacts } from '../purchase/area_row.js';
 import { requestItems } from '../purchase/choice.js';
-import * as store from '../client/store.js';
 
 /**
  * @typedef {import('../booking/changes.js').Booking} Booking
@@ -33,9 +33,7 @@ export function courseRow(event, { order, item }, { token, signal, maySwap, onDr
   const isWhole = countOf(itemsOf(order)) === countOf([item]);
   const mayDrop = order.state === 'CONFIRMED' && (isWhole ? canCancel(order.cancelUntil, api.now()) : may.partialReturn);
   const body = { items: requestItems([item]) };
-  const key = store.newKey(); // pressing again after a lost answer repeats the request
-  // A return names its item, so it is refused if a waiting list has swapped that meanwhile.
-  const send = () => (isWhole && !hasPreviews(event) ? api.cancel(id, token, { signal }) : api.call('POST', `${api.reservationPath(id)}/returns`, { signal, token, key, body, expect: 'reservationId' }));
+  const send = returnOnce(event, order, [item], { token, signal });
 
   async function refund() {
     const preview = order.amount > 0 && hasPreviews(event) && (await previewChange(id, 'returns', { signal, token, body }));

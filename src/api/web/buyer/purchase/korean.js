@@ -391,4 +391,6 @@ export const korean = {
   'To be refunded by the organiser': '주최 측에서 환불 예정',
   'Used to pay for your new booking: {0}': '새 예매 결제에 사용된 금액: {0}',
   'Price reduced': '금액 차감',
+  'Your entry on the waiting list has changed meanwhile, so nothing was done.': '그사이 대기 상태가 바뀌어 요청을 처리하지 않았습니다.',
+  'Check it, and decide again.': '현재 내역을 확인한 뒤 다시 결정해 주세요.',
 };
