@@ -12,6 +12,12 @@ namespace sluice::support {
 
 namespace {
 
+/// A selection with `seen` is to be submitted at the buyer's turn, so it outlasts what staff book for them before that.
+bool uses_up(const domain::reservation_moved& moved, const std::string& selection) {
+  bool has_seen = selection.find(R"("seen":{)") != std::string::npos; // the JSON is canonical
+  return moved.state == domain::reservation_state::confirmed && !(moved.box_office && has_seen);
+}
+
 class event_holdings {
 public:
   explicit event_holdings(event_number event) : event_{event} {}
@@ -25,7 +31,7 @@ public:
     else if (const auto* saved = std::get_if<domain::selection_saved>(&f))
       of(saved->user).selection = saved->selection;
     else if (const auto* moved = std::get_if<domain::reservation_moved>(&f);
-             moved != nullptr && moved->state == domain::reservation_state::confirmed)
+             moved != nullptr && uses_up(*moved, of(moved->user).selection))
       of(moved->user).selection.clear();
   }
 

@@ -4,6 +4,7 @@
 #include "api/http/login/given_tokens.hpp"
 #include "api/http/login/revocation.hpp"
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "platform/views/json/holdings_view.hpp"
 #include "platform/views/json/wanted_items.hpp"
@@ -130,6 +131,16 @@ void list_my_bookings(bridge& b, const call_ptr& c) {
   });
 }
 
+/// `seen` has the client's digest of each area's terms. Both are ids, so that it carries no free text into the feed.
+void check_seen_terms(json::object_reader& r) {
+  auto is_valid = [](const json::document_field& f) {
+    return is_valid_name(f.name) && f.value.is == json::document::kind::string && is_valid_name(f.value.text);
+  };
+  const auto* seen = r.take("seen", json::document::kind::object);
+  if (seen != nullptr && !std::ranges::all_of(seen->fields, is_valid))
+    r.fail("seen", "must map area ids to digests of up to 64 letters, digits and . _ ~ -");
+}
+
 void save_own_selection(bridge& b, const call_ptr& c) {
   if (!c->plan->definition().has_verified_users() || !c->who.address.empty())
     return b.fail(c, errc::action_not_allowed, "a selection is saved only for users of identity keyed or signed");
@@ -142,8 +153,11 @@ void save_own_selection(bridge& b, const call_ptr& c) {
     json::object_reader r{*body, "", mistakes};
     r.take("items", json::document::kind::array);
     r.take("best", json::document::kind::object);
+    check_seen_terms(r);
     r.finish();
-    auto wanted = mistakes.empty() ? views::wanted_hold_of(*c->plan, *body, mistakes) : error{};
+    auto hold = *body;
+    std::erase_if(hold.fields, [](const json::document_field& f) { return f.name == "seen"; });
+    auto wanted = mistakes.empty() ? views::wanted_hold_of(*c->plan, hold, mistakes) : error{};
     if (!b.accept(c, mistakes))
       return;
     if (!wanted)

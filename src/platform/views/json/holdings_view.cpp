@@ -46,8 +46,9 @@ void write_selection(json::json_writer& w, const plan_view& plan, const std::str
     for (const auto& item : read_items(*items, {}, ignored))
       write_selected_item(w, plan, item);
   w.end_array();
-  if (const auto* best = saved->find("best"); best != nullptr && best->is == json::document::kind::object)
-    w.key("best").raw(json::canonical_json(*best));
+  for (const char* name : {"best", "seen"})
+    if (const auto* member = saved->find(name); member != nullptr && member->is == json::document::kind::object)
+      w.key(name).raw(json::canonical_json(*member));
   w.end_object();
 }
 
