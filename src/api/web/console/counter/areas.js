@@ -1,5 +1,5 @@
 // An event's areas, with the dialogs that change a capacity, and that withhold and release places.
-import { actionButton, actions, api, can, card, confirmAction, count, el, facts, field, forgetEvent, note, path, table, update } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, count, el, facts, field, forgetEvent, note, path, sectionSearch, table, update } from '../frame/index.js';
 import { reasonField } from './change_dialog.js';
 import { postOnce } from './once.js';
 import { t } from './words.js';
@@ -69,12 +69,13 @@ function changeOffSale(eventId, area, action) {
 export function areasCard(/** @type {Hall} */ hall) {
   const { id, areas } = hall.sale;
   const search = field(t`Find an area`, { name: 'area', type: 'search', on: { input: draw } });
+  const find = sectionSearch(areas);
   const rows = el('div', { class: 'stack' });
 
   /** @returns {Area[]} */
   function current() {
     const offSale = new Map(hall.offSale.areas?.map((area) => [area.id, area.offSale]));
-    return areas
+    return find(search.querySelector('input').value)
       .filter((area) => !area.cancelled && hall.places.has(area.id))
       .map((area) => ({ ...hall.places.get(area.id), name: area.name || area.id, offSale: offSale.get(area.id) ?? 0 }));
   }
@@ -103,8 +104,7 @@ export function areasCard(/** @type {Hall} */ hall) {
   ];
 
   function draw() {
-    const wanted = search.querySelector('input').value.trim().toLowerCase();
-    const found = current().filter((area) => `${area.name} ${area.id}`.toLowerCase().includes(wanted));
+    const found = current();
     const rest = found.length > areasShown && el('p', { class: 'muted', text: t`The first ${areasShown} of ${count(found.length)} are shown.` });
     update(rows, table(t`Areas`, columns, found.slice(0, areasShown), t`No area matches.`), rest);
   }

@@ -1,6 +1,6 @@
-// The dialogs that refund, exchange, rebook, resend and reissue a booking.
-import { itemsOf } from '../../buyer/items.js';
-import { actions, api, button, confirmAction, el, field, inform, moment, money, note, path, problemNote, reaches, toMinor } from '../frame/index.js';
+// The dialogs that refund, drop, exchange, rebook, resend and reissue a booking.
+import { hasCourses, itemsOf } from '../../buyer/items.js';
+import { actions, api, button, confirmAction, el, field, hasFreeCourses, inform, moment, money, note, path, problemNote, reaches, toMinor } from '../frame/index.js';
 import { book, paymentField } from './box_office.js';
 import { previewAndCommit, reasonField } from './change_dialog.js';
 import { Hall } from './hall.js';
@@ -75,6 +75,24 @@ export function refund(/** @type {Booking} */ booking) {
   });
 }
 
+/** The refund of free courses. */
+export function drop(/** @type {Booking} */ booking) {
+  const courses = bookedItemFields(t`Courses to drop`, booking.items, true);
+  const target = path`/reservations/${booking.reservationId}/refunds`;
+  const post = postOnce();
+  return confirmAction({
+    title: t`Drop`,
+    confirm: t`Preview…`,
+    fields: [courses.node],
+    run() {
+      const body = { items: givenItems(courses, true) };
+      const commit = (/** @type {object} */ terms) => post(target, { ...body, ...terms });
+      return changeBooking(booking, { title: t`Drop these courses?`, confirm: t`Drop`, danger: true, isCourses: true, target, body, commit });
+    },
+    done: t`Done.`,
+  });
+}
+
 /**
  * Runs the second step of a dialog. If the clerk goes back, the first step stays open.
  * @param {Booking} booking
@@ -100,8 +118,8 @@ function whileOpen(task) {
 }
 
 /** @returns {object[]} */
-function givenItems(/** @type {ReturnType<typeof bookedItemFields>} */ fields) {
-  if (!fields.chosen().length) throw new Error(t`Choose the tickets to give back.`);
+function givenItems(/** @type {ReturnType<typeof bookedItemFields>} */ fields, isCourses = false) {
+  if (!fields.chosen().length) throw new Error(isCourses ? t`Choose the courses to drop.` : t`Choose the tickets to give back.`);
   return requestItems(fields.chosen());
 }
 
@@ -110,25 +128,27 @@ export const exchange = (booking, eventId) =>
   whileOpen(async (signal) => {
     const hall = await Hall.open(eventId, signal);
     hall.ownSeats = booking.items.flatMap((item) => item.seat ?? []);
-    const give = bookedItemFields(t`Give back`, booking.items);
-    const take = stockFields(t`Take instead`, hall, give);
+    const isCourses = hasCourses(hall.sale);
+    const title = isCourses ? t`Swap` : t`Exchange`;
+    const give = bookedItemFields(isCourses ? t`Courses to drop` : t`Give back`, booking.items, isCourses);
+    const take = stockFields(isCourses ? t`Course to take` : t`Take instead`, hall, give);
     const target = path`/reservations/${booking.reservationId}/exchange`;
     const post = postOnce();
     return confirmAction({
-      title: t`Exchange`,
-      text: t`Nothing more is charged, and a lower price is refunded. To charge for dearer tickets, rebook instead.`,
+      title,
+      text: !hasFreeCourses(hall.sale) && t`Nothing more is charged, and a lower price is refunded. To charge for dearer tickets, rebook instead.`,
       confirm: t`Preview…`,
       fields: [give.node, take.node],
       run() {
-        const given = givenItems(give);
+        const given = givenItems(give, isCourses);
         const { items, best } = take.wanted();
         const body = { give: given, take: items, best };
         /** @type {Parameters<typeof previewAndCommit>[0]['commit']} */
         const commit = (terms, preview) =>
           post(target, { ...(preview ? { give: given, take: requestItems(preview.takes) } : body), ...terms }).catch((problem) => hall.rethrow(problem));
-        return changeBooking(booking, { title: t`Make this exchange?`, confirm: t`Exchange`, target, body, commit }).catch((problem) => hall.rethrow(problem));
+        return changeBooking(booking, { title: isCourses ? t`Make this swap?` : t`Make this exchange?`, confirm: title, isCourses, target, body, commit }).catch((problem) => hall.rethrow(problem));
       },
-      done: t`The tickets were exchanged.`,
+      done: isCourses ? t`Done.` : t`The tickets were exchanged.`,
     });
   });
 

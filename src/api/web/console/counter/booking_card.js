@@ -1,8 +1,9 @@
 // One booking, with everything that a clerk can do to it.
-import { actionButton, actions, confirmAction, el, facts, note } from '../frame/index.js';
-import { exchange, rebook, recordPayment, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
+import { hasCourses } from '../../buyer/items.js';
+import { actionButton, actions, confirmAction, el, facts, hasFreeCourses, note } from '../frame/index.js';
+import { drop, exchange, rebook, recordPayment, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
 import { payments } from './box_office.js';
-import { amountText, itemsText, reasonText, stateBadge } from './item_words.js';
+import { amountText, coursesText, itemsText, reasonText, stateBadge } from './item_words.js';
 import { isOwed, owedText, settlements } from './owed.js';
 import { showTickets } from './tickets.js';
 import { t } from './words.js';
@@ -16,10 +17,10 @@ import { t } from './words.js';
 
 /**
  * @param {Booking} booking
- * @param {{eventId: string | null, canMail: boolean, hasFailedRebooking: boolean, reload: () => Promise<void>}} context
- *   `eventId` is null once the event is deleted
+ * @param {{eventId: string | null, sale?: import('../../buyer/items.js').Sale & {tickets?: boolean}, canMail: boolean, hasFailedRebooking: boolean,
+ *   reload: () => Promise<void>}} context `eventId` is null once the event is deleted
  */
-export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, reload }) {
+export function bookingCard(booking, { eventId, sale, canMail, hasFailedRebooking, reload }) {
   const { currency, refunds, state, boxOffice, split } = booking;
   const unlessZero = (/** @type {number} */ amount) => amount > 0 && amountText({ amount, currency });
   const refunded = (/** @type {string} */ wanted) => unlessZero(refunds.filter((r) => r.state === wanted).reduce((sum, r) => sum + r.amount, 0));
@@ -33,15 +34,18 @@ export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, rel
   const hasOpenInvoice = boxOffice?.payment === 'invoice' && boxOffice.unpaid;
   const due = hasOpenInvoice && unlessZero(booking.refundableAmount);
   const isConfirmed = state === 'CONFIRMED';
+  const isCourses = Boolean(sale) && hasCourses(sale);
+  const isFree = isCourses && hasFreeCourses(sale) && !booking.amount;
+  const items = (isCourses ? coursesText : itemsText)(booking.items);
   return el(
     'div',
     { class: 'counter-booking' },
-    el('p', { class: 'counter-line' }, el('strong', { class: 'lead', text: amountText(booking) }), stateBadge(state)),
-    el('p', { text: itemsText(booking.items) }),
+    el('p', { class: 'counter-line' }, el('strong', isFree ? { text: items } : { class: 'lead', text: amountText(booking) }), stateBadge(state)),
+    !isFree && el('p', { text: items }),
     facts([
       [t`Reason`, state === 'FAILED' && booking.reason && reasonText(booking.reason)],
       [t`Seat ids`, booking.items.flatMap((item) => item.seat ?? []).join(', ')],
-      [t`Payment`, payments.get(boxOffice?.payment)],
+      [t`Payment`, !isFree && payments.get(boxOffice?.payment)],
       [t`Refunded`, refunded('SUCCEEDED')],
       [t`Refund pending`, refunded('PENDING')],
       [t`Kept as a fee`, unlessZero(split?.kept)],
@@ -60,10 +64,10 @@ export function bookingCard(booking, { eventId, canMail, hasFailedRebooking, rel
     eventId &&
       actions(
         hasOpenInvoice && action(t`Record the payment`, () => recordPayment(booking)),
-        !['PAYING', 'FAILED'].includes(state) && action(t`Tickets`, () => showTickets(booking.reservationId)),
-        (isConfirmed || booking.refundableAmount > 0) && action(t`Refund`, () => refund(booking)),
-        isConfirmed && action(t`Exchange`, () => exchange(booking, eventId)),
-        isConfirmed && action(t`Rebook`, () => rebook(booking, eventId)),
+        !['PAYING', 'FAILED'].includes(state) && (!isFree || Boolean(sale.tickets)) && action(t`Tickets`, () => showTickets(booking.reservationId)),
+        (isConfirmed || booking.refundableAmount > 0) && (isFree ? action(t`Drop`, () => drop(booking)) : action(t`Refund`, () => refund(booking))),
+        isConfirmed && action(isCourses ? t`Swap` : t`Exchange`, () => exchange(booking, eventId)),
+        isConfirmed && !isFree && action(t`Rebook`, () => rebook(booking, eventId)),
         isConfirmed && canMail && action(t`Resend tickets`, () => resend(booking)),
         isConfirmed && action(t`Reissue`, () => reissue(booking)),
       ),

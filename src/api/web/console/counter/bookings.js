@@ -1,5 +1,6 @@
 // An event's bookings, and the money that it owes.
-import { actionButton, actions, can, card, confirmAction, count, el, field, form, href, moment, money, path } from '../frame/index.js';
+import { hasCourses } from '../../buyer/items.js';
+import { actionButton, actions, can, card, confirmAction, count, el, field, form, hasFreeCourses, href, moment, money, path, sectionField } from '../frame/index.js';
 import { groupGrantCard } from './group_grant.js';
 import { stateBadge, states } from './item_words.js';
 import { owedText, settlements } from './owed.js';
@@ -17,19 +18,25 @@ function placesText(/** @type {any} */ { places, placeNames = places }) {
 
 export async function showBookings(/** @type {import('../frame/index.js').Context} */ { root, event, signal }) {
   const target = path`/events/${event.id}`;
+  const [isCourses, isFree] = [hasCourses(event), hasFreeCourses(event)];
   const bookings = pagedTable({ caption: t`Bookings`, target: `${target}/reservations`, member: 'reservations', emptyText: t`No booking matches.`, signal }, [
     { title: t`Booking number`, cell: numberLink },
-    { title: t`Customer`, cell: (b) => [b.name ?? b.userId, b.email && el('small', { class: 'muted', text: b.email })] },
-    { title: t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
-    { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
+    { title: isCourses ? t`Student` : t`Customer`, cell: (b) => [b.name ?? b.userId, isCourses && b.name && el('small', { class: 'muted', text: b.userId }), b.email && el('small', { class: 'muted', text: b.email })] },
+    { title: isCourses ? t`Courses` : t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
+    !isFree && { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
     { title: t`State`, cell: (b) => [stateBadge(b.state), b.state === 'CONFIRMED' && b.boxOffice?.payment === 'invoice' && b.boxOffice.unpaid && el('small', { class: 'muted', text: t`Unpaid invoice` })] },
     { title: t`Booked at`, cell: (b) => moment(b.createdAt, event.timeZone) },
   ]);
-  const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['UNPAID', t`Unpaid invoice`], ['', t`All`]];
+  const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['UNPAID', t`Unpaid invoice`], ['', t`All`]].filter(
+    ([state]) => !isFree || ['CONFIRMED', 'CANCELLED', ''].includes(state),
+  );
+  const narrowing = isCourses
+    ? [field(t`Student number (optional)`, { name: 'user', spellcheck: 'false' }), sectionField(event.areas ?? [], { name: 'seat' })]
+    : [field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' })];
   const filter = form(
-    [field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' })],
+    [field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), ...narrowing],
     t`Show`,
-    ({ state, seat }) => bookings.show({ state, seat: seat.trim() }),
+    ({ state, seat, user = '' }) => bookings.show({ state, seat: seat.trim(), user: user.trim() }),
   );
   filter.classList.add('search-bar');
 
@@ -46,6 +53,7 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
   const showOwed = () => owed.show({ state: 'owed' });
 
   await Promise.all([showOwed(), bookings.show({ state: 'CONFIRMED' })]);
-  root.append(card(t`Money owed`, owed.node), card(t`Bookings`, filter, bookings.node));
+  if (!isFree || owed.node.querySelector('a')) root.append(card(t`Money owed`, owed.node)); // courses may have had a price earlier
+  root.append(card(t`Bookings`, filter, bookings.node));
   if (event.buyerGroups?.length && can('operator')) root.append(groupGrantCard(event));
 }

@@ -1,6 +1,6 @@
 // Preview, then commit: shows what a booking, an exchange or a refund will do, and does exactly that.
 import { api, confirmAction, el, facts, field, money, note } from '../frame/index.js';
-import { itemsText } from './item_words.js';
+import { coursesText, itemsText } from './item_words.js';
 import { t } from './words.js';
 
 /**
@@ -38,24 +38,26 @@ function noticeText(/** @type {Preview} */ { notice }) {
 /**
  * @param {Preview} preview
  * @param {import('../frame/parts.js').Content[][]} details
+ * @param {boolean} isCourses
  */
-function outcome(preview, details) {
+function outcome(preview, details, isCourses) {
   const returned = preview.replaces ?? preview;
   const isBooking = preview.takes.length > 0 && !preview.gives.length;
-  const items = (/** @type {Item[]} */ list) => list.length > 0 && itemsText(list);
+  const items = (/** @type {Item[]} */ list) => list.length > 0 && (isCourses ? coursesText : itemsText)(list);
+  const hasMoney = !isCourses || [...preview.takes, ...returned.gives].some((item) => item.price);
   return [
     facts([
-      [t`Gives back`, items(returned.gives)],
-      [t`Gets`, items(preview.takes)],
+      [isCourses ? t`Drops` : t`Gives back`, items(returned.gives)],
+      [isCourses ? t`Takes` : t`Gets`, items(preview.takes)],
       ...details,
-      [t`Keeps`, items(returned.keeps)],
+      [isCourses ? t`Stays in` : t`Keeps`, items(returned.keeps)],
       [t`Moved from the old booking`, preview.moved > 0 && money(preview.moved, preview.currency)],
-      [t`To pay`, isBooking && el('strong', { class: 'lead', text: preview.moved ? t`Nothing to collect` : money(preview.charge, preview.currency) })],
-      [t`Refund`, (returned.refund > 0 || returned.gives.length > 0) && el('strong', { text: returned.refund > 0 ? refundText(returned) : t`None` })],
+      [t`To pay`, hasMoney && isBooking && el('strong', { class: 'lead', text: preview.moved ? t`Nothing to collect` : money(preview.charge, preview.currency) })],
+      [t`Refund`, (returned.refund > 0 || (hasMoney && returned.gives.length > 0)) && el('strong', { text: returned.refund > 0 ? refundText(returned) : t`None` })],
       [t`Taken off the invoice`, returned.credited > 0 && money(returned.credited, returned.currency)],
       [t`Who is told`, noticeText(preview)],
     ]),
-    returned.cancels && note(preview.replaces ? t`The old booking is cancelled.` : t`This cancels the booking.`, 'warn'),
+    returned.cancels && hasMoney && note(preview.replaces ? t`The old booking is cancelled.` : t`This cancels the booking.`, 'warn'),
     returned.voidsCheckIn && note(t`A ticket that is given back was already used at the entrance.`, 'warn'),
   ];
 }
@@ -81,28 +83,31 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {boolean} [change.danger]
  * @param {boolean} [change.needsReason] also without an override
  * @param {import('../frame/parts.js').Content[][]} [change.details] of the request, which the preview does not repeat
+ * @param {boolean} [change.isCourses]
+ * @param {HTMLElement} [change.warning] a field to tick
  * @param {string} change.target of the commit
  * @param {object} change.body of the preview
  * @param {() => Promise<void>} [change.check] runs after the preview
  * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
  * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
  */
-export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], target, body, check, commit }) {
+export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, warning, target, body, check, commit }) {
   const preview = await previewOf(target, body);
   await check?.();
   const returned = preview?.replaces ?? preview;
   const fields = [
+    warning,
     preview && overrideFields(preview),
     returned?.refundBy === 'boxOffice' &&
       field(t`I am paying it out now`, { name: 'paidOut', type: 'checkbox', hint: t`Otherwise it is listed as owed until somebody records the payout.` }),
-    preview?.gives.length > 0 && field(t`Keep what is given back off sale`, { name: 'keepOffSale', type: 'checkbox' }),
+    preview?.gives.length > 0 && field(isCourses ? t`Give the place to nobody else` : t`Keep what is given back off sale`, { name: 'keepOffSale', type: 'checkbox' }),
     reasonField(Boolean(needsReason || preview?.overrides)),
   ];
   /** @type {unknown} */
   let answer = null;
   await confirmAction({
     title,
-    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview, details)) : note(t`There is no preview until the cluster’s upgrade is complete.`, 'warn'),
+    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview, details, isCourses)) : note(t`There is no preview until the cluster’s upgrade is complete.`, 'warn'),
     confirm,
     danger,
     fields,

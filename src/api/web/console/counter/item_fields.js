@@ -1,6 +1,7 @@
 // Form fields that choose tickets: of a booking, or from an event's stock.
-import { el, field, money } from '../frame/index.js';
-import { itemText } from './item_words.js';
+import { byId, hasCourses } from '../../buyer/items.js';
+import { count, el, field, hasFreeCourses, money, sectionField } from '../frame/index.js';
+import { coursesText, itemText } from './item_words.js';
 import { seatField } from './seat_field.js';
 import { t } from './words.js';
 
@@ -17,11 +18,12 @@ export const group = (/** @type {string} */ title, /** @type {Node[]} */ fields)
 /**
  * @param {string} title
  * @param {Item[]} items
+ * @param {boolean} [isCourses]
  */
-export function bookedItemFields(title, items) {
+export function bookedItemFields(title, items, isCourses) {
   const isSingle = (/** @type {Item} */ item) => item.quantity === 1;
   const fields = items.map((item, i) =>
-    field(itemText(item), { name: `item-${i}`, ...(isSingle(item) ? { type: 'checkbox' } : { type: 'number', min: 0, max: item.quantity, value: 0 }) }),
+    field(isCourses ? coursesText([item]) : itemText(item), { name: `item-${i}`, ...(isSingle(item) ? { type: 'checkbox' } : { type: 'number', min: 0, max: item.quantity, value: 0 }) }),
   );
   const controls = fields.map((node) => node.querySelector('input'));
   return {
@@ -47,7 +49,7 @@ export const requestItems = (/** @type {Item[]} */ items) =>
 const typesIn = ({ sale }, category) =>
   (sale.ticketTypes ?? [])
     .filter(({ prices }) => prices[category] !== undefined)
-    .map(({ id, name, prices }) => [id, `${name || id} · ${money(prices[category], sale.currency)}`]);
+    .map(({ id, name, prices }) => [id, hasFreeCourses(sale) ? name || id : `${name || id} · ${money(prices[category], sale.currency)}`]);
 
 /**
  * Seats on the map, each with its ticket type.
@@ -115,12 +117,37 @@ function quantities(hall, givenTypes, category, area) {
 }
 
 /**
+ * One place in a section.
+ * @param {string} title
+ * @param {Hall} hall
+ * @param {GivenTypes} givenTypes
+ */
+function sectionFields(title, hall, givenTypes) {
+  const section = sectionField(hall.sale.areas.filter((area) => !area.cancelled), { name: 'section', required: true });
+  const select = section.querySelector('select');
+  const details = el('div', { class: 'stack' });
+  /** @type {ReturnType<typeof quantities> | false} */
+  let types = false;
+  select.addEventListener('change', () => {
+    const [area, places] = [byId(hall.sale.areas, select.value), hall.places.get(select.value)];
+    const text = [area?.description, places && t`Places left: ${count(places.available)} of ${count(places.capacity)}`].filter(Boolean).join(' · ');
+    types = Boolean(area) && typesIn(hall, area.category).length > 0 && quantities(hall, givenTypes, area.category, area.id);
+    if (types) types.update();
+    details.replaceChildren(el('p', { class: 'muted', text }), ...(types ? types.nodes : []));
+  });
+  /** @type {() => Wanted} */
+  const wanted = () => (types ? types.wanted() : { items: [{ area: select.value, quantity: 1 }] });
+  return { node: group(title, [section, details]), wanted };
+}
+
+/**
  * @param {string} title
  * @param {Hall} hall
  * @param {ReturnType<typeof bookedItemFields>} [give]
  */
 export function stockFields(title, hall, give) {
   const givenTypes = () => give?.chosen().flatMap((item) => Array(item.quantity).fill(item.ticketType)) ?? [];
+  if (hasCourses(hall.sale) && !hall.plan) return sectionFields(title, hall, givenTypes);
   const { categories, areas } = hall.sale;
   const seats = hall.plan && particularSeats(hall, givenTypes);
   /** @type {[string, string, () => ReturnType<typeof quantities>][]} */

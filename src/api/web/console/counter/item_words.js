@@ -1,5 +1,5 @@
 // Items, amounts and states of bookings in words.
-import { badge, count, money } from '../frame/index.js';
+import { badge, count, money, sectionName } from '../frame/index.js';
 import { t } from './words.js';
 
 /**
@@ -20,6 +20,9 @@ export function itemsText(/** @type {Item[]} */ items = []) {
   if (items.length && items.every((item) => item.place ?? item.name)) return items.map(itemText).join('; ');
   return ticketsIn(items) === 1 ? t`1 ticket` : t`${count(ticketsIn(items))} tickets`;
 }
+
+export const coursesText = (/** @type {Partial<Item>[]} */ items) =>
+  items.map((item) => (item.area && item.quantity === 1 ? sectionName({ id: item.area, name: item.name }) : itemText({ quantity: 1, ...item }))).join('; ');
 
 /** The oldest records of a deleted event have no currency. */
 export const amountText = (/** @type {{amount?: number, currency?: string}} */ { amount = 0, currency }) =>

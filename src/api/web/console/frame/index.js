@@ -6,6 +6,7 @@ export { Problem } from '../../connection/request.js';
 export { go, href, redraw, setQuery } from './address.js';
 export { api, download, path } from './api.js';
 export { chart } from './chart.js';
+export { hasFreeCourses, sectionName, sectionSearch } from './courses.js';
 export { confirmAction, inform } from './dialog.js';
 export { bytes, duration, moment, money, percent, timeOfDay, timeText, toMinor } from './format.js';
 export { actionButton, field, form } from './forms.js';
@@ -13,6 +14,7 @@ export { nodeUrl } from './http.js';
 export { actions, badge, card, empty, facts, figures, note, phaseBadge, table, toast, update } from './parts.js';
 export { poll } from './poll.js';
 export { problemNote } from './problems.js';
+export { sectionField } from './section_field.js';
 export { can, isLimited, reaches, session } from './session.js';
 export { forgetEvent } from './shell.js';
 
@@ -28,6 +30,7 @@ export { forgetEvent } from './shell.js';
  * @typedef {object} View
  * @property {string} path `:name` matches one segment
  * @property {string} title
+ * @property {string} [courseTitle] instead, at an event with courses
  * @property {'main' | 'event'} [menu]
  * @property {import('./session.js').Role} [role] the least; viewer by default
  * @property {boolean} [isClusterWide] closed to sessions that are limited to some events

@@ -61,4 +61,11 @@ export const korean = {
   'The places that are left are reserved for other buyer groups.': '남은 자리는 다른 구매자 그룹에 배정되어 있습니다.',
   'The identity provider has not verified your address, so it gives no role. Ask an admin.': '인증 제공자가 이메일 주소를 확인하지 않아 역할이 부여되지 않습니다. 관리자에게 문의하세요.',
   'You may still be signed in at the identity provider. On a shared computer, sign out there too, or close all windows of the browser.': '인증 제공자에는 아직 로그인되어 있을 수 있습니다. 공용 컴퓨터에서는 그곳에서도 로그아웃하거나 브라우저 창을 모두 닫으세요.',
+  'Find a section': '분반 검색',
+  'Name or code': '과목명 또는 학수번호',
+  'Section': '분반',
+  'Choose a section': '분반을 선택하세요',
+  'All sections': '전체 분반',
+  'Sections found: {0}. The first {1} are listed.': '분반 {0}개 중 처음 {1}개만 표시합니다.',
+  'Sections found: {0}': '검색된 분반: {0}개',
 };

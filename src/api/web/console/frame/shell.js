@@ -22,6 +22,8 @@ let leaving = new AbortController();
 /** @type {any} the file of the event whose tabs are shown */
 let event = null;
 
+const titleOf = (/** @type {import('./index.js').View} */ view) => (event?.wording === 'courses' && view.courseTitle) || view.title;
+
 /** Makes the next view load the event's file again. */
 export function forgetEvent() {
   event = null;
@@ -37,7 +39,7 @@ const menuLinks = (views, menu, params) =>
     .filter((view) => view.menu === menu && mayOpen(view))
     .map((view) => {
       const target = href(view.path, params);
-      return el('a', { href: target, 'aria-current': `#${currentAddress().path}/`.startsWith(`${target}/`) && 'page', text: view.title });
+      return el('a', { href: target, 'aria-current': `#${currentAddress().path}/`.startsWith(`${target}/`) && 'page', text: titleOf(view) });
     });
 
 function buyersLink(/** @type {string} */ eventId) {
@@ -79,7 +81,7 @@ async function showView(views, heading, root, signal) {
   if (params.event) {
     event ??= await api('GET', path`/events/${params.event}`, { signal });
     title.textContent = event.name;
-    document.title = `${view.title} · ${event.name} · Sluice`;
+    document.title = `${titleOf(view)} · ${event.name} · Sluice`;
     heading.append(
       el('p', { class: 'muted', text: [moment(event.startsAt, event.timeZone), event.venue, event.id].filter(Boolean).join(' · ') }),
       buyersLink(event.id),

@@ -1,6 +1,6 @@
 // The sale's state, what limits it, and its main figures.
 import { timeText } from '../frame/format.js';
-import { badge, count, el, figures, money, percent, phaseBadge, say, update } from '../frame/index.js';
+import { badge, count, el, figures, hasFreeCourses, money, percent, phaseBadge, say, update } from '../frame/index.js';
 import { limitSentence } from './limit.js';
 import { t } from './words.js';
 
@@ -9,14 +9,19 @@ import { t } from './words.js';
 /**
  * @param {any} stats
  * @param {number | undefined} failures
+ * @param {boolean} hasMoney
  * @returns {Parameters<typeof figures>[0]}
  */
-function salesFigures(stats, failures) {
+function salesFigures(stats, failures, hasMoney) {
   const onSale = stats.available + stats.held + stats.confirmed;
   const share = percent(onSale ? Math.floor((100 * stats.sold) / onSale) / 100 : 0);
-  return [
+  const stock = [
     { label: t`Held`, value: count(stats.held), detail: t`${count(stats.available)} available` },
     { label: t`Sold`, value: count(stats.sold), detail: t`${share} of ${count(onSale)}` },
+  ];
+  if (!hasMoney) return stock;
+  return [
+    ...stock,
     {
       label: t`Revenue`,
       value: money(stats.revenue, stats.currency),
@@ -88,7 +93,7 @@ export function headline(event, sells) {
       { label: t`Admitted now`, value: count(stats.activeUsers), detail: t`of at most ${count(stats.maxActiveUsers)}` },
     ];
     if (stats.visits) queue.push({ label: t`Using the site`, value: count(stats.visits.inUse), detail: timeoutAdvice(stats.visits, stats.waitingUsers > stats.awayUsers) });
-    update(numbers, figures([...queue, ...(sells ? salesFigures(stats, failures) : [])]));
+    update(numbers, figures([...queue, ...(sells ? salesFigures(stats, failures, !hasFreeCourses(event)) : [])]));
   }
 
   return {

@@ -1,5 +1,5 @@
 // The charts of the sale over time.
-import { card, chart, duration, el, field, money, note, poll, setQuery, update } from '../frame/index.js';
+import { card, chart, duration, el, field, hasFreeCourses, money, note, poll, setQuery, update } from '../frame/index.js';
 import { load, pause } from './requests.js';
 import { t } from './words.js';
 
@@ -40,13 +40,12 @@ export function timeline(event, sells, query, signal, onFunnel) {
 
   const shortMoney = (/** @type {number} */ minor) => money(minor, event.currency).replace(/[.,]00(?!\d)/, '');
   const queue = panel(t`Queue`, [['waiting', t`Waiting`], ['active', t`Admitted`]]);
+  const moneyPanels = () => [
+    panel(t`Revenue`, [['revenue', t`Revenue`]], { format: shortMoney }),
+    panel(t`Payments`, [['purchases', t`Succeeded`], ['paymentFailures', t`Failed`]], { type: 'bar', stacked: true }),
+  ];
   const panels = sells
-    ? [
-        queue,
-        panel(t`Seats`, [['sold', t`Sold`], ['held', t`Held`]]),
-        panel(t`Revenue`, [['revenue', t`Revenue`]], { format: shortMoney }),
-        panel(t`Payments`, [['purchases', t`Succeeded`], ['paymentFailures', t`Failed`]], { type: 'bar', stacked: true }),
-      ]
+    ? [queue, panel(t`Seats`, [['sold', t`Sold`], ['held', t`Held`]]), ...(hasFreeCourses(event) ? [] : moneyPanels())]
     : [queue, panel(t`Arrivals`, [['joined', t`Joined`], ['admitted', t`Admitted`]], { type: 'bar' })];
   const remark = el('div', { class: 'live-remark' });
 

@@ -1,5 +1,5 @@
 // Which report the operator has chosen, and how to ask the node for it.
-import { api, can, language, path, reaches } from '../frame/index.js';
+import { api, can, hasFreeCourses, language, path, reaches } from '../frame/index.js';
 import { t } from './words.js';
 
 /**
@@ -14,9 +14,9 @@ import { t } from './words.js';
 export const reportChoices = (/** @type {any} */ event = {}) =>
   [
     ['sales', t`Sales`],
-    can('operator') && ['refunds', t`Refunds`],
+    can('operator') && !hasFreeCourses(event) && ['refunds', t`Refunds`],
     can('clerk') && ['attendees', event.wording === 'courses' ? t`Class lists` : t`Attendees`],
-    can('clerk') && ['ledger', t`Ledger`],
+    can('clerk') && !hasFreeCourses(event) && ['ledger', t`Ledger`],
   ].filter(Boolean);
 
 export const reachesSeries = (/** @type {any} */ event) => Boolean(event.series) && reaches('', event.series.id);
@@ -27,8 +27,7 @@ export const groupChoices = (/** @type {any} */ event) => [
   ['minute', t`Minute`],
   ['category', t`Category`],
   ...(event.ticketTypes?.length ? [['ticketType', t`Ticket type`], ['category,ticketType', t`Category and ticket type`]] : []),
-  ['payment', t`Payment`],
-  ['day,payment', t`Day and payment`],
+  ...(hasFreeCourses(event) ? [] : [['payment', t`Payment`], ['day,payment', t`Day and payment`]]),
   ...(event.series ? [['event', t`Date of the series`]] : []),
 ];
 
@@ -50,7 +49,7 @@ export function areaChoices(/** @type {any} */ event) {
 export function choiceIn(query, event) {
   const among = (/** @type {string} */ name, /** @type {string[][]} */ options) => (options.find(([value]) => value === query.get(name)) ?? options[0])[0];
   return {
-    report: among('report', reportChoices()),
+    report: among('report', reportChoices(event)),
     by: among('by', groupChoices(event)),
     area: among('area', areaChoices(event)),
     scope: reachesSeries(event) && query.get('scope') === 'series' ? 'series' : '',
@@ -73,7 +72,10 @@ export function requestFor({ report, by, area, scope }, event) {
  * @param {any} event
  * @param {{limit: number, after?: string, signal: AbortSignal}} page sales have no pages
  */
-export function readReport(choice, event, { limit, after, signal }) {
+export async function readReport(choice, event, { limit, after, signal }) {
   const { target, query } = requestFor(choice, event);
-  return api('GET', target, { query: choice.report === 'sales' ? query : { ...query, limit, after }, timeout: 120_000, signal });
+  const report = await api('GET', target, { query: choice.report === 'sales' ? query : { ...query, limit, after }, timeout: 120_000, signal });
+  if (!hasFreeCourses(event) || !report.totals || report.totals.some((/** @type {{gross: number}} */ total) => total.gross)) return report;
+  const columns = report.columns.filter((/** @type {{type: string}} */ { type }) => type !== 'money');
+  return { ...report, columns, totals: report.totals.map((/** @type {object} */ total) => ({ ...total, isFree: true })) };
 }

@@ -83,7 +83,6 @@ export const korean = {
   'Students: {0}': '수강생 {0}명',
   'Nobody is registered here.': '수강신청한 학생이 없습니다.',
   'Students appear here as soon as they register.': '수강신청이 완료되면 여기에 표시됩니다.',
-  'Course': '과목',
   'Moved value': '이전된 금액',
   'Other': '기타',
   'Moved': '금액 이전',
@@ -94,4 +93,5 @@ export const korean = {
   'Show': '조회',
   'Latest rows: {0}.': '최근 {0}건입니다.',
   'No money was taken or paid out on this day.': '이 날짜에는 입출금 내역이 없습니다.',
+  'Places taken': '수강 인원',
 };

@@ -92,13 +92,15 @@ export function reportTable(caption, report, { omitted, isForPaper }) {
   return node;
 }
 
-export const totalFigures = (/** @type {any} */ total) =>
-  figures([
+export function totalFigures(/** @type {any} */ total) {
+  if (total.isFree) return figures([{ label: t`Places taken`, value: count(total.tickets) }]);
+  return figures([
     { label: t`Revenue`, value: money(total.revenue, total.currency), detail: t`of ${money(total.gross, total.currency)} paid` },
     { label: t`Tickets`, value: count(total.tickets), detail: t`of ${count(total.sold)} sold` },
     { label: t`Refunded`, value: money(total.refunded, total.currency), detail: t`${count(total.returned)} returned` },
     ...(total.disputed ? [{ label: t`Disputed`, value: money(total.disputed, total.currency), detail: t`included in the revenue`, tone: /** @type {const} */ ('warn') }] : []),
   ]);
+}
 
 export function nothingIn(/** @type {any} */ made) {
   const { report } = made;

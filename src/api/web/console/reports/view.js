@@ -1,5 +1,5 @@
 // The Reports view: the choice of a report, one page of it, and its download.
-import { actionButton, actions, button, can, card, chart, count, download, el, field, href, money, problemNote, setQuery } from '../frame/index.js';
+import { actionButton, actions, button, can, card, chart, count, download, el, field, hasFreeCourses, href, money, problemNote, sectionField, setQuery } from '../frame/index.js';
 import { cashUp } from './cash_up.js';
 import { areaChoices, choiceIn, groupChoices, reachesSeries, readReport, reportChoices, requestFor } from './choice.js';
 import { cellText, columnsOf, nothingIn, reportTable, totalFigures } from './tables.js';
@@ -33,7 +33,7 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
   const fields = {
     report: field(t`Report`, { name: 'report', options: reportChoices(event), value: choice.report }),
     by: field(t`By`, { name: 'by', options: groupChoices(event), value: choice.by }),
-    area: field(event.wording === 'courses' ? t`Course` : t`Area`, { name: 'area', options: areaChoices(event), value: choice.area }),
+    area: event.wording === 'courses' ? sectionField(event.areas ?? [], { name: 'area', value: choice.area }) : field(t`Area`, { name: 'area', options: areaChoices(event), value: choice.area }),
     scope: field(t`Dates`, { name: 'scope', options: [['', t`This date`], ['series', t`Whole series`]], value: choice.scope }),
   };
   const separator = field(t`CSV separator`, { name: 'separator', options: [['comma', t`Comma`], ['semicolon', t`Semicolon`]], value: usualSeparator() });
@@ -103,7 +103,7 @@ export function showReports(/** @type {import('../frame/index.js').Context} */ {
       { class: 'reports-controls' },
       el('div', { class: 'toolbar', on: { change } }, Object.values(fields)),
       el('div', { class: 'toolbar' }, separator, actionButton(t`Download CSV`, () => save('csv'), { class: 'main' }), actionButton(t`Download for Excel`, () => save('xlsx')), printable),
-      can('clerk') && el('div', { class: 'toolbar' }, actionButton(t`Cash up…`, () => cashUp(event.timeZone ?? 'UTC', separator.querySelector('select').value, signal))),
+      can('clerk') && !hasFreeCourses(event) && el('div', { class: 'toolbar' }, actionButton(t`Cash up…`, () => cashUp(event.timeZone ?? 'UTC', separator.querySelector('select').value, signal))),
     ),
     content,
   );

@@ -1,7 +1,7 @@
 // One customer: their bookings with the actions on them, and their history.
 import { bookingCard, reasonText } from '../counter/index.js';
 import { timeText } from '../frame/format.js';
-import { actionButton, actions, api, can, card, confirmAction, download, el, href, isLimited, moment, note } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, download, el, href, isLimited, moment, note, path } from '../frame/index.js';
 import { sentenceOf } from './history_words.js';
 import { personText } from './address.js';
 import { t } from './words.js';
@@ -9,7 +9,7 @@ import { t } from './words.js';
 /**
  * @typedef {import('../counter/booking_card.js').Booking} Booking
  * @typedef {{event: string, eventName?: string, deleted?: boolean, startsAt?: string, timeZone: string, reservations: Booking[],
- *   history: import('./history_words.js').Entry[], truncated: boolean}} CustomerEvent
+ *   history: import('./history_words.js').Entry[], truncated: boolean, sale?: import('../../buyer/items.js').Sale}} CustomerEvent
  * @typedef {{userId: string, issuer?: string, reference: string, events: CustomerEvent[], blocked?: {until: string}}} Customer
  */
 
@@ -19,9 +19,18 @@ export const customerName = (/** @type {string} */ user) => (isErased(user) ? t`
 /** @type {(event: CustomerEvent, id: string | undefined) => boolean} */
 const hasBooking = (event, id) => event.reservations.some((booking) => booking.reservationId === id);
 
+/**
+ * Adds each event's description, which says whether it has courses and prices. A booking can be shown without it.
+ * @type {(customer: Customer, signal: AbortSignal) => Promise<void>}
+ */
+export async function describeEvents({ events }, signal) {
+  const describe = async (/** @type {CustomerEvent} */ one) => (one.sale = await api('GET', path`/events/${one.event}`, { base: '/api/v1', query: { catalogue: 'linked' }, signal }));
+  await Promise.allSettled(events.filter((one) => !one.deleted && one.reservations.length).map(describe));
+}
+
 function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
   let lastDay = '';
-  const lines = history.map((entry) => {
+  const lines = history.filter((entry) => entry.code !== 'payment.started' || entry.amount).map((entry) => {
     const [text, tone = 'plain'] = sentenceOf(entry, timeZone);
     const day = timeText(entry.at, { dateStyle: 'medium', timeZone });
     const time = timeText(entry.at, { timeStyle: 'medium', timeZone });
@@ -46,7 +55,7 @@ function eventCard(event, canMail, reload, found) {
   const bookings = [...event.reservations]
     .reverse()
     .sort((a, b) => Number(b.reservationId === found) - Number(a.reservationId === found))
-    .map((booking) => bookingCard(booking, { eventId: event.deleted ? null : event.event, canMail, hasFailedRebooking: hasFailedRebooking(booking), reload }));
+    .map((booking) => bookingCard(booking, { eventId: event.deleted ? null : event.event, sale: event.sale, canMail, hasFailedRebooking: hasFailedRebooking(booking), reload }));
   if (bookings.length > 1 && hasBooking(event, found)) bookings[0].prepend(note(t`This is the booking that you searched for.`));
   const when = event.deleted ? t`This event was deleted.` : moment(event.startsAt, event.timeZone);
   return card(

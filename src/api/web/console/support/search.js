@@ -1,7 +1,7 @@
 // The Support view. What is searched for stays out of the address, and so out of the browser's history.
 import { actionButton, api, card, el, empty, field, form, moment, note, say, table } from '../frame/index.js';
 import { findGroup, groupCard, groupIn, personText } from './address.js';
-import { customerCards, customerName } from './customer.js';
+import { customerCards, customerName, describeEvents } from './customer.js';
 import { erase, erasureProgress } from './erase.js';
 import { eventField, eventList, eventsCalled } from './event_field.js';
 import { t } from './words.js';
@@ -115,6 +115,7 @@ export async function showSearch(/** @type {import('../frame/index.js').Context}
       if (onlyIfChanged && drawn === JSON.stringify(customer)) return;
       drawn = JSON.stringify(customer);
       const { shared, isComplete } = await sharedAddresses(customer, own).catch(() => ({ shared: [], isComplete: false }));
+      await describeEvents(customer, own);
       if (own.aborted) return;
       const groups = shared.map((group) => groupCard(group, eraseAndFollow));
       const doubts = isComplete ? [] : [note(t`Other customers may have the same address. Search for it before you export or erase.`, 'warn')];
