@@ -107,7 +107,7 @@ class Phases(RegistrationTest):
         self.browser.wait_text("taking part in the draw")
         self.in_both_languages("phases-2-draw", ".view-line .place")
         self.put_phases({}, {"opensAt": at(1)})
-        self.browser.wait_text("Databases", ".view-seats .chosen")
+        self.browser.wait_text("Databases", ".view-receipt .order")
         self.go("order/term")
         self.browser.wait_text("Day 2", ".draws")
         self.in_both_languages("phases-3-order", ".draws")

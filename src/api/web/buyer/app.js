@@ -10,6 +10,7 @@ import { watchHealth } from './client/health.js';
 import { isFree } from './items.js';
 import { offerOtherLanguage, restoreTyped } from './ui/language_switch.js';
 import { takeReturn } from './booking/pay_elsewhere.js';
+import { submitsAtTurn } from './queue/preparation.js';
 import { explain } from './ui/problems.js';
 import { loadPurchase, preloadPurchase } from './purchase_loader.js';
 import * as store from './client/store.js';
@@ -169,6 +170,12 @@ async function listEvents(ids) {
   show();
 }
 
+/// A student's turn may come while they look at another view.
+function watchTurns(signal) {
+  for (const id of store.knownEvents())
+    if (store.stepOf(id) === 'line' && submitsAtTurn(id)) preloadPurchase().then((purchase) => signal.aborted || purchase.watchTurn(id, signal), () => {});
+}
+
 /// Shows what the address and the store ask for.
 function show(known) {
   const handed = takeOver(place());
@@ -209,6 +216,7 @@ function show(known) {
     scrollTo(0, 0);
     main.focus({ preventScroll: true });
   }
+  if (!next.step || ['join', 'receipt'].includes(next.step)) watchTurns(leaving.signal);
   next.view.mount(root, context).then(restoreTyped, (problem) => {
     if (context.signal.aborted) return;
     const { text, next: todo } = explain(problem);

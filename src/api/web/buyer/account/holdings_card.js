@@ -2,6 +2,7 @@
 import { adoptSelection, loadHoldings } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { changeNotice } from '../courses/change_notice.js';
 import { el } from '../ui/dom.js';
 import { clock, count, date, itemText, money, t } from '../ui/format.js';
 import { keepToken } from '../client/identity.js';
@@ -106,6 +107,12 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
         askFirst(t`Delete`, { question: t`Delete this selection?`, keep: t`Keep it`, sure: t`Yes, delete`, act: erase, danger: false }),
       ),
     );
+    const showChanges = (/** @type {import('../items.js').Sale} */ sale) => {
+      const changes = changeNotice(sale);
+      changes.show(selection);
+      node.querySelector('.items')?.after(changes.node);
+    };
+    if (selection.seen) api.event(event.id, { signal }).then(showChanges, () => {});
     return node;
   }
 

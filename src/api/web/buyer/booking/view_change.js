@@ -77,16 +77,20 @@ export async function mount(root, { id, rest: [area], signal, title }) {
    * @param {'exchange' | 'returns'} path
    * @param {object} body
    * @param {Refused} refused
+   * @param {() => Promise<boolean>} checkTerms
    */
-  async function propose(step, path, body, refused = showRefusal) {
+  async function propose(step, path, body, refused = showRefusal, checkTerms = async () => true) {
     if (draft.sent) return send(draft.sent.path, draft.sent.body, refused); // it may have taken effect
+    const isAsSeen = () => checkTerms().catch((problem) => void (signal.aborted || showRefusal(problem)));
+    if (!(await isAsSeen())) return;
     if (!hasPreviews(event)) return send(path, body, refused);
     box.clear();
     const preview = await previewChange(id, path, { signal, token, body }).catch((problem) => void (signal.aborted || failed(problem, refused)));
     if (!preview || !step.isConnected) return;
     const previewed = { ...body, ...(path === 'exchange' && { take: requestItems(preview.takes), best: undefined }), expect: preview.expect };
     const back = () => sending || (card.replaceWith(step), root.closest('main').focus());
-    const confirm = () => send(path, previewed, (problem) => (problem.passing || back(), refused(problem)));
+    const commit = () => send(path, previewed, (problem) => (problem.passing || back(), refused(problem)));
+    const confirm = async () => (draft.sent || (await isAsSeen()) ? commit() : void back());
     /** @type {HTMLElement} */
     const card = previewCard(event, preview, { confirm, back });
     step.replaceWith(card);
@@ -210,7 +214,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
         }
         replacement.refused(problem);
         if (problem.final) say(t`Your booking has not changed.`);
-      });
+      }, replacement.checkTerms);
       busy(action, false);
       replacement.show();
     }

@@ -1,5 +1,7 @@
 // The end of a journey: what became of the payment, and what to do next.
 import * as api from '../client/api.js';
+import { settleSelection } from '../courses/turn.js';
+import { turnReport } from '../courses/turn_report.js';
 import { button, el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { reservationOf } from './pay_elsewhere.js';
@@ -20,7 +22,8 @@ export async function mount(root, { id, signal, go, title, step }) {
     const entry = await api.call('GET', api.ticketPath(id), { token: own.token, signal, tries: 1 }).catch(() => {});
     if (signal.aborted) return;
     if (own.admission && entry && entry.body.state === 'ACTIVE') return choose();
-    store.restart(id);
+    if (isCourses()) store.endVisit(id);
+    else store.restart(id);
     go();
   };
   const choose = () => {
@@ -48,9 +51,12 @@ export async function mount(root, { id, signal, go, title, step }) {
     onState: (r, event) => {
       step(['PAYING', 'FAILED'].includes(r.state) ? 'checkout' : 'receipt');
       store.noteBooking(r);
-      if (r.state === 'CONFIRMED') store.update(id, { choice: undefined });
+      if (r.state === 'CONFIRMED' && !isCourses()) store.update(id, { choice: undefined });
       if (r.state === 'FAILED') return store.forgetBookings((b) => b.id === r.reservationId);
       keepOrder(event, r, own.token);
+      if (r.state !== 'CONFIRMED' || !isCourses()) return;
+      settleSelection(event, r);
+      if (!root.querySelector('.left-out')) root.firstChild.after(turnReport(event));
     },
     findHold,
     actions: (r, kept, eventCancelled) => {

@@ -11,7 +11,7 @@ import * as store from './store.js';
  *   items?: import('../items.js').Item[]}} Entry
  * @typedef {{quantity: number, ticketTypes?: Record<string, number>, category?: string, wheelchair?: number, allowSplit?: boolean}} Best
  * @typedef {{event: import('../items.js').Sale & {phase: string}, token: string, reservations: import('./server_state.js').Reservation[],
- *   waitingList: Entry[], selection?: {items: import('../items.js').Item[], best?: Best}}} Holdings
+ *   waitingList: Entry[], selection?: {items: import('../items.js').Item[], best?: Best, seen?: Record<string, string>}}} Holdings
  */
 
 const tokensMax = 100;
@@ -122,9 +122,9 @@ export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identit
  * @param {Holdings['selection']} selection
  */
 export function adoptSelection(event, selection) {
-  const { items, best } = selection ?? {};
+  const { items, best, seen } = selection ?? {};
   const counts = best && (best.ticketTypes ?? { '': best.quantity });
-  store.update(event, { choice: items && { items, best: best && { ...best, counts } }, choiceSavedAt: 1 });
+  store.update(event, { choice: items && { items, best: best && { ...best, counts }, seen, at: api.now() }, choiceSavedAt: 1 });
 }
 
 /**

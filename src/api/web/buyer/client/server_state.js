@@ -41,11 +41,12 @@ const hasLapsed = ({ holdId, expiresAt }, orders) =>
  * Stores the buyer's bookings, and moves the journey on to a payment in progress, a hold, or the booking that ended the visit.
  * A request that fails changes nothing.
  * @param {Sale} event
- * @param {{signal: AbortSignal, state?: string, intentHold?: Hold}} known `state`: of the queue entry. `intentHold`: from the
- *   claim, which repeats it even after its end; tells of its lapse, and stands in if the node cannot list holds
+ * @param {{signal: AbortSignal, state?: string, intentHold?: Hold, needsOrders?: boolean}} known `state`: of the queue entry. `intentHold`: from the
+ *   claim, which repeats it even after its end; tells of its lapse, and stands in if the node cannot list holds.
+ *   `needsOrders`: throws if the bookings cannot be read
  * @returns {Promise<boolean>} the journey is at another step
  */
-export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold }) {
+export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold, needsOrders }) {
   const { token } = store.journey(event.id);
   if (!token || !event.categories.length) return false;
   const options = { signal, tries: 2 };
@@ -53,7 +54,7 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold 
   /** @type {{holds?: Hold[], buyerGroups?: string[]}} */
   const { holds = [], buyerGroups } = state !== 'ACTIVE' ? {} : await api.holds(event.id, token, options).catch(() => ({ holds: intentHold && [intentHold] }));
   /** @type {Reservation[]} */
-  const orders = await api.reservations(token, options).catch(() => []);
+  const orders = await api.reservations(token, options).catch((problem) => (needsOrders ? Promise.reject(problem) : []));
   const journey = store.journey(event.id);
   if (signal.aborted || journey.token !== token) return false;
   // Open offers of waiting lists count against the buyer's limits, as bookings do.

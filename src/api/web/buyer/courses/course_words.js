@@ -100,7 +100,7 @@ export const courseWords = {
   'Your selection': [null, '담은 과목'],
   'Nothing selected': [null, '담은 과목 없음'],
   '{0} selected': [null, '{0}과목 담음'],
-  'Your selection is saved for your turn. Nothing is reserved until then.': ['Your selection is saved for your turn. You are not registered for it until then.', '담아 둔 과목은 차례가 되면 그대로 불러옵니다. 담아 두기만 해서는 신청되지 않습니다.'],
+  'Your selection is saved for your turn. Nothing is reserved until then.': ['Your selection is saved for your turn. You are not registered for it until then.', '담아 둔 과목은 차례가 될 때까지 보관됩니다. 그 전에는 신청된 것이 아닙니다.'],
   'You can book as: {0}': ['You can register as: {0}', null],
   'You have booked this.': ['You are registered for this section.', '이미 신청한 분반입니다.'],
   'You have an offer from a waiting list. It is not booked yet.': ['You have an offer from the waiting list. You are not registered until you accept it.', '대기 신청한 분반이 배정되었습니다. 수락해야 신청됩니다.'],

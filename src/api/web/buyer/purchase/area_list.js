@@ -12,9 +12,10 @@ const pageSize = 12;
 
 /**
  * @param {import('./chooser.js').Selection} selection
+ * @param {HTMLElement} [replaced] the list of an earlier catalogue, whose search this one continues
  * @returns {{node: HTMLElement, show: () => void, showStock: () => void} | null} null if the event has no areas
  */
-export function areaList(selection) {
+export function areaList(selection, replaced) {
   const { event } = selection;
   const entries = entriesOf(event);
   if (!entries.length) return null;
@@ -85,7 +86,12 @@ export function areaList(selection) {
   query.addEventListener('input', search);
   fitting.addEventListener('change', search);
   list.tabIndex = -1;
-  draw();
+  const [typed, filter] = replaced?.querySelectorAll('.search input') ?? [];
+  if (isLong && typed instanceof HTMLInputElement && filter instanceof HTMLInputElement) {
+    query.value = typed.value;
+    fitting.checked = filter.checked;
+    search();
+  } else draw();
   if (isLong) setTimeout(indexAhead);
   const showStock = () => rows.forEach((row) => row.show());
   return {

@@ -14,7 +14,6 @@ import { creditCap, creditsOf } from './rules.js';
  */
 export function basket(selection, action) {
   const { event, choice } = selection;
-  const hasPrices = !isFree(event);
   const list = el('ul', { class: 'chosen' });
   const label = el('span', {});
   const amount = el('span', { class: 'amount' });
@@ -34,7 +33,7 @@ export function basket(selection, action) {
       {},
       el('span', { class: 'what' }, what, el('small', { class: 'muted', text: where })),
       type,
-      hasPrices && el('span', { class: 'amount', text: price }),
+      !isFree(event) && el('span', { class: 'amount', text: price }),
       button('×', removeLine, { class: 'remove', 'aria-label': t`Remove ${[what, where].filter(Boolean).join(', ')}` }),
     );
   }
@@ -68,7 +67,7 @@ export function basket(selection, action) {
     summary: () => `${label.textContent} ${amount.textContent}`,
     show(bestPrices) {
       const { booked, chosen, groups } = selection.buyer();
-      const content = JSON.stringify([choice.stored(), groups, choice.items.map((item) => selection.available(item.area) < choice.quantityOf(item.area))]);
+      const content = JSON.stringify([choice.stored(), choice.amount(), groups, choice.items.map((item) => selection.available(item.area) < choice.quantityOf(item.area))]);
       if (content !== shown) {
         const isLonger = choice.items.length > list.children.length;
         list.replaceChildren(...(choice.bestCount() ? [bestLine()] : []), ...choice.items.map(itemLine));
@@ -81,7 +80,7 @@ export function basket(selection, action) {
       const credits = cap ? t`${count(sum)} of ${count(cap)} credits` : hasCourses(event) && sum && creditText(sum);
       list.hidden = !n;
       setText(label, credits || (!n ? t`Nothing selected` : t`${count(n)} selected`));
-      setText(amount, n && hasPrices ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');
+      setText(amount, n && !isFree(event) ? priceRange(bestPrices.map((price) => price + choice.amount()), event.currency) : '');
       if (action && !action.classList.contains('busy')) action.setAttribute('aria-disabled', String(!n));
     },
   };

@@ -1,5 +1,5 @@
 // What an event offers a buyer: ticket types, prices, and its areas as the entries of a list.
-import { byId, hasCourses, pricesIn } from '../items.js';
+import { byId, hasCourses, isFree, pricesIn } from '../items.js';
 
 /**
  * @typedef {import('../items.js').Sale} Sale
@@ -9,6 +9,9 @@ import { byId, hasCourses, pricesIn } from '../items.js';
  */
 
 const sizesMax = 12;
+
+/** Whether a checkout has nothing to ask. */
+export const booksAtOnce = (/** @type {Sale} */ event) => isFree(event) && !event.contact && !event.buyerName && !event.organiser?.terms;
 
 /**
  * @param {{eligible?: string[]}} offer

@@ -1,4 +1,5 @@
 // What a buyer has chosen but does not hold yet: seats, quantities of areas, and a request for the best seats.
+import { currentTerms } from '../courses/seen_terms.js';
 import { byId, countOf, itemsOf, takesItems } from '../items.js';
 import { priceOf, typesFor } from './catalogue.js';
 
@@ -6,7 +7,7 @@ import { priceOf, typesFor } from './catalogue.js';
  * @typedef {import('../items.js').Item} Item
  * @typedef {{counts: Record<string, number>, category?: string, wheelchair?: number, allowSplit?: boolean}} Best
  *   `counts` is by ticket type; '' where there are none
- * @typedef {{items: Item[], best: Best}} Stored
+ * @typedef {{items: Item[], best: Best, seen?: import('../courses/seen_terms.js').Seen}} Stored
  */
 
 /**
@@ -30,11 +31,13 @@ export class Choice {
     });
     /** @type {Best} */
     this.best = (takesItems(event) && stored?.best) || { counts: {} };
+    /** Of courses. It keeps a section that is gone until the student has dismissed it. */
+    this.seen = stored?.seen && { ...stored.seen };
   }
 
   /** @returns {Stored} a copy */
   stored() {
-    return JSON.parse(JSON.stringify({ items: this.items, best: this.best }));
+    return JSON.parse(JSON.stringify({ items: this.items, best: this.best, seen: this.seen }));
   }
 
   seats() {
@@ -48,7 +51,21 @@ export class Choice {
 
   /** @param {(item: Item) => boolean} isDropped */
   drop(isDropped) {
-    this.items = this.items.filter((item) => !isDropped(item));
+    const dropped = this.items.filter(isDropped);
+    this.items = this.items.filter((item) => !dropped.includes(item));
+    for (const { area } of dropped) if (!this.quantityOf(area)) delete this.seen?.[area];
+  }
+
+  /** @param {string} area whose current terms the buyer has seen */
+  confirm(area) {
+    const terms = currentTerms(this.event, [{ area }]);
+    if (terms) this.seen = { ...this.seen, ...terms };
+  }
+
+  /** @param {string} area also one that is gone */
+  dismiss(area) {
+    this.items = this.items.filter((item) => !item.area || item.area !== area);
+    delete this.seen?.[area];
   }
 
   /**
@@ -61,6 +78,7 @@ export class Choice {
 
   /** @param {Item} item adds to the same area and ticket type; a negative quantity takes away */
   add(item) {
+    if (item.area && !this.quantityOf(item.area)) this.confirm(item.area);
     const same = item.area && this.items.find((other) => other.area === item.area && other.ticketType === item.ticketType);
     if (same) same.quantity += item.quantity;
     else this.items.push({ ...item });

@@ -1,8 +1,11 @@
 // Everything to choose from, and the selection: used at a buyer's turn, while they wait, and in an exchange.
 import * as api from '../client/api.js';
+import { changeNotice } from '../courses/change_notice.js';
+import { refreshCatalogue, watchCatalogue } from '../courses/live_catalogue.js';
+import { changesIn } from '../courses/seen_terms.js';
 import { button, el, say, sleep } from '../ui/dom.js';
 import { count, seatName, t } from '../ui/format.js';
-import { byId, nameOf, takesItems } from '../items.js';
+import { byId, hasCourses, nameOf, takesItems } from '../items.js';
 import { SeatMap } from '../seats/seat_map.js';
 import { looks } from '../seats/seat_shape.js';
 import { Stock } from '../seats/stock.js';
@@ -128,7 +131,8 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       box.show({ text: t`The best seats replace the seats that you chose on the map.`, next: '' }, undo);
     },
   };
-  const areas = areaList(selection);
+  let areas = areaList(selection);
+  const changes = changeNotice(event, { confirm: (area) => (choice.confirm(area), changed()), dismiss: (area) => (choice.dismiss(area), changed()) });
   const cart = basket(selection, action);
   const hall = el('section', { class: 'card hall', 'aria-label': t`Seats`, 'data-loading': t`Loading…` });
   const lists = el('p', { class: 'actions', hidden: true });
@@ -155,7 +159,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
     if (isCheckingAreas) return;
     isCheckingAreas = true;
     for (let tried = 0; tried < 3 && !signal.aborted && emptied().length; ++tried) {
-      const now = await api.checkCancelled(event.id, signal);
+      const now = hasCourses(event) ? void (await refreshCatalogue(event, { signal }).catch(() => {})) : await api.checkCancelled(event.id, signal);
       for (const area of emptied()) {
         const { cancelled, capacity } = byId(now?.areas ?? [], area.id) ?? area;
         Object.assign(area, { cancelled, capacity });
@@ -172,10 +176,19 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   function show() {
     known = { booked: booked(), groups: groups(), given: given() };
     choice.fitTypes(known.groups);
+    changes.show(choice);
     best?.show();
     areas?.show();
     map?.paint();
     showBasket();
+  }
+
+  function showCatalogue() {
+    const old = areas?.node;
+    choice.items = new Choice(event, choice).items;
+    areas = areaList(selection, old);
+    old?.replaceWith(areas?.node ?? '');
+    show();
   }
 
   function changed() {
@@ -244,13 +257,23 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   }
 
   show();
+  watchCatalogue(event, signal, showCatalogue);
   return {
-    node: el('div', { class: 'choosing' }, el('div', { class: 'places' }, event.blocks.length > 0 && hall, areas?.node), cart.node),
+    node: el('div', { class: 'choosing' }, el('div', { class: 'places' }, hasCourses(event) && changes.node, event.blocks.length > 0 && hall, areas?.node), cart.node),
     choice,
     /** Call it when `booked`, `given` or `groups` have changed. */
     show,
     /** Whether a press was meant for the selection as it is now: a finger may have been on its way when a seat was taken. */
     isSettled: () => api.now() - dropped >= settleFor,
+
+    /** Reads the catalogue again. False: a chosen course has changed, and the page says so. */
+    async checkTerms() {
+      const { items } = choice;
+      await refreshCatalogue(event, { signal });
+      if (!changesIn(event, choice).some(({ area }) => items.some((item) => item.area === area))) return true;
+      changes.node.focus();
+      return false;
+    },
 
     /** Resolves once the stock is known. */
     async start() {

@@ -15,6 +15,7 @@ import * as viewCheckout from './view_checkout.js';
 import * as viewChoose from './view_choose.js';
 import * as viewHeld from './view_held.js';
 
+export { showSavedCourses, watchTurn } from '../courses/before_turn.js';
 export { prepare } from './visit_chooser.js';
 
 /** The steps of a visit, at `#/event/<id>/<step>`. */

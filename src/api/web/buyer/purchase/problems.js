@@ -15,6 +15,7 @@ addProblems(() => ({
   EXCHANGE_COSTS_MORE: [t`An exchange cannot cost more than what you give back.`, t`Choose something at the same or a lower price.`],
   NOT_EXCHANGEABLE: [t`This booking cannot be changed now.`, t`Ask the organiser.`],
   PREVIEW_OUTDATED: [t`Something has changed meanwhile, so your booking is as it was.`, t`Check your change again.`],
+  SUBMITTED_ELSEWHERE: [t`Your saved courses were submitted from another device.`, t`Check your timetable.`],
   ITEM_NOT_OWNED: [t`This booking has changed meanwhile.`, t`Check it, and decide again.`],
   ALREADY_CHECKED_IN: [t`A ticket that was used at the entrance cannot be given back.`, t`Choose only unused tickets.`],
   STILL_AVAILABLE: [t`This is available, so you need not wait.`, t`Book it directly.`],

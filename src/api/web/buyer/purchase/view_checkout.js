@@ -1,5 +1,9 @@
 // A held order: pay for it, keep it a little longer, or release it.
 import * as api from '../client/api.js';
+import { heldTerms } from '../courses/held_terms.js';
+import { refreshCatalogue } from '../courses/live_catalogue.js';
+import { turnReport } from '../courses/turn_report.js';
+import { hasCourses } from '../items.js';
 import { legalLinks } from '../ui/appearance.js';
 import { busy, button, el, every, isBusy, say, sleep } from '../ui/dom.js';
 import { cancelTerms, money, t, timeOfDay } from '../ui/format.js';
@@ -80,6 +84,7 @@ export async function mount(root, context) {
   const isOffer = Boolean(own.hold.offer); // from a waiting list: it needs no visit, and its time is fixed
   const token = (!isOffer && own.admission?.token) || own.token;
   let held = own.hold;
+  const unseenChanges = heldTerms(event, held);
   const box = problemBox();
   const offered = event.payment?.method ?? 'card';
   const free = held.amount === 0;
@@ -134,7 +139,7 @@ export async function mount(root, context) {
     actions,
   );
   const form = el('form', { class: 'checkout', novalidate: true }, order, details, el('div', { class: 'pay-bar' }, box.node, pay));
-  root.append(eventHead(event, free ? t`Confirm your booking` : t`Pay for your order`), form);
+  root.append(eventHead(event, free ? t`Confirm your booking` : t`Pay for your order`), turnReport(event), form);
   if (held.seats.length)
     seatPictures(held, event, signal)
       .then((pictures) => pictures.length && form.append(el('section', { class: 'card pictures' }, pictures)))
@@ -149,9 +154,18 @@ export async function mount(root, context) {
   lookAtProvider();
   every(10_000, lookAtProvider, signal);
 
-  form.addEventListener('submit', (e) => {
+  async function isAsSeen() {
+    busy(pay, true);
+    const problem = await refreshCatalogue(event, { signal }).then(unseenChanges, (failure) => failure);
+    busy(pay, actions.hidden); // the hold may have lapsed meanwhile
+    if (problem && !signal.aborted) box.show(problem);
+    return !problem;
+  }
+
+  form.addEventListener('submit', async (e) => {
     e.preventDefault();
     if (isBusy(pay)) return;
+    if (hasCourses(event) && !store.journey(id).paying && !(await isAsSeen())) return;
     if (shop) return leaveFor(shop);
     if (!fields.every((field) => field.check(box))) return;
     const number = card?.number() ?? '';
@@ -226,7 +240,7 @@ export async function mount(root, context) {
   function taken(reservation) {
     const { paying } = store.journey(id);
     if (paying) store.setCard(paying.key, null);
-    store.update(id, { reservation: reservation.reservationId, outcome: reservation.state, hold: undefined, paying: undefined });
+    store.update(id, { reservation: reservation.reservationId, outcome: reservation.state, hold: undefined, paying: undefined, isOwnOrder: Boolean(paying) && hasCourses(event) });
     go();
   }
 
@@ -331,7 +345,11 @@ export async function mount(root, context) {
       next: t`The total is now ${money(held.amount, held.currency)}.`,
     });
   store.update(id, { expected: undefined });
-  if (own.paying) {
+  const changed = unseenChanges();
+  if (changed) {
+    store.update(id, { paying: undefined }); // if it was sent already, `look` finds its reservation
+    box.show(changed);
+  } else if (own.paying) {
     left.until(held.expiresAt);
     return send(own.paying);
   }

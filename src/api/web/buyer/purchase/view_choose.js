@@ -1,9 +1,12 @@
 // The buyer's turn: they make a selection, and it is held for them.
+import { selectionSaver } from '../account/saved_selection.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
+import { submitSelection } from '../courses/turn.js';
+import { turnReport } from '../courses/turn_report.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
-import { byId, isFree } from '../items.js';
+import { byId, hasCourses } from '../items.js';
 import { rebookingNote, replacesRequest } from '../booking/rebooking.js';
 import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { checkEndOfPhase, endOfPhase, notePhase } from '../queue/phases.js';
@@ -11,6 +14,7 @@ import { coursesLink, waitingListLink } from '../queue/preparation.js';
 import { endsVisit } from '../ui/problems.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
+import { booksAtOnce } from './catalogue.js';
 import { visitChooser } from './visit_chooser.js';
 
 /**
@@ -35,16 +39,18 @@ export async function mount(root, { id, signal, go, title }) {
     store.update(id, { resume: undefined });
     return location.replace(resume);
   }
+  if (store.journey(id).submission && (await submitSelection(event, signal))) return go();
+  if (signal.aborted) return;
   const heading = event.blocks.length ? t`Choose your seats` : t`Make your selection`;
   title(heading);
   const note = operatorMessage();
   const box = problemBox();
   const visit = timer(t`Your visit ends in`, signal, () => showTimeLeft(true));
-  const booksAtOnce = isFree(event) && !event.contact && !event.buyerName && !event.organiser?.terms; // there is nothing left to ask
   let sending = false;
   const order = () => chooser.choice.body() && { ...chooser.choice.body(), replaces: replacesRequest(id) };
-  const action = button(booksAtOnce ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(order()), { class: 'main' });
-  const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) });
+  const action = button(booksAtOnce(event) ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(order()), { class: 'main' });
+  const save = hasCourses(event) ? selectionSaver(event, () => {}) : undefined; // or a later turn would submit what is removed here
+  const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) }, save);
 
   /** @param {object | null} body */
   async function hold(body) {
@@ -53,11 +59,18 @@ export async function mount(root, { id, signal, go, title }) {
     sending = true;
     busy(action, true);
     let { holding } = store.journey(id);
-    if (JSON.stringify(holding?.body) !== JSON.stringify(body)) holding = { key: store.newKey(), body };
-    store.update(id, { holding });
     try {
+      if (JSON.stringify(holding?.body) !== JSON.stringify(body)) {
+        if (hasCourses(event) && !(await chooser.checkTerms())) {
+          sending = false;
+          busy(action, false);
+          return chooser.show();
+        }
+        holding = { key: store.newKey(), body };
+      }
+      store.update(id, { holding });
       const held = await api.hold(id, admission.token, holding.key, body, { signal });
-      const paying = booksAtOnce && held.amount === 0 ? { key: store.newKey(), hold: held.holdId } : undefined;
+      const paying = booksAtOnce(event) && held.amount === 0 ? { key: store.newKey(), hold: held.holdId } : undefined;
       store.update(id, { hold: held, holding: undefined, paying, expected: holding.body.best ? undefined : chooser.choice.amount() });
       say(t`Your order is held.`, true);
       go();
@@ -103,7 +116,7 @@ export async function mount(root, { id, signal, go, title }) {
 
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
   const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
-  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, chooser.node, coursesLink(event)].filter(Boolean));
+  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, turnReport(event, { withChanges: false }), chooser.node, coursesLink(event)].filter(Boolean));
   showTimeLeft(false);
   const { lapsed, refused } = store.journey(id);
   if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });

@@ -1,6 +1,8 @@
 // The chooser for a new order. The selection is stored with the visit, so one that is prepared in line is there at the turn.
 import { keptItems, reusableItems } from '../booking/rebooking.js';
-import { selectionSaver } from '../account/saved_selection.js';
+import { selectionSaver, storeSelection } from '../account/saved_selection.js';
+import { dropUsedSelection } from '../courses/turn.js';
+import { hasCourses } from '../items.js';
 import { el, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
@@ -22,9 +24,10 @@ export function visitChooser(event, options, onChange) {
     ...options,
     stored: store.journey(id).choice,
     save: (choice) => {
-      const [before, now] = [new Choice(event, store.journey(id).choice), new Choice(event, choice)].map((one) => JSON.stringify(one.body()));
-      store.update(id, before === now ? { choice } : { choice, choiceSavedAt: undefined });
-      if (before !== now) onChange?.();
+      const [before, now] = [new Choice(event, store.journey(id).choice), new Choice(event, choice)].map((one) => JSON.stringify([one.body(), one.seen ?? {}]));
+      if (before === now) return store.update(id, { choice: { ...store.journey(id).choice, ...choice } });
+      storeSelection(id, choice);
+      onChange?.();
     },
     booked: () => [...keptItems(id), ...(store.journey(id).offered ?? [])],
     given: () => reusableItems(event),
@@ -42,6 +45,7 @@ export function visitChooser(event, options, onChange) {
  * @param {AbortSignal} signal
  */
 export async function prepare(root, event, signal) {
+  if (hasCourses(event)) dropUsedSelection(event.id);
   const box = problemBox();
   const saved = el('span', { class: 'saved', role: 'status' });
   const save = selectionSaver(event, (isSaved) => setText(saved, isSaved ? t`It is also on your other devices.` : t`It could not be saved for your other devices.`));

@@ -48,7 +48,9 @@ export function caller(event, signal) {
     told.hidden = false;
     told.textContent = t`You will see a notice. Press the button again to hear a sound, too.`;
   }
-  signal.addEventListener('abort', () => (shown?.close(), audio?.close()));
+  // A hidden page that goes on by itself keeps calling until somebody looks.
+  const stop = () => (shown?.close(), audio?.close());
+  signal.addEventListener('abort', () => (document.hidden ? document.addEventListener('visibilitychange', stop, { once: true }) : stop()));
   return {
     node: el('div', { class: 'calling' }, ask, told),
     call(until) {

@@ -5,7 +5,7 @@ import { el, every, say, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { coursesAddress, hasCourses } from '../items.js';
 import { problemBox } from '../ui/parts.js';
-import { loadPurchase } from '../purchase_loader.js';
+import { loadPurchase, preloadPurchase } from '../purchase_loader.js';
 import * as store from '../client/store.js';
 
 /**
@@ -44,13 +44,30 @@ export function preparation(event, signal) {
   });
   // Or the next change here would overwrite what the person has chosen on another device meanwhile.
   const catchUp = async () => {
-    const saved = () => JSON.stringify(store.journey(event.id).choice?.items?.map((/** @type {import('../items.js').Item} */ item) => [item.seat ?? item.area, item.quantity ?? 1]));
+    const saved = () => JSON.stringify(store.journey(event.id).choice?.items?.map((/** @type {import('../items.js').Item} */ item) => [item.seat ?? item.area, item.quantity ?? 1, store.journey(event.id).choice.seen?.[item.area]]));
     const before = saved();
     if (node.open && !document.hidden) await syncEvent(event);
     if (saved() !== before && store.journey(event.id).choiceSavedAt === 1) node.dispatchEvent(new Event('toggle'));
   };
   for (const name of ['focus', 'visibilitychange']) addEventListener(name, catchUp, { signal });
   node.open = Boolean(store.journey(event.id).preparing);
+  return node;
+}
+
+/** Not for a student who has queued for a swap or a waiting list. */
+export const submitsAtTurn = (/** @type {string} */ id) => store.wordingAt(id) === 'courses' && !store.journey(id).resume && !store.rebooking(id);
+
+export const hasSelectionToSubmit = (/** @type {string} */ id) => submitsAtTurn(id) && store.journey(id).choice?.items?.length > 0;
+
+/**
+ * @param {import('../items.js').Sale} event
+ * @param {HTMLElement | null} prepare the view's `preparation`
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement} what will happen to a student's saved selection
+ */
+export function savedCourses(event, prepare, signal) {
+  const node = el('div', { class: 'warnings saved-courses', hidden: true });
+  if (prepare && hasCourses(event)) preloadPurchase().then((purchase) => signal.aborted || purchase.showSavedCourses(node, event, prepare, signal), () => {});
   return node;
 }
 

@@ -8,7 +8,7 @@ import { keepToken, tokenAt } from '../client/identity.js';
 import { byId, groupNames, hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
 import { isBeforeOpening, ownPhaseWords, phaseRows, phaseWords } from './phases.js';
-import { coursesLink, preparation, waitingListLink } from './preparation.js';
+import { coursesLink, preparation, savedCourses, waitingListLink } from './preparation.js';
 import { explain, phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
 import { keepsCookies, wayOn } from './way_back.js';
@@ -204,6 +204,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     eventHead(event),
     ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), coursesLink(event), waitingListLink(event, signal)].filter(Boolean),
     note.node,
+    savedCourses(event, prepare, signal),
     el(
       'div',
       { class: 'columns' },

@@ -1,5 +1,6 @@
 // The position in line, until it is one's turn.
 import { shownMinutes, ticketSubject } from '../../connection/ticket.js';
+import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
@@ -8,7 +9,7 @@ import { handOver } from './hand_over.js';
 import { hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { checkEndOfPhase, isBeforeOpening, notePhase } from './phases.js';
-import { coursesLink, preparation, waitingListLink } from './preparation.js';
+import { coursesLink, hasSelectionToSubmit, preparation, savedCourses, submitsAtTurn, waitingListLink } from './preparation.js';
 import { endsVisit, explain, phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import { adoptOrders } from '../client/server_state.js';
@@ -111,6 +112,7 @@ export async function mount(root, context) {
   });
   const sells = event.categories.length > 0 && !event.gate;
   const prepare = sells ? preparation(event, signal) : null;
+  const saved = savedCourses(event, prepare, signal);
   const lists = el('a', { class: 'button', href: `#/waiting/${encodeURIComponent(id)}`, text: t`Go to the waiting list`, hidden: true });
   const waiting = el(
     'section',
@@ -152,7 +154,7 @@ export async function mount(root, context) {
   const over = el('section', { class: 'card notice', hidden: true });
   const head = eventHead(event, t`You are in line`);
   const heading = head.querySelector('h1');
-  root.append(...[head, note.node, waitingListLink(event, signal), box.node, waiting, turn, over, coursesLink(event, '_blank')].filter(Boolean));
+  root.append(...[head, note.node, waitingListLink(event, signal), box.node, saved, waiting, turn, over, coursesLink(event, '_blank')].filter(Boolean));
 
   let seen = {};
   let spoke = 0;
@@ -179,6 +181,7 @@ export async function mount(root, context) {
           : (ends()[state] ?? ends().EXPIRED);
     waiting.hidden = turn.hidden = true;
     prepare?.remove();
+    saved.remove();
     over.hidden = false;
     setText(heading, what);
     title(what);
@@ -284,12 +287,16 @@ export async function mount(root, context) {
     title(t`It is your turn`);
     calls.call(deadline); // whoever left the page open on the table has to hear it, too
     claimIfDue();
+    if (!goesOn() && submitsAtTurn(id)) syncEvent(event).then(claimIfDue); // another device may have saved a selection
   }
+
+  /** A saved selection is submitted from a hidden page too. */
+  const goesOn = () => isInView() || hasSelectionToSubmit(id);
 
   function claimIfDue() {
     if (turn.hidden) return;
     const isFarOff = Date.parse(seen.claimBefore) - api.now() > hiddenClaimMargin;
-    if (isInView() || (seen.state === 'ADMITTED' && postponed.hidden && !isFarOff)) claim();
+    if (goesOn() || (seen.state === 'ADMITTED' && postponed.hidden && !isFarOff)) claim();
   }
 
   async function claim({ isPressed = false } = {}) {
@@ -298,12 +305,13 @@ export async function mount(root, context) {
     busy(enter, true);
     try {
       const { status, body } = await api.claim(id, own.token, { signal });
-      if (status === 200 && !isPressed && !isInView()) {
+      if (status === 200 && !isPressed && !goesOn()) {
         // The turn is safe. The page stays, with its title, sound and notice, and claims again when it comes into view.
         claimed = body;
         return show({ ...seen, state: 'ACTIVE', claimBefore: undefined, expiresAt: body.expiresAt });
       }
       if (status === 200) {
+        if (submitsAtTurn(id) && !store.journey(id).admission && !body.hold) store.update(id, { submission: 'due' });
         store.update(id, { admission: { token: body.admissionToken, expiresAt: body.expiresAt }, gate: event.gate });
         if (body.intentRefused) store.update(id, { refused: body.intentRefused });
         const isHeld = body.hold && !event.gate && (await adoptOrders(event, { signal, intentHold: body.hold }));
