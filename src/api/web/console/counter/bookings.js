@@ -31,10 +31,10 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
     ([state]) => !isFree || ['CONFIRMED', 'CANCELLED', ''].includes(state),
   );
   const narrowing = isCourses
-    ? [field(t`Student number (optional)`, { name: 'user', spellcheck: 'false' }), sectionField(event.areas ?? [], { name: 'seat' })]
-    : [field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' })];
+    ? field(t`Student number (optional)`, { name: 'user', spellcheck: 'false' })
+    : field(t`Seat or area (optional)`, { name: 'seat', spellcheck: 'false' });
   const filter = form(
-    [field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), ...narrowing],
+    [isCourses && sectionField(event.areas ?? [], { name: 'seat' }), field(t`State`, { name: 'state', options, value: 'CONFIRMED' }), narrowing],
     t`Show`,
     ({ state, seat, user = '' }) => bookings.show({ state, seat: seat.trim(), user: user.trim() }),
   );

@@ -11,7 +11,7 @@ const search = async (/** @type {object} */ body) => (await api('POST', '/custom
 
 /**
  * Only a search in one event includes its queue.
- * @type {(event: string, query: string, partial?: boolean) => Promise<Student[]>}
+ * @type {(event: string, query: string, partial: boolean) => Promise<Student[]>}
  */
 async function findStudents(event, query, partial) {
   const found = await Promise.all([search({ query, event, partial }), search({ query, partial })]);
@@ -26,7 +26,7 @@ const studentText = (/** @type {Student} */ { userId, matches }) => [userId, mat
  * @returns {Promise<{text: string, warning?: HTMLElement}>} `warning`: a field that the clerk must tick for an unknown number
  */
 export async function checkStudent(event, userId) {
-  const known = (await findStudents(event, userId)).find((student) => student.userId === userId);
+  const known = (await findStudents(event, userId, false)).find((student) => student.userId === userId);
   if (known) return { text: studentText(known) };
   const tick = field(t`The number is correct`, { name: 'isNewStudent', type: 'checkbox', required: true, hint: t`No registration and no queue entry was found for it. Check it for typing errors.` });
   return { text: userId, warning: el('fieldset', { class: 'counter-group note warn' }, el('legend', { text: t`Unknown student number: ${userId}` }), tick) };
