@@ -119,6 +119,22 @@ class SavedSelection(RegistrationTest):
         self.browser.find(".view-seats .basket")
         self.assertEqual((self.registered(), self.browser.all(".chosen li")), ([], []))
 
+    def test_drop_takes_a_course_out_of_the_selection(self):
+        self.save("ds")
+        self.open_sale()
+        self.browser.find("[data-stage=CONFIRMED]")
+        booking = self.journey()["reservation"]
+        self.browser.press("button", "Add courses")
+        for area in ("os", "db"):
+            self.browser.click(f".view-seats [data-area={area}] .pick")
+        self.browser.wait(lambda: self.saved() == ["db", "os"], "the next selection")
+        self.stack.node.client().post(f"/api/v1/reservations/{booking}/exchange", {"give": [{"area": "ds"}], "take": [{"area": "os"}]}, self.token, key="swap")
+        self.start("en", f"my/{self.token}")
+        self.open_timetable()
+        self.browser.press("[data-area=os] button", "Drop")
+        self.browser.press("button", "Yes, drop")
+        self.browser.wait(lambda: self.saved() == ["db"], "the rest of the selection")
+
     def test_a_course_with_a_fee_is_only_held(self):
         self.save("ds", categories=[{"id": "all", "name": "Standard", "price": 5_000}])
         self.browser.wait_text("You then have to confirm them", ".saved-courses")
@@ -195,12 +211,24 @@ class OutdatedPage(RegistrationTest):
         self.browser.wait_text("Your courses have changed meanwhile", ".problem")
         self.assertIn("Operating Systems", self.browser.text(".order"))
 
-    def test_leaving_a_list_does_not_decline_an_unseen_offer(self):
+    def wait_for_art(self):
         self.enter()
         release = self.other_buyer({"area": "art", "quantity": 1})
         self.browser.press("[data-area=art] a", "Waiting list")
         self.browser.press("button", "Join the waiting list")
         self.browser.wait_text("Your position: 1")
+        return release
+
+    def test_an_offer_is_not_accepted_at_unseen_times(self):
+        self.wait_for_art()()
+        self.browser.wait_text("10:15", "[data-state=OFFERED]")
+        self.move("art", "Fri 08:00-08:50")
+        self.browser.press("button", "Accept")
+        self.browser.wait_text("08:50", ".problem")
+        self.assertEqual(self.stack.reservations(self.journey()["token"]), [])
+
+    def test_leaving_a_list_does_not_decline_an_unseen_offer(self):
+        release = self.wait_for_art()
         self.go("my")
         self.browser.press(".holdings button", "Leave the waiting list")
         release()

@@ -14,6 +14,7 @@ import * as store from '../client/store.js';
  * @property {{show: Function}} box
  * @property {() => Promise<void>} decline
  * @property {() => void} onExpiry
+ * @property {import('../courses/seen_terms.js').Seen} [seen] the terms that are shown with the offer
  */
 
 /**
@@ -21,7 +22,7 @@ import * as store from '../client/store.js';
  * @param {string} holdId
  * @param {Options} options
  */
-async function accept(holdId, { event: id, token, signal, box }) {
+async function accept(holdId, { event: id, token, signal, box, seen }) {
   const address = `#/event/${encodeURIComponent(id)}`;
   const own = store.journey(id);
   const isBusyElsewhere = own.hold ? own.hold.holdId !== holdId : store.isUnpaid(id) && own.outcome !== 'FAILED';
@@ -32,7 +33,7 @@ async function accept(holdId, { event: id, token, signal, box }) {
   const { sub, adr } = claimsOf(token);
   if (claimsOf(own.token).sub !== sub) store.update(id, { token, isForOffer: true, admission: undefined });
   if (adr) store.setEmail(id, adr);
-  if (!own.hold) store.update(id, { hold: { ...hold, offer: true }, paying, reservation: undefined, outcome: undefined });
+  if (!own.hold) store.update(id, { hold: { ...hold, offer: true, seen }, paying, reservation: undefined, outcome: undefined });
   if (!adr) store.setListToken(id, token);
   location.hash = address;
 }

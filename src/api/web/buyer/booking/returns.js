@@ -1,6 +1,7 @@
 // Gives items of a booking back by name, so that the node refuses if they have been exchanged meanwhile.
 import * as api from '../client/api.js';
 import { newKey } from '../client/store.js';
+import { unsaveCourses } from '../courses/turn.js';
 import { countOf, itemsOf } from '../items.js';
 import { requestItems } from '../purchase/choice.js';
 import { hasPreviews } from './change_preview.js';
@@ -22,7 +23,9 @@ export function returnOnce(event, order, items, { token, signal }) {
   let key = newKey();
   return async () => {
     try {
-      return (await api.call('POST', `${api.reservationPath(id)}/returns`, { signal, token, key, body, expect: 'reservationId' })).body;
+      const answer = await api.call('POST', `${api.reservationPath(id)}/returns`, { signal, token, key, body, expect: 'reservationId' });
+      unsaveCourses(event, items);
+      return answer.body;
     } catch (problem) {
       if (problem.final) key = newKey(); // the node remembers a refusal with its key
       throw problem;

@@ -2,6 +2,7 @@
 // `#/change/<id>/<area>` goes straight to the replacement of that area.
 import { findBooking } from '../client/account.js';
 import * as api from '../client/api.js';
+import { unsaveCourses } from '../courses/turn.js';
 import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, money, t } from '../ui/format.js';
 import { countOf, coursesAddress, hasCourses, itemsOf } from '../items.js';
@@ -112,6 +113,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     try {
       const answer = await api.call('POST', `${api.reservationPath(id)}/${path}`, { signal, token, key: draft.sent.key, body, expect: 'reservationId' });
       keepOrder(event, answer.body, token);
+      unsaveCourses(event, given());
       store.setChange(id, null);
       location.replace(address);
     } catch (problem) {

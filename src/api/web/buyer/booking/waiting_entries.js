@@ -1,9 +1,11 @@
 // A buyer's entries in the waiting lists of one event, with their positions and offers, kept up to date.
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { currentTerms } from '../courses/seen_terms.js';
+import { areaFacts } from '../purchase/area_row.js';
 import { el, every, say, setText } from '../ui/dom.js';
 import { count, itemText, t } from '../ui/format.js';
-import { nameOf } from '../items.js';
+import { byId, hasCourses, nameOf } from '../items.js';
 import { askFirst } from '../ui/parts.js';
 import { explain } from '../ui/problems.js';
 import { adoptOrders } from '../client/server_state.js';
@@ -71,7 +73,7 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
    */
   function bodyOf(entry, position, shown) {
     if (entry.state === 'OFFERED')
-      return offerBody(entry.offer, { event: id, token, signal: shown, box, decline: () => leave(entry), onExpiry: () => refresh().catch(() => {}) });
+      return offerBody(entry.offer, { event: id, token, signal: shown, box, seen: currentTerms(event, [entry]), decline: () => leave(entry), onExpiry: () => refresh().catch(() => {}) });
     if (entry.state !== 'WAITING') {
       const booking = entry.state === 'EXCHANGED' && el('a', { href: `#/booking/${encodeURIComponent(entry.give.reservationId)}`, text: t`See your booking` });
       return [el('p', { class: 'muted' }, outcomes()[entry.state] ?? entry.state, ' ', booking)];
@@ -91,7 +93,9 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     const name = entry.area ? nameOf(event.areas, entry.area) : nameOf(event.categories, entry.category);
     const heading = [entry.quantity > 1 ? `${name} × ${count(entry.quantity)}` : name, nameOf(event.ticketTypes, entry.ticketType)].filter(Boolean).join(' · ');
     const [position, stop] = [el('p', { class: 'list-position' }), new AbortController()];
-    const node = el('li', { class: 'card', 'data-state': entry.state }, el('h2', { text: heading }), bodyOf(entry, position, stop.signal));
+    const course = hasCourses(event) && entry.state === 'OFFERED' && byId(event.areas, entry.area);
+    const facts = course && el('p', { class: 'muted small', text: areaFacts(course).join(' · ') });
+    const node = el('li', { class: 'card', 'data-state': entry.state }, el('h2', { text: heading }), facts, bodyOf(entry, position, stop.signal));
     if (entry.state === 'OFFERED') say(`${name}: ${t`It is available, and reserved for you.`}`, true);
     if (entry.state === 'EXCHANGED') adoptOrders(event, { signal, state: 'LEFT' }); // only to store the changed booking
     cards.set(entry.entryId, { look, node, position, stop });

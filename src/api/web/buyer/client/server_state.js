@@ -6,7 +6,7 @@ import * as store from './store.js';
 /**
  * @typedef {import('../items.js').Named} Named
  * @typedef {import('../items.js').Sale} Sale
- * @typedef {import('../items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean}} Hold
+ * @typedef {import('../items.js').Order & {holdId: string, expiresAt: string, expiresInSeconds: number, offer?: boolean, seen?: Record<string, string>}} Hold
  * @typedef {import('../items.js').Order & {reservationId: string, state: string, amount: number, currency: string,
  *   holdId: string, createdAt: string, updatedAt: string}} Reservation
  */

@@ -6,6 +6,7 @@ import * as store from '../client/store.js';
 import { follow } from '../client/stream.js';
 import { nameOf } from '../items.js';
 import { booksAtOnce } from '../purchase/catalogue.js';
+import { isBeforeOpening } from '../queue/phases.js';
 import { hasSelectionToSubmit, submitsAtTurn } from '../queue/preparation.js';
 import { button, el, every, setText } from '../ui/dom.js';
 import { t } from '../ui/format.js';
@@ -26,7 +27,8 @@ export function showSavedCourses(root, event, preparation, signal) {
   const changes = changeNotice(event);
   const review = button(t`Review my selection`, () => {
     if (!preparation.isConnected) root.parentNode.append(preparation);
-    preparation.querySelector('summary').click();
+    if (preparation.open) preparation.scrollIntoView();
+    else preparation.querySelector('summary').click();
   });
   const warning = el('p', { class: 'small', text: t`A changed course is not submitted until you accept its change.` });
 
@@ -41,7 +43,7 @@ export function showSavedCourses(root, event, preparation, signal) {
     ];
     setText(promise, sentences.filter(Boolean).join(' '));
     promise.hidden = !submitsAtTurn(event.id) || !(names || preparation.isConnected);
-    changes.show(preparation.open ? undefined : choice);
+    changes.show(choice);
     review.hidden = !changes.node.children.length;
     warning.hidden = changesIn(event, choice).every((change) => change.isGone);
     root.hidden = promise.hidden && review.hidden && warning.hidden;
@@ -60,8 +62,8 @@ export function showSavedCourses(root, event, preparation, signal) {
  * @param {AbortSignal} signal
  */
 export function watchTurn(id, signal) {
-  async function onTicket(/** @type {{state: string}} */ { state }) {
-    if (!['ADMITTED', 'ACTIVE'].includes(state)) return;
+  async function onTicket(/** @type {{state: string, phase: string}} */ { state, phase }) {
+    if (!['ADMITTED', 'ACTIVE'].includes(state) || isBeforeOpening(phase)) return;
     if (!hasSelectionToSubmit(id)) await api.event(id, { signal }).then(syncEvent, () => {});
     if (!signal.aborted && hasSelectionToSubmit(id) && store.stepOf(id) === 'line') location.hash = `#/event/${encodeURIComponent(id)}`;
   }

@@ -12,7 +12,7 @@ import { changesIn, currentTerms } from './seen_terms.js';
  */
 export function heldTerms(event, hold) {
   const items = itemsOf(hold);
-  let seen = { ...currentTerms(event, items), ...(!hold.offer && store.journey(event.id).choice?.seen) };
+  let seen = { ...currentTerms(event, items), ...(hold.offer ? hold.seen : store.journey(event.id).choice?.seen) };
   return () => {
     const words = changesIn(event, { items, seen })
       .filter(({ area }) => items.some((item) => item.area === area))

@@ -33,8 +33,9 @@ export function currentTerms(event, items) {
  * @param {{items?: Item[], seen?: Seen}} [selection] a section that is gone may be left only in `seen`
  * @returns {Change[]}
  */
-export function changesIn(event, { items = [], seen = {} } = {}) {
-  const saved = new Map(Object.entries(seen));
+export function changesIn(event, selection) {
+  const items = selection?.items ?? [];
+  const saved = new Map(Object.entries(selection?.seen ?? {}));
   /** @type {(id: string) => Change} */
   function changeOf(id) {
     const area = byId(event.areas, id);

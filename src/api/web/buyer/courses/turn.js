@@ -1,11 +1,11 @@
-// Submits a student's saved selection at their turn, and takes what was booked out of it.
+// Submits a student's saved selection at their turn, and takes what was booked or dropped out of it.
 import { saveSelection, storeSelection } from '../account/saved_selection.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
-import { itemsOf } from '../items.js';
+import { hasCourses, itemsOf } from '../items.js';
 import { booksAtOnce } from '../purchase/catalogue.js';
 import { Choice, requestItems } from '../purchase/choice.js';
 import { changesIn } from './seen_terms.js';
@@ -89,4 +89,20 @@ export function settleSelection(event, order) {
   for (const { area } of itemsOf(order)) choice.dismiss(area);
   storeSelection(event.id, choice.stored());
   saveSelection(event).catch(() => {});
+}
+
+/**
+ * A course that came by a swap is still in the selection, so the next turn would add it again. Never fails.
+ * @param {Sale} event
+ * @param {import('../items.js').Item[]} dropped
+ */
+export async function unsaveCourses(event, dropped) {
+  if (!hasCourses(event)) return;
+  await syncEvent(event);
+  dropUsedSelection(event.id);
+  const choice = new Choice(event, store.journey(event.id).choice);
+  if (!dropped.some(({ area }) => area && choice.quantityOf(area))) return;
+  for (const { area } of dropped) choice.dismiss(area);
+  storeSelection(event.id, choice.stored());
+  await saveSelection(event).catch(() => {});
 }

@@ -21,7 +21,7 @@ function missLine(event, { area: id, refusal }) {
 
 /**
  * @param {import('../items.js').Sale} event
- * @param {{withChanges?: boolean}} [options] a chooser shows the changed sections itself
+ * @param {{withChanges?: boolean}} options a chooser shows the changed sections itself
  * @returns {HTMLElement | ''}
  */
 export function turnReport(event, { withChanges = true } = {}) {

@@ -185,7 +185,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
 
   function showCatalogue() {
     const old = areas?.node;
-    choice.items = new Choice(event, choice).items;
+    choice.items = new Choice(event, choice.stored()).items;
     areas = areaList(selection, old);
     old?.replaceWith(areas?.node ?? '');
     show();
