@@ -495,7 +495,7 @@ class Walk(Running):
         self.stack.put_event(**{**CONCERT, "id": "members", "identity": "keyed"})
         token = self.send_example("/api/v1/events/members/buyer-token", 200, key)["token"]
         self.ask("PUT", "/api/v1/events/members/selection", 204, self.example("put", "/api/v1/events/members/selection"), token)
-        for digest, status in (("free text", 400), ("a1.b2", 204)):
+        for digest, status in (("free text", 422), ("a1.b2", 204)):
             self.ask("PUT", "/api/v1/events/members/selection", status, {"items": [{"seat": "A-1-1"}], "seen": {"gone": digest}}, token)
         tokens = [token, *(queued for _, queued in self.stack.inside)]
         self.assertTrue(any("selection" in own for own in self.ask("POST", "/api/v1/me/bookings", 200, {"tokens": tokens})["events"]))
