@@ -420,6 +420,7 @@ class Walk(Running):
         self.ask("GET", event + "/holds", 200, token=waiter)
         for path in ("waiting-list", "stats"):
             self.ask("GET", "/admin/v1/events/term/" + path, 200, token=key)
+        self.ask("POST", event + "/waiting-list/2/resume", 204, token=waiter)
         self.ask("DELETE", event + "/waiting-list/1", 204, token=waiter)
         self.ask("DELETE", "/admin/v1/events/term/waiting-list/2", 204, token=key)
         self.send_example("/admin/v1/events/term/areas/a/cancel/preview", 200, key)

@@ -227,6 +227,22 @@ class OutdatedPage(RegistrationTest):
         self.browser.wait_text("08:50", ".problem")
         self.assertEqual(self.stack.reservations(self.journey()["token"]), [])
 
+    def test_a_list_swaps_only_after_new_times_are_accepted(self):
+        self.enter()
+        self.register("ds")
+        release = self.other_buyer({"area": "art", "quantity": 1})
+        wish = {"area": "art", "give": {"reservationId": self.journey()["reservation"], "items": [{"area": "ds"}]}}
+        self.assertEqual(http("POST", f"{self.stack.url}/api/v1/events/term/waiting-list", wish, self.journey()["token"])[0], 201)
+        self.open_timetable()
+        self.browser.wait_text("Your position: 1")
+        self.move("art", "Fri 08:00-08:50")
+        self.browser.wait_text("08:50", "[data-state=WAITING]")
+        self.in_both_languages("selection-paused-swap", "[data-state=WAITING] .conflict")
+        self.browser.press("[data-state=WAITING] button", "Accept the change")
+        self.browser.wait(lambda: "have changed" not in self.browser.text("[data-state=WAITING]"), "the resumed swap")
+        release()
+        self.browser.wait(lambda: self.courses() == ["art"], "the swap")
+
     def test_leaving_a_list_does_not_decline_an_unseen_offer(self):
         release = self.wait_for_art()
         self.go("my")

@@ -37,6 +37,20 @@ bool apply_plan(sale& s, const series& edited, const json_value& plan) {
   return is_applied;
 }
 
+void cut_area(sale& s, const std::string& area, std::int64_t capacity) {
+  auto edited = s.show;
+  auto cut = std::exchange(edited.capacities[area], capacity) - capacity;
+  if (cut <= 0)
+    return;
+  auto plan = dry_run(s, edited);
+  for (const auto& date : plan["dates"].items())
+    if (count(s.booked(date["id"].text()), area) > capacity)
+      check_people(s, date, "CUT", [&](const ticket_list& own) { return count(own, area) > 0; });
+  if (apply_plan(s, edited, plan))
+    for (const auto* date : dates) // as after an override, what is returned makes no room for more
+      s.on[date].overridden[{area, {}}] += cut;
+}
+
 } // namespace
 
 void leave_area_out(sale& s, dice& d) {
@@ -58,21 +72,16 @@ void leave_area_out(sale& s, dice& d) {
 }
 
 void cut_capacity(sale& s, dice& d) {
-  auto edited = s.show;
-  std::string area = d.one_of({"floor", "tour"});
-  auto cut = std::exchange(edited.capacities[area], 1) - 1;
-  if (cut == 0)
-    return;
-  auto plan = dry_run(s, edited);
-  for (const auto& date : plan["dates"].items())
-    if (count(s.booked(date["id"].text()), area) > 1)
-      check_people(s, date, "CUT", [&](const ticket_list& own) { return count(own, area) > 0; });
-  if (apply_plan(s, edited, plan))
-    for (const auto* date : dates) // as after an override, what is returned makes no room for more
-      s.on[date].overridden[{area, {}}] += cut;
+  cut_area(s, d.one_of({"floor", "tour"}), 1);
 }
 
-void move_floor(sale& s, dice&) {
+/// To other times, and then into a larger room. Often somebody waits to swap into it.
+void move_floor(sale& s, dice& d) {
+  if (auto* old = own_booking(s, d); old != nullptr && d.chance(60)) {
+    cut_area(s, "floor", 0);
+    join_waiting_list(s, d, old);
+    s.settle();
+  }
   auto edited = s.show;
   edited.floor_slot = "Mon 09:00-09:30";
   for (const auto& date : dry_run(s, edited)["dates"].items())
@@ -80,11 +89,19 @@ void move_floor(sale& s, dice&) {
       return s.show.has_rules && count(own, "floor") * count(own, "talk") > 0;
     });
   edited.floor_slot = s.show.floor_slot.starts_with("Tue") ? "Wed 09:00-09:30" : "Tue 09:00-09:30";
-  ++edited.capacities["floor"];
-  if (apply_plan(s, edited, dry_run(s, edited)))
-    for (const auto* date : dates)
-      for (auto& entry : s.on[date].waiting_list)
-        entry.has_seen_terms = false;
+  if (!apply_plan(s, edited, dry_run(s, edited)))
+    return;
+  for (auto& [date, state] : s.on)
+    for (auto& entry : state.waiting_list)
+      entry.has_seen_terms =
+          d.chance(40) && s.api
+                              .send({"POST",
+                                     "/api/v1/events/" + date + "/waiting-list/" + entry.id + "/resume",
+                                     {},
+                                     state.tokens[entry.user]})
+                              .is_ok();
+  edited.capacities["floor"] = std::max<std::int64_t>(edited.capacities["floor"], 3);
+  apply_plan(s, edited, dry_run(s, edited));
 }
 
 } // namespace sluice::model

@@ -24,6 +24,9 @@ void leave_area_out(sale& s, dice& d);
 void cut_capacity(sale& s, dice& d);
 void move_floor(sale& s, dice& d);
 
+/// The floor's list. Unless `old` is null, the entry gives some of its tickets.
+void join_waiting_list(sale& s, dice& d, booking* old);
+
 /// A reissue ends the buyer's tokens. They enter again where they hold seats, and the shop gives them tokens elsewhere.
 void sign_in_again(sale& s, const std::string& user);
 

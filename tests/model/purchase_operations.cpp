@@ -235,24 +235,8 @@ void leave(sale& s, dice& d) {
     end_visit(s, *visit, "POST", "/queue/complete");
 }
 
-void join_waiting_list(sale& s, dice& d) {
-  auto* old = d.chance(25) ? own_booking(s, d) : nullptr;
-  auto visit = old != nullptr ? enter(s, old->date, old->user) : enter_as_anybody(s, d);
-  if (!visit)
-    return;
-  waiting_entry entry{{}, visit->user, d.one_of({1, 1, 2}), old};
-  json_fields body{{"area", R"("floor")"}, {"quantity", std::to_string(entry.quantity)}, {"ticketType", R"("adult")"}};
-  if (old != nullptr) {
-    entry.gives = some_of(old->tickets, d);
-    body["give"] = json_object({{"reservationId", json_string(old->id)}, {"items", items_json(entry.gives)}});
-  }
-  entry.id =
-      s.api.send({"POST", "/api/v1/events/" + visit->date + "/waiting-list", body, visit->token})["entryId"].json();
-  auto& list = s.on[visit->date].waiting_list;
-  if (auto known = std::ranges::find(list, entry.id, &waiting_entry::id); known != list.end())
-    known->has_seen_terms = true;
-  else if (!entry.id.empty())
-    list.push_back(entry);
+void join_any_waiting_list(sale& s, dice& d) {
+  join_waiting_list(s, d, d.chance(25) ? own_booking(s, d) : nullptr);
 }
 
 void leave_waiting_list(sale& s, dice& d) {
@@ -272,6 +256,25 @@ void leave_waiting_list(sale& s, dice& d) {
 }
 
 } // namespace
+
+void join_waiting_list(sale& s, dice& d, booking* old) {
+  auto visit = old != nullptr ? enter(s, old->date, old->user) : enter_as_anybody(s, d);
+  if (!visit)
+    return;
+  waiting_entry entry{{}, visit->user, d.one_of({1, 1, 2}), old};
+  json_fields body{{"area", R"("floor")"}, {"quantity", std::to_string(entry.quantity)}, {"ticketType", R"("adult")"}};
+  if (old != nullptr) {
+    entry.gives = some_of(old->tickets, d);
+    body["give"] = json_object({{"reservationId", json_string(old->id)}, {"items", items_json(entry.gives)}});
+  }
+  entry.id =
+      s.api.send({"POST", "/api/v1/events/" + visit->date + "/waiting-list", body, visit->token})["entryId"].json();
+  auto& list = s.on[visit->date].waiting_list;
+  if (auto known = std::ranges::find(list, entry.id, &waiting_entry::id); known != list.end())
+    known->has_seen_terms = true;
+  else if (!entry.id.empty())
+    list.push_back(entry);
+}
 
 void sign_in_again(sale& s, const std::string& user) {
   for (auto& [date, state] : s.on) {
@@ -297,7 +300,7 @@ operation_list purchase_operations() {
       {"end a payment", 5, end_payment},
       {"change a hold", 3, change_hold},
       {"leave", 1, leave},
-      {"join the waiting list", 6, join_waiting_list},
+      {"join the waiting list", 6, join_any_waiting_list},
       {"leave the waiting list", 1, leave_waiting_list},
   };
 }

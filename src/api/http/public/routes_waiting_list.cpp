@@ -53,15 +53,18 @@ bool needs_offer_address(const call& c) {
   return d.contact == domain::contact_policy::required && !(is_vouched && delivery::is_mail_address(c.who.user));
 }
 
+hold_id new_entry_hold(const call& c, ticket_number queue_entry) {
+  auto event = c.event->number();
+  return make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), queue_entry);
+}
+
 void join_list(bridge& b, const call_ptr& c) {
   if (!c->who.ticket) // an offer's id names a queue entry
     return b.fail(c, errc::not_admitted, "a buyer token cannot join a waiting list: join the queue first");
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  auto event = c->event->number();
-  domain::join_waiting_list command{
-      {}, make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket)};
+  domain::join_waiting_list command{{}, new_entry_hold(*c, c->who.ticket)};
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
   read_waiting_wish(*c->plan, r, command.wish, mistakes);
@@ -135,44 +138,45 @@ void list_all_entries(bridge& b, const call_ptr& c) {
   answer_entries(b, c, query, true);
 }
 
-/// An entry that has ended without a booking counts as unchanged, so that a repeated request succeeds.
-bool has_changed_from(std::string_view expected, domain::waiting_state state) {
-  using enum domain::waiting_state;
-  return word_of(state) != expected && (is_live(state) || state == accepted || state == exchanged);
-}
-
-void propose_leaving(bridge& b, const call_ptr& c, const domain::leave_waiting_list& command) {
-  b.partitions().propose(event_of(c), command,
-                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
-}
-
-void leave_if_unchanged(bridge& b, const call_ptr& c, const domain::leave_waiting_list& command,
-                        const std::string& expected) {
-  if (expected != "WAITING" && expected != "OFFERED")
-    return b.fail(c, errc::bad_value, "expect must be WAITING or OFFERED");
-  auto check = [&b, c, command, expected](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail(c, *why);
-    for (const auto& listed : std::get<domain::waiting_list_reply>(reply).entries)
-      if (listed.entry.number == command.entry && has_changed_from(expected, listed.entry.state))
-        return b.fail(c, errc::preview_outdated, "the entry has changed, so nothing was done; read it again");
-    propose_leaving(b, c, command);
-  };
-  b.partitions().ask(event_of(c), domain::ask_waiting_list{command.user}, check);
+/// 0, which no entry has, if the path has no number.
+domain::entry_number entry_in_path(const call& c) {
+  const auto& text = c.parameters[1];
+  domain::entry_number entry;
+  auto read = std::from_chars(text.data(), text.data() + text.size(), entry.value);
+  return read.ptr == text.data() + text.size() ? entry : domain::entry_number{};
 }
 
 /// An operator's call has no user.
 void end_list_entry(bridge& b, const call_ptr& c) {
-  domain::leave_waiting_list command{c->who.user, {}, c->key_name};
-  const auto& number = c->parameters[1];
-  auto read = std::from_chars(number.data(), number.data() + number.size(), command.entry.value);
-  if (read.ec != std::errc{} || read.ptr != number.data() + number.size())
+  domain::leave_waiting_list command{c->who.user, entry_in_path(*c), c->key_name};
+  if (!command.entry)
     return b.fail(c, errc::not_found, "there is no such entry on a waiting list");
-  if (!b.is_active(c, command.level()))
+  auto expected = c->req.parameter("expect");
+  if (expected && expected != "WAITING" && expected != "OFFERED")
+    return b.fail(c, errc::bad_value, "expect must be WAITING or OFFERED");
+  if (expected && b.services().models.catalogue()->feature_level >= domain::correction_level)
+    command.expected = expected == "WAITING" ? domain::waiting_state::waiting : domain::waiting_state::offered;
+  if (b.is_active(c, command.level()))
+    b.partitions().propose(event_of(c), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+/// Repeats the entry's join, for which the caller would need a queue token and an address.
+void accept_entry_terms(bridge& b, const call_ptr& c) {
+  if (!b.is_active(c, domain::correction_level))
     return;
-  if (auto expected = c->req.parameter("expect"); expected && !command.user.empty())
-    return leave_if_unchanged(b, c, command, *expected);
-  propose_leaving(b, c, command);
+  b.partitions().ask(event_of(c), domain::ask_waiting_list{.user = c->who.user, .live_only = true},
+                     [&b, c](const domain::reply& reply, log_index) {
+                       if (const auto* why = std::get_if<domain::refusal>(&reply))
+                         return b.fail(c, *why);
+                       for (const auto& [entry, position] : std::get<domain::waiting_list_reply>(reply).entries)
+                         if (entry.number == entry_in_path(*c))
+                           return b.partitions().propose(
+                               session_of(c),
+                               domain::join_waiting_list{entry.wish, new_entry_hold(*c, entry.hold.queue_entry())},
+                               [&b, c](const domain::reply& joined, log_index) { answer_done(b, c, joined); });
+                       b.fail(c, errc::not_found, "you have no such entry, or it has ended");
+                     });
 }
 
 } // namespace
@@ -189,6 +193,7 @@ std::vector<route> waiting_list_routes() {
       {post, "/api/v1/events/{event}/waiting-list", kind::json, {}, join_list, writer},
       {get, "/api/v1/events/{event}/waiting-list", kind::none, {}, list_own_entries, reader},
       {delete_, "/api/v1/events/{event}/waiting-list/{entry}", kind::none, {}, end_list_entry, writer},
+      {post, "/api/v1/events/{event}/waiting-list/{entry}/resume", kind::none, {}, accept_entry_terms, writer},
       {get, "/admin/v1/events/{event}/waiting-list", kind::none, domain::key_role::clerk, list_all_entries, an_event},
       {delete_, "/admin/v1/events/{event}/waiting-list/{entry}", kind::none, operator_, end_list_entry, an_event},
   };

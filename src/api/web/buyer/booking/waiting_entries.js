@@ -1,9 +1,10 @@
 // A buyer's entries in the waiting lists of one event, with their positions and offers, kept up to date.
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { refreshCatalogue } from '../courses/live_catalogue.js';
 import { currentTerms } from '../courses/seen_terms.js';
 import { areaFacts } from '../purchase/area_row.js';
-import { el, every, say, setText } from '../ui/dom.js';
+import { button, el, every, say, setText } from '../ui/dom.js';
 import { count, itemText, t } from '../ui/format.js';
 import { byId, hasCourses, nameOf } from '../items.js';
 import { askFirst } from '../ui/parts.js';
@@ -14,7 +15,7 @@ import { offerBody } from './offer.js';
 
 /**
  * @typedef {{entryId: number, area?: string, category?: string, quantity: number, ticketType?: string, state: string, position?: number, skippedFor?: string,
- *   give?: {reservationId: string, items: import('../items.js').Item[]}, offer?: {holdId: string, expiresAt: string}}} Entry
+ *   termsChanged?: boolean, give?: {reservationId: string, items: import('../items.js').Item[]}, offer?: {holdId: string, expiresAt: string}}} Entry
  */
 
 const pollEvery = 5_000;
@@ -49,10 +50,25 @@ function fill(list, nodes) {
 export function waitingEntries(event, { token, signal, box, onRead, offers }) {
   const { id } = event;
   const list = el('ul', { class: 'entries' });
-  /** @type {Map<number, {look: string, node: HTMLElement, position: HTMLElement, stop: AbortController}>} */
+  /** @type {Map<number, {look: string, node: HTMLElement, position: HTMLElement, stop: AbortController, hasChanged?: boolean}>} */
   const cards = new Map();
   signal.addEventListener('abort', () => cards.forEach((card) => card.stop.abort()));
   let reads = 0;
+
+  const readAreas = async () => (hasCourses(event) ? refreshCatalogue(event, { signal }) : (event.areas = (await api.event(id, { signal })).areas));
+  const factsOf = (/** @type {Entry} */ { area }) => (byId(event.areas, area) ? areaFacts(byId(event.areas, area)).join(' · ') : '');
+
+  /** @type {(entry: Entry, seen: string) => Promise<void>} */
+  async function resume(entry, seen) {
+    try {
+      await readAreas();
+      if (factsOf(entry) === seen) await api.call('POST', `${api.at(id)}/waiting-list/${entry.entryId}/resume`, { signal, token });
+      else box.show(explainLeaving({ code: 'PREVIEW_OUTDATED' }));
+      await refresh();
+    } catch (problem) {
+      if (!signal.aborted) box.show(problem);
+    }
+  }
 
   /** @param {Entry} entry */
   async function leave(entry) {
@@ -81,24 +97,28 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     const given = entry.give?.items.map((item) => itemText(item, event).what).join('; ');
     const out = askFirst(t`Leave the waiting list`, { question: t`Leave? You lose your position.`, keep: t`Stay`, sure: t`Yes, leave`, act: () => leave(entry), danger: false });
     const skipped = entry.skippedFor && el('p', { class: 'small conflict', text: t`You were passed over, and keep your position. ${explain({ code: entry.skippedFor }).text}` });
-    return [position, skipped, given && el('p', { class: 'muted small', text: t`In exchange for: ${given}` }), el('div', { class: 'actions' }, out)];
+    const isPaused = given && entry.termsChanged;
+    const changed = entry.termsChanged && el('p', { class: 'small conflict' }, t`Its times or credits have changed.`, ' ', isPaused && t`Nothing is swapped until you accept that.`);
+    const seen = factsOf(entry);
+    const accept = isPaused && button(t`Accept the change`, () => resume(entry, seen), { class: 'main' });
+    return [position, changed, skipped, given && el('p', { class: 'muted small', text: t`In exchange for: ${given}` }), el('div', { class: 'actions' }, accept, out)];
   }
 
   /** @param {Entry} entry */
   function cardOf(entry) {
     const before = cards.get(entry.entryId);
-    const look = JSON.stringify([entry.state, entry.offer, entry.skippedFor]);
+    const look = JSON.stringify([entry.state, entry.offer, entry.skippedFor, entry.state === 'WAITING' && entry.termsChanged && factsOf(entry)]); // accepting an offer checks its terms
     if (before?.look === look) return before;
     before?.stop.abort();
     const name = entry.area ? nameOf(event.areas, entry.area) : nameOf(event.categories, entry.category);
     const heading = [entry.quantity > 1 ? `${name} × ${count(entry.quantity)}` : name, nameOf(event.ticketTypes, entry.ticketType)].filter(Boolean).join(' · ');
     const [position, stop] = [el('p', { class: 'list-position' }), new AbortController()];
-    const course = hasCourses(event) && entry.state === 'OFFERED' && byId(event.areas, entry.area);
-    const facts = course && el('p', { class: 'muted small', text: areaFacts(course).join(' · ') });
+    const showsFacts = entry.termsChanged || (hasCourses(event) && entry.state === 'OFFERED');
+    const facts = showsFacts && el('p', { class: 'muted small', text: factsOf(entry) });
     const node = el('li', { class: 'card', 'data-state': entry.state }, el('h2', { text: heading }), facts, bodyOf(entry, position, stop.signal));
     if (entry.state === 'OFFERED') say(`${name}: ${t`It is available, and reserved for you.`}`, true);
     if (entry.state === 'EXCHANGED') adoptOrders(event, { signal, state: 'LEFT' }); // only to store the changed booking
-    cards.set(entry.entryId, { look, node, position, stop });
+    cards.set(entry.entryId, { look, node, position, stop, hasChanged: entry.termsChanged });
     return cards.get(entry.entryId);
   }
 
@@ -107,6 +127,7 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     const read = ++reads;
     /** @type {Entry[]} */
     const entries = await api.waitingList(id, token, { signal, ...options });
+    if (entries.some((entry) => entry.termsChanged && entry.state === 'WAITING' && !cards.get(entry.entryId)?.hasChanged)) await readAreas();
     if (read !== reads || signal.aborted) return;
     if (!document.hidden) api.checkIfClosed(id, signal, ...entries.map((entry) => entry.state));
     const rank = (/** @type {Entry} */ entry) => ['WAITING', 'OFFERED'].indexOf(entry.state);

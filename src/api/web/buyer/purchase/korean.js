@@ -412,4 +412,6 @@ export const korean = {
   'To be submitted: {0}': '신청할 과목: {0}',
   'Your saved courses were submitted from another device.': '담아 둔 과목은 다른 기기에서 이미 제출되었습니다.',
   'Check your timetable.': '내 시간표를 확인하세요.',
+  'Its times or credits have changed.': '시간 또는 학점이 변경되었습니다.',
+  'Nothing is swapped until you accept that.': '변경 내용을 확인하시기 전에는 자동으로 바뀌지 않습니다.',
 };
