@@ -147,8 +147,10 @@ std::vector<std::string> discarded_changes::lines(bool with_users) const {
     if (c.text.empty())
       continue;
     all.push_back(c.text);
+    if (!with_users)
+      continue;
     for (auto record = c.record; const auto* user : domain::users_in(record))
-      if (with_users && !erased_.contains(*user))
+      if (!erased_.contains(*user))
         all.back() += ", user " + *user;
   }
   return all;

@@ -75,7 +75,10 @@ void encrypted_destination::put(const std::string& name, const std::string& byte
 }
 
 bool encrypted_destination::has_first_file(const std::string& folder) {
-  return !files_->get(folder + wrapped_key_file).value_or("").empty();
+  // Nodes cannot decrypt it. In age's format, the header ends with a line of 48 bytes; a nonce, the key and a tag follow.
+  constexpr std::size_t tail_bytes = 48 + 16 + 32 + 16;
+  auto wrapped = files_->get(folder + wrapped_key_file).value_or("");
+  return wrapped.size() > tail_bytes && wrapped.compare(wrapped.size() - tail_bytes, 4, "--- ") == 0;
 }
 
 std::variant<std::string, unreadable_file> encrypted_destination::unwrap_key(const std::string& folder) {

@@ -294,6 +294,13 @@ class Mishaps(BackupCase):
         wait_for(lambda: len(self.backup.files("*.base-*")) == 2, 60, "a new base backup", 0.2)
         self.assertIn("show: 1 of 20 sold", self.backup.verify())
 
+    def test_a_series_whose_key_was_truncated_is_replaced(self):
+        node = self.selling_node()
+        key = self.backup.files("key.age")[-1]
+        key.write_bytes(key.read_bytes()[:-1])
+        self.buy(node, "A-1-1")
+        wait_for(lambda: len(self.backup.files("*.base-*")) == 2, 60, "a new base backup", 0.2)
+
     def test_a_new_disk_is_used_once_it_has_the_cluster_s_folder(self):
         node = self.selling_node()
         node.stop()
