@@ -52,7 +52,7 @@ std::vector<area_edit> area_edits(const event_definition& before, const event_de
 
 bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken, std::uint32_t level) {
   return level >= exchange_level && std::ranges::any_of(edits, [&](const area_edit& edit) {
-           return edit.reopens || (edit.is_missing() && taken.in(edit.before.id) > 0) ||
+           return edit.reopens || (edit.is_missing() && !edit.before.cancelled && taken.in(edit.before.id) > 0) ||
                   (level >= correction_level && edit.is_cut_below(taken));
          });
 }

@@ -30,6 +30,9 @@ std::string times_of_area(const area_definition& area) {
 class consequence_list {
 public:
   explicit consequence_list(const edited_sale& sale) : sale_{sale} {
+    for (const auto& area : sale.after.areas)
+      if (before_.find(area.id) == nullptr)
+        added_.push_back(&area);
     if (sale.audience != nullptr)
       for (const auto& timetable : sale.audience->timetables)
         for (const auto& area : timetable)
@@ -66,7 +69,7 @@ private:
 
   void add_cancellation(const area_edit& edit) {
     const auto& id = edit.before.id;
-    bool is_paid = sale_.before.categories[edit.before.category].price > 0;
+    bool is_paid = sale_.before.categories[edit.before.category].price > 0 || !sale_.before.ticket_types.empty();
     auto loss = "is cancelled: " + audience_text(id) + ". They lose their places" +
                 (is_paid ? " and are refunded" : "") + ", which cannot be undone";
     if (edit.cancels)
@@ -75,7 +78,8 @@ private:
       note(missing, edit, "/areas",
            "is not in the file: " + audience_text(id) + ". The bookings stay, and nobody with one is told");
     else
-      note(missing, edit, "/areas", "is not in the file, so it " + loss + notice_advice());
+      note(missing, edit, "/areas",
+           "is not in the file, so it " + loss + notice_advice() + renaming_advice(edit.before));
   }
 
   void add_clashes(const area_edit& edit) {
@@ -140,6 +144,18 @@ private:
     return waiting_for(id) == 0 ? text : text + ", " + std::to_string(waiting_for(id)) + " waiting";
   }
 
+  /// An area without an `id` gets another one with a new name, and an export may give a section a new code.
+  std::string renaming_advice(const area_definition& gone) const {
+    auto is_alike = [&gone](const area_definition* area) {
+      return (!gone.name.empty() && area->name == gone.name) ||
+             (area->capacity == gone.capacity && area->slots == gone.slots);
+    };
+    auto twin = std::ranges::find_if(added_, is_alike);
+    return twin == added_.end()
+               ? ""
+               : ". If the new " + area_title(**twin) + " is the same, give that the id '" + gone.id + "' instead";
+  }
+
   const char* notice_advice() const {
     return sale_.after.notices == notice_languages::off ? ". No mail is sent without `notices`" : "";
   }
@@ -148,6 +164,7 @@ private:
   id_index<area_definition> before_{sale_.before.areas};
   id_index<area_definition> after_{sale_.after.areas};
   std::map<std::string, std::vector<const std::vector<std::string>*>> holders_; // their timetables, by area
+  std::vector<const area_definition*> added_;
   std::vector<consequence> all_;
 };
 

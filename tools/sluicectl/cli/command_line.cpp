@@ -238,7 +238,7 @@ void add_event_commands(CLI::App& app, arguments& a) {
   apply->add_flag("--yes", a.yes, "Do not ask for confirmation of warnings (sluicectl asks only on a terminal)");
   apply->add_flag(
       "--confirm", a.confirm,
-      "Cancel booked areas that the file lacks, allow capacities below the bookings, and keep cancelled areas cancelled");
+      "Cancel booked areas that the file lacks, allow capacities below the bookings, and keep cancelled areas cancelled unless --force is given too");
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
                   "not sold again");

@@ -31,14 +31,24 @@ using on_defined = std::function<void(const domain::reply&)>;
 
 constexpr const char* confirmation_advice =
     ". Check the dry run, then confirm the file with --confirm or `confirm=true`: that cancels booked areas which it lacks, allows "
-    "capacities below the bookings, and leaves cancelled areas cancelled";
+    "capacities below the bookings, and leaves cancelled areas cancelled. If an area was only renamed, give it its former `id` instead";
 
 bool is_confirmed(const call_ptr& c) {
   return c->req.parameter("confirm").value_or("") == "true";
 }
 
-bool allows_cuts(bridge& b, const call_ptr& c) {
-  return is_confirmed(c) && b.services().models.catalogue()->feature_level >= domain::correction_level;
+bool allows_cuts(bridge& b, const call_ptr& c, const declared_event& declared) {
+  return is_confirmed(c) && b.services().models.catalogue()->feature_level >= domain::correction_level &&
+         std::ranges::any_of(declared.edits, [&](const auto& edit) { return edit.is_cut_below(declared.taken); });
+}
+
+/// The areas whose cancellation or cut is being confirmed. A dry run that did not list one of them is outdated.
+std::string confirmed_areas(const call_ptr& c, const declared_event& declared) {
+  std::string ids;
+  for (const auto& edit : declared.edits)
+    if (edit.is_cut_below(declared.taken) || (edit.cancels && declared.taken.in(edit.before.id) > 0))
+      ids.append(" ").append(edit.before.id);
+  return is_confirmed(c) ? ids : "";
 }
 
 void write_warnings(json::json_writer& w, const std::vector<domain::consequence>& consequences,
@@ -119,9 +129,13 @@ void compare_areas(const call_ptr& c, const views::event_view& event, declared_e
   declared.edits = domain::area_edits(before, declared.definition);
   declared.taken = views::taken_places_of(event, *declared.compared);
   if (is_confirmed(c))
-    domain::add_cancellations(declared.definition, before, declared.taken, is_forced(c));
-  else
-    declared.needs_confirmation = !is_forced(c) && domain::needs_confirmation(declared.edits, declared.taken, level);
+    return domain::add_cancellations(declared.definition, before, declared.taken, is_forced(c));
+  if (is_forced(c))
+    return;
+  declared.needs_confirmation = domain::needs_confirmation(declared.edits, declared.taken, level);
+  if (level >=
+      domain::correction_level) // only those that are cancelled already, so that a later file cannot sell them as new
+    domain::add_cancellations(declared.definition, before, {}, true);
 }
 
 /// Returns the number of changes that were left out.
@@ -189,7 +203,7 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
     };
     domain::define_event command{declared->definition,  seed,         c->key_name,
                                  rpc::new_request_id(), is_forced(c), after_restore};
-    command.allows_cuts = allows_cuts(b, c);
+    command.allows_cuts = allows_cuts(b, c, *declared);
     if (c->req.parameter("expect") && catalogue->feature_level >= domain::counter_level)
       command.expected_revision = declared->revision;
     b.partitions().propose(entity_ref::of_event(registered.number), command, defined);
@@ -288,7 +302,8 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
         {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
   declared.revision = plan ? plan->placed().revision : 0;
   if (c->req.method == net::method::post || c->req.parameter("expect"))
-    declared.fingerprint = hash_of(event_file::write_event_file(definition, event_file::access_codes::hidden),
+    declared.fingerprint = hash_of(event_file::write_event_file(definition, event_file::access_codes::hidden) +
+                                       confirmed_areas(c, declared),
                                    plan ? std::uint64_t{event->number().value} << 32 | declared.revision : 0);
   if (!plan) // while it loads, nothing could be said of what the file changes
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
@@ -357,7 +372,7 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
       !why.empty() && has_buyers && !is_forced(c) &&
       b.services().models.catalogue()->feature_level >= domain::issuer_level)
     return write_refusal(w, error{errc::event_in_sale, why});
-  auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(b, c),
+  auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(b, c, declared),
                                      b.services().models.catalogue()->feature_level);
   if (!tried && declared.needs_confirmation) {
     w.field("needsConfirmation", true);
