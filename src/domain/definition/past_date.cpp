@@ -1,11 +1,17 @@
 #include "domain/definition/past_date.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace sluice::domain {
 
 bool is_past_date(const event_definition& event, wall_time now) {
-  return !event.series.id.empty() && event.starts_at + date_length <= now && event.sale_closes_at.value_or(now) <= now;
+  constexpr std::chrono::hours performance{4};
+  constexpr std::chrono::hours day_ticket{18}; // it ends before the doors of the next day's date open
+  auto end = event.sale_closes_at ? std::max(*event.sale_closes_at, event.starts_at + performance)
+                                  : event.starts_at + day_ticket;
+  return !event.series.id.empty() && end <= now;
 }
 
 bool leave_past_date(event_definition& date, const event_definition& current, wall_time now) {
@@ -14,6 +20,8 @@ bool leave_past_date(event_definition& date, const event_definition& current, wa
   auto kept = current;
   kept.series = date.series;
   kept.retention_seconds = date.retention_seconds;
+  if (!kept.sale_closes_at && kept.phases.empty() && kept.sale_opens_at < date.sale_closes_at)
+    kept.sale_closes_at = date.sale_closes_at;
   if (kept.identity == date.identity) {
     kept.identity_key = date.identity_key;
     kept.provider = date.provider;

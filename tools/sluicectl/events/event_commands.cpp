@@ -278,9 +278,10 @@ public:
     std::string outcome = done.status == 201 ? "created" : flag_in(done.body, "changed") ? "changed" : "unchanged";
     if (settings_.json)
       return put_applied_json(file, outcome, done.body);
-    put_line(printable(id) + ": " + outcome + ", revision " + figure_in(done.body, "revision") + ", " +
-             seats_text(static_cast<std::int64_t>(file.definition.capacity())));
-    if (outcome != "unchanged")
+    bool is_over = flag_in(done.body, "over");
+    put_line(printable(id) + ": " + outcome + ", revision " + figure_in(done.body, "revision") +
+             (is_over ? "" : ", " + seats_text(static_cast<std::int64_t>(file.definition.capacity()))));
+    if (outcome != "unchanged" && !is_over)
       put_line("  " + current_state(api_, file.definition));
     if (shows_warnings)
       warnings_.print(file, done.body);
