@@ -243,6 +243,16 @@ class OutdatedPage(RegistrationTest):
         release()
         self.browser.wait(lambda: self.courses() == ["art"], "the swap")
 
+    def test_a_list_is_not_joined_at_unseen_times(self):
+        self.enter()
+        self.other_buyer({"area": "art", "quantity": 1})
+        self.browser.press("[data-area=art] a", "Waiting list")
+        self.browser.wait_text("10:15", "form.card")
+        self.move("art", "Fri 08:00-08:50")
+        self.browser.press("button", "Join the waiting list")
+        self.browser.wait_text("Its times or credits have changed", ".problem")
+        self.assertIn("08:50", self.browser.text("form.card"))
+
     def test_leaving_a_list_does_not_decline_an_unseen_offer(self):
         release = self.wait_for_art()
         self.go("my")

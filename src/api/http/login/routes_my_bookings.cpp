@@ -162,7 +162,8 @@ void save_own_selection(bridge& b, const call_ptr& c) {
       return;
     if (!wanted)
       return b.fail(c, wanted.why());
-    command.selection = json::canonical_json(*body);
+    bool keeps_seen = b.services().models.catalogue()->feature_level >= domain::correction_level;
+    command.selection = json::canonical_json(keeps_seen ? *body : hold);
   }
   if (command.selection.size() > domain::save_selection::bytes_max)
     return b.fail(c, errc::too_many_seats, "the selection is too long; name fewer seats or items");

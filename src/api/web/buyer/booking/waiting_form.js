@@ -1,5 +1,7 @@
 // The form to join a waiting list.
 import * as api from '../client/api.js';
+import { refreshCatalogue } from '../courses/live_catalogue.js';
+import { areaFacts } from '../purchase/area_row.js';
 import { busy, el, isBusy } from '../ui/dom.js';
 import { itemText, t } from '../ui/format.js';
 import { byId, hasCourses, itemsOf } from '../items.js';
@@ -57,11 +59,13 @@ export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
   const list = select(lists.map((one, i) => [i, one.name]), lists.findIndex((one) => one.kind === asked[0] && one.id === asked[1]), showDetails, { name: 'list' });
   const give = select([['', t`Nothing`], ...owned.map(({ item }, i) => /** @type {[number, string]} */ ([i, itemText(item, event).what]))], '', undefined, { name: 'give' });
   const details = el('div', { class: 'fields' });
+  const facts = el('p', { class: 'muted small' });
   const submit = el('button', { type: 'submit', class: 'main', text: t`Join the waiting list` });
   const form = el(
     'form',
     { class: 'card', novalidate: true },
     labelled(t`Waiting for`, list),
+    facts,
     details,
     owned.length > 0 && labelled(t`Give up in exchange`, give),
     owned.length > 0 && el('p', { class: 'muted small', text: t`If you name something to give up, it is exchanged automatically at your turn.` }),
@@ -70,7 +74,18 @@ export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
     submit,
   );
 
+  /** @returns {boolean} the course's times or credits differ from those shown so far */
+  function showFacts() {
+    const { kind, id } = lists[list.selectedIndex];
+    const course = hasCourses(event) && kind === 'area' && byId(event.areas, id);
+    const before = facts.textContent;
+    facts.textContent = course ? areaFacts(course).join(' · ') : '';
+    facts.hidden = !facts.textContent;
+    return facts.textContent !== before;
+  }
+
   function showDetails() {
+    showFacts();
     const { category, limits } = lists[list.selectedIndex];
     const most = Math.min(quantityMax, ...[event.limitPerUser, ...limits].filter(Boolean));
     const types = typesFor(event, [category], store.journey(event.id).buyerGroups);
@@ -97,8 +112,9 @@ export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
     busy(submit, true);
     store.setListToken(event.id, token); // first: the answer may be lost
     try {
-      await api.call('POST', `${api.at(event.id)}/waiting-list`, { signal, token, body, expect: 'entryId' });
-      onJoined();
+      await refreshCatalogue(event, { signal });
+      if (showFacts()) box.show({ text: t`Its times or credits have changed.`, next: t`Check it, and decide again.` });
+      else await api.call('POST', `${api.at(event.id)}/waiting-list`, { signal, token, body, expect: 'entryId' }).then(onJoined);
     } catch (problem) {
       if (signal.aborted) return;
       if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));

@@ -122,7 +122,7 @@ export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identit
  * @param {Holdings['selection']} selection
  */
 export function adoptSelection(event, selection) {
-  const { items, best, seen } = selection ?? {};
+  const { items, best, seen = store.journey(event).choice?.seen } = selection ?? {}; // nodes keep `seen` from feature level 7
   const counts = best && (best.ticketTypes ?? { '': best.quantity });
   store.update(event, { choice: items && { items, best: best && { ...best, counts }, seen, at: api.now() }, choiceSavedAt: 1 });
 }

@@ -130,8 +130,8 @@ export function restart(event) {
 
 /// Back to the start after a visit that has ended, with the selection and the buyer's groups. `over`: the code that says why it has.
 export function endVisit(event, over) {
-  const { choice, choiceSavedAt, buyerGroups } = journey(event);
-  write(`journey.${event}`, { choice, choiceSavedAt, buyerGroups, over });
+  const { choice, choiceSavedAt, buyerGroups, leftOut } = journey(event);
+  write(`journey.${event}`, { choice, choiceSavedAt, buyerGroups, leftOut, over });
 }
 
 /// Where somebody stands, told from what is stored.
