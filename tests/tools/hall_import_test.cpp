@@ -97,10 +97,20 @@ TEST_CASE("import: only the columns and --arrange put sections side by side", "[
 TEST_CASE("import: the parts of a row stand side by side, in the order of their seats", "[tools][plan]") {
   CHECK(drawn("Row,Seat\n9 west,1-2\n9 east,6-7\n8,1-7\n") == names{"1234567", "12...67"});
   CHECK(drawn("Row,Seat\nA left,1-4\nA right,1-2\nB left,1\nB right,1-2\n") == names{"1234.12", "1.12"});
+  CHECK(drawn("Row,Seat\n1 left,1-2\n1 centre,5-6\n1 right,3-4\n").at(0).ends_with("56.34"));
+  CHECK(drawn("Row,Seat\nRow 1 centre,1-3\nRow 1 right,1\nRow 1 left,1-2\n") == names{"12.123.1"});
+  CHECK(drawn("Row,Seat\nA front,1\nB front,2\nA rear,3\nB rear,4\n") == names{"1", "2", "3", "4"});
   CHECK(drawn("Row,Seat\nA3,3-4\nB3,1-2\n", "*<") == names{"43.21"});
   CHECK(drawn("Row,Seat\n1A,1-2\n1B,1-3\n") == names{"12", "123"});
   CHECK(drawn("Row,Seat\n1,1-2\n1A,3-4\n") == names{"12", "34"});
   CHECK(drawn("Row,Seat\nRow A,1-2\nRow B,3-4\n") == names{"12", "34"});
+}
+
+TEST_CASE("import: a part without the rest of its row stays at its side", "[tools][plan]") {
+  auto seats = read_seat_list("Row,Seat\nB1,1-2\nA2,3-7\nB2,8-9\n");
+  arrange_hall(seats, GENERATE("*", "*<"));
+  const auto& rows = seats.zones.at(0).rows;
+  CHECK(rows.at(0).seats.back().at.value().first == rows.at(2).seats.back().at.value().first);
 }
 
 TEST_CASE("import: seats keep their order, and missing seats leave a gap", "[tools][plan]") {

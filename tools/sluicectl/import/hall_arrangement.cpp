@@ -28,6 +28,7 @@ struct spaced_zone {
   std::vector<spaced_row> rows; // from the front
   std::int32_t width = 0;
   bool is_mirrored = false;
+  std::vector<int> ends = {}; // of each row; see `end_of_part`
 };
 
 /// The empty places between two seats of a consecutively numbered row. A single skipped number, such as 13, leaves none.
@@ -58,12 +59,27 @@ spaced_row space_row(std::vector<seating_row>& rows, const row_parts& parts) {
   return spaced;
 }
 
+/// For a part such as B2 whose row has no other: -1 if the B parts begin their rows, 1 if they end them, and otherwise 0.
+int end_of_part(const seating_zone& zone, const std::vector<row_parts>& rows, std::size_t part) {
+  auto mark_of = [&zone](std::size_t i) {
+    auto mark = zone.rows[i].name;
+    std::erase_if(mark, [](char c) { return c >= '0' && c <= '9'; });
+    return mark;
+  };
+  for (auto mark = mark_of(part); const auto& parts : rows)
+    if (parts.size() > 1 && (mark_of(parts.front()) == mark || mark_of(parts.back()) == mark))
+      return mark_of(parts.front()) == mark ? -1 : 1;
+  return 0;
+}
+
 spaced_zone space_zone(seating& seats, const ordered_section& section) {
   auto& zone = seats.zones[section.zone];
   std::ranges::for_each(zone.rows, order_seats);
   spaced_zone spaced{{}, 0, section.is_mirrored};
   bool has_note = false;
-  for (const auto& parts : rows_from_front(zone.rows)) {
+  auto rows = rows_from_front(zone.rows);
+  for (const auto& parts : rows) {
+    spaced.ends.push_back(parts.size() == 1 ? end_of_part(zone, rows, parts.front()) : 0);
     spaced.width = std::max(spaced.width, spaced.rows.emplace_back(space_row(zone.rows, parts)).back().second);
     if (parts.size() > 1 && !std::exchange(has_note, true))
       seats.notes.push_back("in " + zone.name + ", rows such as '" + zone.rows[parts[0]].name + "' and '" +
@@ -74,10 +90,14 @@ spaced_zone space_zone(seating& seats, const ordered_section& section) {
 
 /// The rows of a zone beside the hall's axis line up along its inner edge. Other rows are centred.
 void place_zone(const spaced_zone& zone, std::int32_t left, std::int32_t y) {
-  for (const auto& row : zone.rows) {
+  for (std::size_t i = 0; i < zone.rows.size(); ++i) {
+    const auto& row = zone.rows[i];
     auto width = row.back().second;
     auto spare = zone.width - width;
-    auto start = left + (left > 0 ? 0 : left + zone.width < 0 ? spare : spare / 2);
+    auto side = zone.is_mirrored ? -zone.ends[i] : zone.ends[i];
+    if (side == 0)
+      side = left > 0 ? -1 : left + zone.width < 0 ? 1 : 0;
+    auto start = left + (side + 1) * spare / 2;
     for (auto [seat, distance] : row)
       seat->at = {start + (zone.is_mirrored ? width - distance : distance), y};
     y += row_pitch;

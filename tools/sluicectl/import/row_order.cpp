@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdint>
 #include <cstdlib>
 #include <map>
 #include <optional>
@@ -49,20 +50,35 @@ bool is_numbered_below(const seating_row& a, const seating_row& b) {
   return is_counted_before(outer_seats(a).max->number, outer_seats(b).min->number);
 }
 
+enum class row_side : std::uint8_t { none, left, centre, right };
+
+row_side side_named(std::string_view word) {
+  using enum row_side;
+  return is_listed(word, "left links gauche izquierda sinistra vasen west 좌 좌측 왼쪽")   ? left
+         : is_listed(word, "right rechts droite derecha destra oikea east 우 우측 오른쪽") ? right
+         : is_listed(word, "centre center middle mitte milieu centro keski 중앙")          ? centre
+                                                                                           : none;
+}
+
 /// A row's name without what may mark a part of it.
 struct row_stem {
   std::string text;               // empty: the name has no such mark
-  bool is_marked_by_word = false; // as in "9 left"; the mere letter of "9L" or "B9" can also mean another row
+  row_side side = row_side::none; // as in "9 left"; the mere letter of "9L" or "B9" can also mean another row
 };
 
 row_stem stem_of_row(const std::string& name) {
   auto words = words_of(name);
-  if (words.size() != 2 || (is_digits(words[0]) && is_digits(words[1])))
+  if (auto side = words.size() > 1 ? side_named(words.back()) : row_side::none; side != row_side::none) {
+    row_stem stem{words.front(), side};
+    for (std::size_t i = 1; i + 1 < words.size(); ++i)
+      stem.text.append(" ").append(words[i]);
+    return stem;
+  }
+  if (words.size() != 2 || is_digits(words[0]) == is_digits(words[1]))
     return {};
   if (is_digits(words[1]))
-    return {words[0].size() == 1 ? words[1] : ""};
-  bool is_word = words[1].size() > 2;
-  return {is_digits(words[0]) || (words[0].size() <= 2 && is_word) ? words[0] : "", is_word};
+    std::swap(words[0], words[1]);
+  return {words[1].size() == 1 ? words[0] : ""};
 }
 
 struct whole_row {
@@ -91,15 +107,21 @@ std::vector<whole_row> join_row_parts(const std::vector<seating_row>& rows) {
   std::vector<whole_row> whole(rows.size());
   for (std::size_t i = 0; i < rows.size(); ++i) {
     auto stem = stem_of_row(rows[i].name);
-    whole[i] = {stem.is_marked_by_word && !stem.text.empty() ? ascii_upper_case(stem.text) : rows[i].name, {i}};
+    whole[i] = {stem.side != row_side::none ? ascii_upper_case(stem.text) : rows[i].name, {i}};
     if (!stem.text.empty())
       by_stem[stem.text].push_back(i);
   }
-  auto has_word = [&rows](std::size_t i) { return stem_of_row(rows[i].name).is_marked_by_word; };
+  auto side_of = [&rows](std::size_t i) { return stem_of_row(rows[i].name).side; };
   for (auto& [stem, parts] : by_stem) {
     auto first = parts.front();
-    if (parts.size() > parts_max || (!order_parts(parts, rows) && !std::ranges::all_of(parts, has_word)))
+    std::ranges::stable_sort(parts, {}, side_of);
+    bool has_sides = side_of(parts.front()) != row_side::none;
+    // The numbers go before the words, which some halls choose as seen from the stage.
+    if (parts.size() > parts_max || (!order_parts(parts, rows) && !has_sides))
       continue;
+    if (auto centre = std::ranges::find(parts, row_side::centre, side_of);
+        parts.size() == parts_max && centre != parts.end())
+      std::swap(*centre, parts[1]);
     for (auto part : parts)
       whole[part].parts.clear();
     whole[first].parts = parts;
