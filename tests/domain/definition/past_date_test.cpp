@@ -22,6 +22,10 @@ TEST_CASE("past dates: one that still sells lasts a day, and its file can close 
   CHECK(leave_past_date(date, current, start + 22h));
   CHECK(date.venue.empty());
   CHECK(date.sale_closes_at == start);
+  current = date;
+  date.sale_closes_at = start + 900h; // the end of the run reopens nothing
+  CHECK(leave_past_date(date, current, start + 22h));
+  CHECK(date == current);
 }
 
 } // namespace past_date_test
