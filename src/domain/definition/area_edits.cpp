@@ -68,7 +68,7 @@ void add_cancellations(event_definition& file, const event_definition& before, c
       file.areas.push_back({.id = was.id,
                             .name = was.name,
                             .category = category_index_in(file, before.categories[was.category]),
-                            .capacity = was.capacity,
+                            .capacity = std::max(was.capacity, static_cast<std::uint32_t>(taken.in(was.id))),
                             .slots = was.slots,
                             .cancelled = true,
                             .description = was.description});

@@ -17,6 +17,7 @@ import { endOfPhase } from '../queue/phases.js';
 import { keepOrder } from '../client/server_state.js';
 import * as store from '../client/store.js';
 import { courseRow } from './course_row.js';
+import { turnReport } from './turn_report.js';
 
 /**
  * @typedef {import('../items.js').Sale} Sale
@@ -152,7 +153,7 @@ export async function mount(root, { id, signal, title }) {
   }
   await refresh();
   const own = el('section', { class: 'card courses' }, el('div', { class: 'head-row' }, el('h2', { text: t`What you booked` }), credits), noSwap, none, list);
-  root.append(head, box.node, warnings, offers, el('div', { class: 'columns' }, week, own), waiting);
+  root.append(head, box.node, warnings, turnReport(event), offers, el('div', { class: 'columns' }, week, own), waiting);
 
   async function catchUp() {
     if (document.hidden) return;

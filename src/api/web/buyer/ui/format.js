@@ -161,8 +161,8 @@ export function itemText(item, event) {
 
 /// What a hold or reservation is for, one line per seat or area.
 export function orderLines(order, event) {
-  // The amount stays what was paid, so it is not the price of what remains after a part was returned.
-  const isRest = order.refunds?.filter((refund) => refund.quantity).length > (order.state === 'CONFIRMED' ? 0 : 1);
+  // The amount stays what was paid, so it is not the price of what remains after a part was returned or exchanged.
+  const isRest = order.refunds?.filter((refund) => refund.quantity || refund.amount).length > (order.state === 'CONFIRMED' ? 0 : 1);
   const amountOf = (item) => (item.price !== undefined ? item.price * (item.seat ? 1 : item.quantity) : isRest ? null : order.amount);
   return itemsOf(order).map((item) => ({ ...itemText(item, event), amount: amountOf(item) }));
 }

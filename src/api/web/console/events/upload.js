@@ -23,7 +23,7 @@ function uploadCards(signal, event) {
   }
 
   /** @type {(name: string, file: any, force: boolean, show: (...content: any[]) => void) => Promise<void>} */
-  async function dryRun(name, file, force, show) {
+  async function dryRun(name, file, force, show, isRepeated = false) {
     const target = file.isSeries ? path`/series/${file.id}` : path`/events/${file.id}`;
     const request = { body: file.json, query: { force: force || undefined, confirm: true } }; // the dialog below confirms it
     const answer = await api('POST', `${target}/plan`, { ...request, signal });
@@ -36,7 +36,7 @@ function uploadCards(signal, event) {
       // The warnings name refunds, notices and deletions. They depend on the sale, which has gone on since the dry run.
       const latestAnswer = await api('POST', `${target}/plan`, { ...request, signal });
       if (latestAnswer.expect !== answer.expect) {
-        await dryRun(name, file, force, (...content) => show(note(t`The event was changed after the dry run, so nothing was applied. This is a new dry run.`, 'warn'), ...content));
+        await dryRun(name, file, force, show, true);
         return;
       }
       const commit = { ...request, query: { ...request.query, expect: answer.expect } };
@@ -55,6 +55,7 @@ function uploadCards(signal, event) {
       next.focus();
     }
     show(
+      isRepeated && note(t`The event was changed after the dry run, so nothing was applied. This is a new dry run.`, 'warn'),
       event && !plans.some((plan) => plan.id === event.id) && note(t`This file is for ${file.id}, not for ${event.id}.`, 'warn'),
       dryRunReport(answer, plans, JSON.parse(file.json), file.warnings),
       canApply && !can('operator') && note(t`Applying a file needs a key with the role operator.`),
