@@ -130,6 +130,7 @@ TEST_CASE_METHOD(series_files, "include: an import resets no setting of another 
 
   write("sale.yaml", "currency: KRW\n");
   CHECK(included({}).currency == "EUR"); // prices keep their currency
+  CHECK_THAT(read(show).at(0).doubts.at(0).detail, Catch::Contains("replaces KRW"));
   for (auto& category : imported.categories)
     category.price = 0;
   CHECK(included({}).currency == "KRW");

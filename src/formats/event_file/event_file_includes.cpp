@@ -81,7 +81,8 @@ std::string objection_to_include(const std::string& name) {
 } // namespace
 
 std::vector<included_file> resolve_includes(json::document& event, const std::string& path, int lines,
-                                            file_source& files, std::vector<json::document_error>& errors) {
+                                            file_source& files, std::vector<json::document_error>& errors,
+                                            std::vector<domain::definition_error>& warnings) {
   std::vector<included_file> included;
   const auto* written = event.find("include");
   if (written == nullptr)
@@ -119,6 +120,11 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
       rewrite_as_money(part, currency);
     for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
       remove_field(part, own);
+    std::string before{domain::currency_meant(merged.text_of("currency"))};
+    if (auto own = domain::currency_meant(part.text_of("currency")); !before.empty() && !own.empty() && own != before)
+      warnings.push_back(
+          {"/currency", "of this file replaces " + before +
+                            " from an earlier include. If that is not meant, import it again with --currency"});
     merge_in_one_currency(merged, part, errors);
   }
   remove_field(event, "include");

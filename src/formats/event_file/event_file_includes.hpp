@@ -3,6 +3,7 @@
 
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
+#include "domain/definition/event_definition.hpp"
 
 #include <string>
 #include <utility>
@@ -32,7 +33,8 @@ struct included_file {
 
 /// Replaces `include` by the content of the files that it names. `lines` is at least the number of lines of the file at `path`.
 std::vector<included_file> resolve_includes(json::document& event, const std::string& path, int lines,
-                                            file_source& files, std::vector<json::document_error>& errors);
+                                            file_source& files, std::vector<json::document_error>& errors,
+                                            std::vector<domain::definition_error>& warnings);
 
 /// Puts the image itself wherever the event or one of its dates names a logo.
 void take_in_logos(json::document& event, const std::string& path, file_source& files,

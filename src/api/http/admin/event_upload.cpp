@@ -93,16 +93,18 @@ converted_file convert_event_text(const std::string& file_name, std::string text
   std::size_t yaml_bytes = 0;
   std::vector<json::document_error> found;
   std::vector<event_file::included_file> included;
+  std::vector<domain::definition_error> warnings;
   if (auto why = parse_upload(file_name, text, file, yaml_bytes)) {
     found.push_back({errc::definition_invalid, "", std::move(why->detail), why->line});
   } else {
     files_in_upload files{others, yaml_bytes};
-    included = event_file::resolve_includes(file, file_name, lines, files, found);
+    included = event_file::resolve_includes(file, file_name, lines, files, found, warnings);
     event_file::take_in_logos(file, file_name, files, found);
   }
   auto converted = found.empty() ? convert_document(file, found) : converted_file{};
   if (text.size() <= yaml_bytes_max && !event_file::is_json_text({}, text))
     converted.doubts = event_file::cut_by_comments(text);
+  converted.doubts.insert(converted.doubts.end(), warnings.begin(), warnings.end());
   for (auto& mistake : found)
     event_file::locate_mistake(file, mistake);
   std::ranges::stable_sort(found, {}, &json::document_error::line);
