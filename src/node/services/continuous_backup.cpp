@@ -100,14 +100,13 @@ actors::entry_sink continuous_backup::start() {
 void continuous_backup::check_ownership(const std::string& cluster, bool takes_over) {
   const auto& location = parts_.settings.backup_destination.location;
   std::string failure;
-  for (int checks = 1, failures = 0;; ++checks) {
+  backup::start_wait wait;
+  for (int checks = 1;; ++checks) {
     std::chrono::seconds patience{takes_over || checks > 1 ? 60 : 3};
     bool has_answer = run_and_wait([this] { copier_->check_fence(backup::read_clocks()); }, patience);
     auto seen = status();
     failure = has_answer ? seen.failure : location + " does not answer";
-    failures = failure.empty() ? 0 : failures + 1;
-    bool retries = has_answer && (takes_over || seen.is_watching) && failures < 5;
-    if (failure.empty() ? !seen.is_watching : !retries)
+    if (!has_answer || !wait.repeats(!failure.empty(), seen.is_watching, takes_over))
       break;
     if (checks == 1)
       logging::info("backup.waiting: making sure that no other node writes to {}", location);

@@ -41,6 +41,7 @@ struct machine final : model::memory_feed, local_node, destination {
 
   void stop() {
     process.reset();
+    wait = {};
     sells = false;
     seen_for = 0;
   }
@@ -50,6 +51,7 @@ struct machine final : model::memory_feed, local_node, destination {
   std::string disk;
   copier_settings settings{{1}, 1};
   std::optional<copier> process;
+  start_wait wait;
   bool sells = false;
   bool has_sold = false;
   int away_for = 0;
@@ -135,7 +137,7 @@ private:
     else
       m.process->check_fence(now());
     auto status = m.process->status();
-    if (status.is_watching && !m.sells && m.away_for == 0)
+    if (!m.sells && m.wait.repeats(m.away_for > 0, status.is_watching, m.settings.takeover && !m.has_sold))
       return;
     if (status.fence != fence::none)
       return note_fence(m, status.fence);

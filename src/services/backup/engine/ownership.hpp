@@ -77,4 +77,17 @@ private:
   liveness_watch watch_;
 };
 
+/// Decides how long a starting node repeats its check. Only one that takes over, or has begun to watch another writer, retries a failure.
+class start_wait {
+public:
+  bool repeats(bool has_failed, bool is_watching, bool takes_over) {
+    failures_ = has_failed ? failures_ + 1 : 0;
+    return has_failed ? (takes_over || is_watching) && failures_ < failures_max : is_watching;
+  }
+
+private:
+  static constexpr int failures_max = 5;
+  int failures_ = 0;
+};
+
 } // namespace sluice::backup
