@@ -68,10 +68,11 @@ struct placed_event {
   event_number number;
   std::uint32_t revision = 0;
   event_definition definition;
-  std::vector<placed_block> blocks;       // blocks[i].number == i + 1
-  std::vector<std::string> categories;    // ids of all there ever were, by number
-  wall_time names_from{};                 // tokens given before were for a name alone, and are good no more
-  std::vector<std::string> set_live{};    // admission settings changed since the last event file; from feature level 5
+  std::vector<placed_block> blocks;    // blocks[i].number == i + 1
+  std::vector<std::string> categories; // ids of all there ever were, by number
+  wall_time names_from{};              // tokens given before were for a name alone, and are good no more
+  std::vector<std::string>
+      set_live{}; // settings and capacities changed since the last event file; from feature level 5
   std::vector<std::uint32_t> tax_rates{}; // all above 0 that there ever were, ascending: the ledger's columns
 
   static void fields(auto& m, auto& f) {

@@ -67,4 +67,11 @@ TEST_CASE_METHOD(fair, "corrections: a missing area stays cancelled through late
   CHECK_FALSE(node.admin("GET", "/events/fair").has("/areas/1/cancelled"));
 }
 
+TEST_CASE_METHOD(fair, "corrections: a file that undoes a capacity from the console says so", "[http]") {
+  put(R"("id":"b","capacity":8)");
+  CHECK_FALSE(plan(whole).has("/warnings/0/kind"));
+  put(R"("id":"b","capacity":9)", "?live=true");
+  CHECK_THAT(plan(whole).text("/warnings/0/detail"), Contains("gets 5 places instead of the 9 that staff set"));
+}
+
 } // namespace corrections_test

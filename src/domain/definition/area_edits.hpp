@@ -38,4 +38,9 @@ bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places&
 void add_cancellations(event_definition& file, const event_definition& before, const taken_places& taken,
                        bool may_reopen);
 
+/// How `placed_event::set_live` names an area's capacity.
+inline std::string live_capacity_name(const std::string& area) {
+  return "capacity/" + area;
+}
+
 } // namespace sluice::domain

@@ -43,28 +43,29 @@ struct define_event {
   bool after_restore = false;   // the lost cluster may have sold under this definition; see restores.hpp
   std::optional<std::uint32_t> expected_revision = std::nullopt; // that the preview was made for; 0: no event
   bool allows_cuts = false;                                      // an area may get fewer places than are held or sold
+  bool is_live_edit = false; // staff have changed capacities without the event's file, which would undo that
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
     f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force)(6, m.after_restore);
-    f(7, m.expected_revision)(8, m.allows_cuts);
+    f(7, m.expected_revision)(8, m.allows_cuts)(9, m.is_live_edit);
   }
 
   std::uint32_t level() const {
     bool is_new = force || has_positions(definition) || definition.has_new_texts();
-    return std::max({is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
-                     definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
-                     definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
-                     definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
-                     definition.provider.login.empty() ? 1u : login_level, after_restore ? accounts_level : 1u,
-                     has_floors_or_shapes(definition) ? places_level : 1u,
-                     has_billing_settings(definition) ? billing_level : 1u, expected_revision ? counter_level : 1u,
-                     definition.retention_seconds == 0 ? 1u : erasure_level,
-                     needs_catalogue_level(definition) ? catalogue_level : 1u, allows_cuts ? correction_level : 1u,
-                     needs_registration_level(definition) ? registration_level : 1u,
-                     level_of<event_definition>(definition, event_table),
-                     level_of<admission_settings>(definition.admission, admission_table)});
+    return std::max(
+        {is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
+         definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+         definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
+         definition.provider.is_set() ? identity_provider_level : 1u, sale_settings_level_of(definition),
+         definition.provider.login.empty() ? 1u : login_level, after_restore ? accounts_level : 1u,
+         has_floors_or_shapes(definition) ? places_level : 1u, has_billing_settings(definition) ? billing_level : 1u,
+         expected_revision ? counter_level : 1u, definition.retention_seconds == 0 ? 1u : erasure_level,
+         needs_catalogue_level(definition) ? catalogue_level : 1u, allows_cuts || is_live_edit ? correction_level : 1u,
+         needs_registration_level(definition) ? registration_level : 1u,
+         level_of<event_definition>(definition, event_table),
+         level_of<admission_settings>(definition.admission, admission_table)});
   }
 };
 

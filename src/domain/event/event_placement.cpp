@@ -1,11 +1,27 @@
 #include "domain/event/event_placement.hpp"
 
 #include "domain/changes/change_rules.hpp"
+#include "domain/definition/area_edits.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace sluice::domain {
+
+namespace {
+
+std::vector<std::string> set_live_after_edit(const placed_event& before, const event_definition& edited) {
+  std::set<std::string> names{before.set_live.begin(), before.set_live.end()};
+  id_index areas{before.definition.areas};
+  for (const auto& area : edited.areas)
+    if (const auto* was = areas.find(area.id); was != nullptr && was->capacity != area.capacity)
+      names.insert(live_capacity_name(area.id));
+  return {names.begin(), names.end()};
+}
+
+} // namespace
 
 bool event_placement::define(event_context& ctx, const define_event& c, const inventory& stock,
                              const taken_stock* taken) {
@@ -27,6 +43,8 @@ bool event_placement::define(event_context& ctx, const define_event& c, const in
   }
   if (!before)
     state_.index_seed = c.index_seed;
+  else if (c.is_live_edit)
+    next->set_live = set_live_after_edit(*before, c.definition);
   bool is_proven_from_now_on = taken && before && before->definition.identity == identity_mode::trusted &&
                                c.definition.identity != identity_mode::trusted;
   if (is_proven_from_now_on)

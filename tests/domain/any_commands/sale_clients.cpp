@@ -479,6 +479,7 @@ void sale_clients::define() {
   while (dice_.chance(40));
   c.force = now_.level >= 4 && dice_.chance(60);
   c.allows_cuts = now_.level >= domain::correction_level && dice_.chance(30);
+  c.is_live_edit = now_.level >= domain::correction_level && dice_.chance(30);
   c.after_restore = now_.level >= accounts_level && dice_.chance(5);
   to_event(c);
 }

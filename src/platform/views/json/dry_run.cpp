@@ -1,6 +1,7 @@
 #include "platform/views/json/dry_run.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/definition/json_pointer.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/placement.hpp"
 #include "domain/definition/sale_checks.hpp"
@@ -151,6 +152,18 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
     all.push_back({undone, domain::pointer_in_phase(next, *due, "closesAt"),
                    "reopens this phase. To leave it closed, write the time at which it closed: " +
                        json::local_text(*former->closes_at, next.time_zone)});
+  domain::id_index areas{current.areas};
+  std::set<std::string_view> live_names{set_live.begin(), set_live.end()};
+  for (std::size_t i = 0; i < next.areas.size(); ++i) {
+    const auto& area = next.areas[i];
+    if (const auto* was = areas.find(area.id);
+        was != nullptr && was->capacity != area.capacity && live_names.contains(domain::live_capacity_name(area.id)))
+      all.push_back({undone, domain::pointer_to("/areas", i) + "/capacity",
+                     "'" + area.id + "' gets " + std::to_string(area.capacity) + " places instead of the " +
+                         std::to_string(was->capacity) +
+                         " that staff set in the console. To keep those, write them in the file",
+                     area.id});
+  }
   domain::id_index groups{next.buyer_groups};
   for (const auto& group : current.buyer_groups)
     if (group.codes.empty() && group.conditions().empty() && groups.find(group.id) == nullptr)

@@ -38,9 +38,9 @@ async function changeCapacity(eventId, area) {
       const file = await api('GET', target);
       const isAsShown = areaIn(file)?.capacity === before;
       Object.assign(areaIn(file) ?? {}, { capacity: Number(capacity) });
-      const plan = await api('POST', `${target}/plan`, { body: file });
+      const plan = await api('POST', `${target}/plan`, { body: file, query: { confirm: true } });
       if (!isAsShown || plan.changes.length > 1) throw new Error(t`The event has changed. Reload the page.`);
-      await api('PUT', target, { body: file, query: { expect: plan.expect } });
+      await api('PUT', target, { body: file, query: { expect: plan.expect, confirm: true, live: true } });
       forgetEvent();
     },
     done: t`Done.`,
