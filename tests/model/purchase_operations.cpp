@@ -270,9 +270,7 @@ void join_waiting_list(sale& s, dice& d, booking* old) {
   entry.id =
       s.api.send({"POST", "/api/v1/events/" + visit->date + "/waiting-list", body, visit->token})["entryId"].json();
   auto& list = s.on[visit->date].waiting_list;
-  if (auto known = std::ranges::find(list, entry.id, &waiting_entry::id); known != list.end())
-    known->has_seen_terms = true;
-  else if (!entry.id.empty())
+  if (!entry.id.empty() && std::ranges::count(list, entry.id, &waiting_entry::id) == 0)
     list.push_back(entry);
 }
 

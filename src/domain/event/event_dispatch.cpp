@@ -121,7 +121,8 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_among<pin_items, begin_replacement> auto& t) { relay.on(t); },
       [&](const rebooking_note auto& t) { relay.pass_on(t); },
       // Waiting lists
-      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book(), stock_, offer_screen(ctx)); },
+      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book(), stock_); },
+      [&](const accept_area_terms& c) { waitlists_.accept_terms(ctx, c, offer_screen(ctx)); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const pause_offers& c) { waitlists_.pause(ctx, c, offer_screen(ctx)); },
       [&](const offer_settled& t) { waitlists_.settle_offer(ctx, t); },

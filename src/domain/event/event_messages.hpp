@@ -390,10 +390,10 @@ using event_message = large_variant<std::variant<
     stock_taken, holding_changed, visit_done, sale_settled, charges_changed, note_mismatches, settle_mismatch,
     note_warm_up, check_refund, cancel_event, cap_admission, route_hold, types_changed, check_restore, owner_changed,
     check_assignment, served_changed, person_served, check_ins_changed, set_off_sale, cancel_area, list_user,
-    leave_waiting_list, pause_offers, offer_settled, offer_ended, reconsider_user, buyer_standing, erase_users,
-    deferred_erasure, session_released, note_retention, end_visits, message_holders, items_withheld, begin_replacement,
-    replace_items, replacement_settled, pin_items, check_pin, release_pin, forward_refund, refund_forwarded,
-    join_checked>>;
+    leave_waiting_list, pause_offers, accept_area_terms, offer_settled, offer_ended, reconsider_user, buyer_standing,
+    erase_users, deferred_erasure, session_released, note_retention, end_visits, message_holders, items_withheld,
+    begin_replacement, replace_items, replacement_settled, pin_items, check_pin, release_pin, forward_refund,
+    refund_forwarded, join_checked>>;
 
 /// The user's own ticket.
 struct ask_ticket {

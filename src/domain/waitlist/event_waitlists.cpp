@@ -248,7 +248,7 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
 void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-                            const inventory& stock, const waiting_lists::screen& screen) {
+                            const inventory& stock) {
   const auto& c = t.command;
   if (!is_valid_wish(c.wish))
     return ctx.refuse(errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100");
@@ -259,8 +259,6 @@ void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase 
       continue;
     if (known.wish != c.wish)
       return ctx.refuse(errc::already_listed, "you are on this list with other choices; leave it, and join again");
-    if (known.hold != c.hold && state_.lists.accept_terms(number))
-      reconsider(t.user, screen);
     return ctx.respond(waiting_list_reply{{lists().listed(number)}, known.hold == c.hold});
   }
   if (auto why = why_not_enrol(ctx, t, list, phase, book, stock))
@@ -308,6 +306,15 @@ std::optional<refusal> event_waitlists::why_not_enrol(const event_context& ctx, 
                        " lists, and an event can have " + std::to_string(waiting_lists::entries_max) + " entries",
                    {}};
   return std::nullopt;
+}
+
+void event_waitlists::accept_terms(event_context& ctx, const accept_area_terms& c,
+                                   const waiting_lists::screen& screen) {
+  if (const auto* entry = lists().find(c.entry); entry == nullptr || entry->user != c.user)
+    return ctx.refuse(errc::not_found, "there is no such entry on a waiting list");
+  if (state_.lists.accept_terms(c.entry))
+    reconsider(c.user, screen);
+  ctx.respond(done{});
 }
 
 void event_waitlists::remove(event_context& ctx, const leave_waiting_list& c) {

@@ -72,8 +72,9 @@ public:
 
   // Entries
 
-  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book, const inventory& stock,
-             const waiting_lists::screen& screen);
+  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
+             const inventory& stock);
+  void accept_terms(event_context& ctx, const accept_area_terms& c, const waiting_lists::screen& screen);
   void remove(event_context& ctx, const leave_waiting_list& c);
   void pause(event_context& ctx, const pause_offers& c, const waiting_lists::screen& screen);
   /// Ends the user's entries that still wait.

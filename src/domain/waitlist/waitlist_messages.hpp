@@ -63,7 +63,7 @@ struct waiting_wish {
   friend bool operator==(const waiting_wish&, const waiting_wish&) = default;
 };
 
-/// Command to a session, answered with `waiting_list_reply`. A repeat gets the same entry, and with another `hold` it accepts the area's current terms.
+/// Command to a session, answered with `waiting_list_reply`. A repeat gets the same entry.
 struct join_waiting_list {
   waiting_wish wish;
   hold_id hold; // random, from the bridge, with the user's queue entry; the ids of offers are derived from it
@@ -95,6 +95,18 @@ struct leave_waiting_list {
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.entry)(3, m.by)(4, m.expected); }
 
   std::uint32_t level() const { return expected ? correction_level : waiting_list_level; }
+};
+
+/// Command to the event: the user accepts the current terms of the area that their entry waits for. Answered with `done`.
+struct accept_area_terms {
+  std::string user;
+  entry_number entry;
+
+  static constexpr std::uint32_t wire_number = 258;
+
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.entry); }
+
+  static std::uint32_t level() { return correction_level; }
 };
 
 /// Command to the event, for a user who is blocked: their entries keep their positions, and are skipped until then.
@@ -150,7 +162,7 @@ struct waiting_entry {
   wall_time expires{};           // of its offer
   errc skipped_for = errc::ok;   // why the last attempt failed
   wall_time paused_until{};      // see `pause_offers`
-  bool has_unseen_terms = false; // its area has other times or credits than when the user last joined
+  bool has_unseen_terms = false; // its area has other times or credits than the user has accepted
 
   /// The id of the hold of its latest attempt.
   hold_id offer() const;

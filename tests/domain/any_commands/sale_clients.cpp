@@ -278,7 +278,9 @@ void sale_clients::use_waiting_list() {
   if (dice_.chance(15))
     return to_event(leave_waiting_list{dice_.chance(50) ? user_ : "", {1 + dice_.below(6)}});
   if (dice_.chance(5))
-    return to_event(pause_offers{user_, wall_time_from_ms(dice_.chance(50) ? 0 : 4'000'000'000'000)});
+    return dice_.chance(40)
+               ? to_event(accept_area_terms{user_, {dice_.chance(50) ? 1U : 2U}})
+               : to_event(pause_offers{user_, wall_time_from_ms(dice_.chance(50) ? 0 : 4'000'000'000'000)});
   waiting_wish wish;
   if (dice_.chance(60))
     wish.area = dice_.name("a", 2);

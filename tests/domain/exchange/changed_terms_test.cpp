@@ -47,12 +47,13 @@ TEST_CASE_METHOD(awaited_lab, "changed terms: an exchange waits for the user to 
   SECTION("without that, the turn is an offer") {
     CHECK(after_return() == waiting_state::offered);
   }
-  SECTION("a late copy of the first request accepts nothing") {
-    get<waiting_list_reply>(session_of("ann"), join_waiting_list{wish, entry(waiting).entry.hold});
+  SECTION("neither a repeated join nor another user accepts them") {
+    CHECK(lists("ann", wish) == waiting);
+    CHECK(refused(queue, accept_area_terms{"bob", waiting}) == errc::not_found);
     CHECK(after_return() == waiting_state::offered);
   }
-  SECTION("joining again accepts them, and keeps the position") {
-    CHECK(lists("ann", wish) == waiting);
+  SECTION("accepting them resumes it") {
+    get<done>(queue, accept_area_terms{"ann", waiting});
     CHECK(after_return() == waiting_state::exchanged);
   }
 }

@@ -53,18 +53,15 @@ bool needs_offer_address(const call& c) {
   return d.contact == domain::contact_policy::required && !(is_vouched && delivery::is_mail_address(c.who.user));
 }
 
-hold_id new_entry_hold(const call& c, ticket_number queue_entry) {
-  auto event = c.event->number();
-  return make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), queue_entry);
-}
-
 void join_list(bridge& b, const call_ptr& c) {
   if (!c->who.ticket) // an offer's id names a queue entry
     return b.fail(c, errc::not_admitted, "a buyer token cannot join a waiting list: join the queue first");
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
-  domain::join_waiting_list command{{}, new_entry_hold(*c, c->who.ticket)};
+  auto event = c->event->number();
+  domain::join_waiting_list command{
+      {}, make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket)};
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
   read_waiting_wish(*c->plan, r, command.wish, mistakes);
@@ -161,22 +158,11 @@ void end_list_entry(bridge& b, const call_ptr& c) {
                            [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
-/// Repeats the entry's join, for which the caller would need a queue token and an address.
 void accept_entry_terms(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::correction_level))
-    return;
-  b.partitions().ask(event_of(c), domain::ask_waiting_list{.user = c->who.user, .live_only = true},
-                     [&b, c](const domain::reply& reply, log_index) {
-                       if (const auto* why = std::get_if<domain::refusal>(&reply))
-                         return b.fail(c, *why);
-                       for (const auto& [entry, position] : std::get<domain::waiting_list_reply>(reply).entries)
-                         if (entry.number == entry_in_path(*c))
-                           return b.partitions().propose(
-                               session_of(c),
-                               domain::join_waiting_list{entry.wish, new_entry_hold(*c, entry.hold.queue_entry())},
-                               [&b, c](const domain::reply& joined, log_index) { answer_done(b, c, joined); });
-                       b.fail(c, errc::not_found, "you have no such entry, or it has ended");
-                     });
+  domain::accept_area_terms command{c->who.user, entry_in_path(*c)};
+  if (b.is_active(c, command.level()))
+    b.partitions().propose(event_of(c), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 } // namespace
