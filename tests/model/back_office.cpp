@@ -85,7 +85,7 @@ private:
     else if (request.task == rpc::sale_task::cancellation_refund)
       done(std::to_string(audit::cancellation_refund(all)));
     else if (request.task == rpc::sale_task::timetables)
-      done(audit::timetables(all, plan->placed(), request.place));
+      done(audit::timetables(all, plan->placed(), request));
     else
       unsupported();
   }

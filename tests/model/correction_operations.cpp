@@ -20,6 +20,9 @@ void check_people(sale& s, const json_value& date, const std::string& kind,
   for (const auto& b : s.bookings)
     if (b.date == date["id"].text())
       append(by_user[b.user], b.tickets);
+  for (const auto& entry : s.api.get("/admin/v1/events/" + date["id"].text() + "/waiting-list")["entries"].items())
+    if (entry["state"].text() == "OFFERED")
+      by_user[entry["userId"].text()].push_back({"floor", "adult"});
   std::int64_t said = 0;
   for (const auto& warning : date["warnings"].items())
     said += warning["kind"].text() == kind ? warning["people"].number() : 0;

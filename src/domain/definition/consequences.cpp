@@ -118,9 +118,23 @@ private:
               credits_text(edit.before.credits, sale_.before.credit_decimals) + " to " +
               credits_text(area.credits, sale_.after.credit_decimals) + " credits";
     text += ": " + audience_text(area.id);
+    if (auto over = edit.has_new_credits ? above_credit_limit(area.id) : 0; over > 0)
+      text += ". Above `creditsPerUser` afterwards: " + people_text(over);
     if (edit.has_new_times && sale_.audience == nullptr)
       text += ". Their clashes could not be counted";
     note(changed, edit, edit.has_new_times ? "/slots" : "/credits", text + notice_advice());
+  }
+
+  std::uint64_t above_credit_limit(const std::string& id) {
+    std::uint64_t people = 0;
+    for (const auto* timetable : holders_[id]) {
+      std::uint64_t credits = 0;
+      for (const auto& own : *timetable)
+        if (const auto* area = after_.find(own); area != nullptr && !area->cancelled)
+          credits += area->credits;
+      people += sale_.after.credits_per_user != 0 && credits > sale_.after.credits_per_user ? 1 : 0;
+    }
+    return people;
   }
 
   void note(consequence_kind kind, const area_edit& edit, const char* member, const std::string& text) {
@@ -133,14 +147,14 @@ private:
     return sale_.audience != nullptr && sale_.audience->waiting.contains(id) ? sale_.audience->waiting.at(id) : 0;
   }
 
-  /// "3 people booked, 2 waiting"
+  /// "3 people with a place, 2 waiting"
   std::string audience_text(const std::string& id) {
     auto taken = sale_.taken.in(id);
     auto places = std::to_string(taken) + (taken == 1 ? " place" : " places") + " held or booked";
     if (sale_.audience == nullptr)
       return places;
     auto text =
-        people_text(holders_[id].size()) + " booked" + (taken == holders_[id].size() ? "" : " (" + places + ")");
+        people_text(holders_[id].size()) + " with a place" + (taken == holders_[id].size() ? "" : " (" + places + ")");
     return waiting_for(id) == 0 ? text : text + ", " + std::to_string(waiting_for(id)) + " waiting";
   }
 

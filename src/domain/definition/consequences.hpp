@@ -22,13 +22,13 @@ struct consequence {
   std::string pointer;
   std::string detail; // follows the pointer; with an `area`, it also stands alone
   std::string area = {};
-  std::optional<std::uint64_t> people = std::nullopt; // with a booking; empty: not counted
-  std::uint64_t waiting = 0;                          // on its waiting list, or with an offer
+  std::optional<std::uint64_t> people = std::nullopt; // with a booking or an offer; empty: not counted
+  std::uint64_t waiting = 0;                          // on its waiting list
 };
 
 /// Who is concerned by edited areas.
 struct area_audience {
-  /// For each user with a booking in one of them, the ids of all areas that they have booked.
+  /// For each user who has booked or is offered one of them, the ids of all their areas.
   std::vector<std::vector<std::string>> timetables;
   std::map<std::string, std::uint64_t> waiting; // entries, by area
 };

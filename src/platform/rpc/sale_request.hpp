@@ -51,12 +51,14 @@ struct sale_request {
   std::string grouping;
   std::string cursor;
 
+  std::vector<std::string> offers; // of timetables: "AREA USER"
+
   // A deletion check has the digest of the exported records in `reference`.
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.hops)(3, m.task)(4, m.by)(5, m.user)(6, m.place)(7, m.state)(8, m.from)(9, m.until)(10, m.after);
     f(11, m.count)(12, m.repairs)(13, m.accepted)(14, m.reason)(15, m.with_state);
-    f(16, m.reference)(17, m.lists_refunds)(215, m.report)(216, m.grouping)(217, m.cursor);
+    f(16, m.reference)(17, m.lists_refunds)(215, m.report)(216, m.grouping)(217, m.cursor)(218, m.offers);
   }
 };
 

@@ -65,7 +65,7 @@ result<std::string> audit_jobs::search_or_replay(const indexing::event_feed& fee
   if (request.task == rpc::sale_task::cancellation_refund)
     return std::to_string(cancellation_refund(archive{parts_.store, feed}));
   if (request.task == rpc::sale_task::timetables)
-    return timetables(archive{parts_.store, feed}, plan->placed(), request.place);
+    return timetables(archive{parts_.store, feed}, plan->placed(), request);
   return replay_sale(feed, history_, *plan, request);
 }
 

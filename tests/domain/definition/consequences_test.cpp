@@ -39,7 +39,7 @@ struct term {
 TEST_CASE_METHOD(term, "consequences: only clashes that somebody has are listed", "[domain]") {
   file.areas[0].slots = file.areas[2].slots;
   REQUIRE(listed().size() == 1);
-  CHECK_THAT(listed()[0].detail, Contains("2 people booked, 7 waiting"));
+  CHECK_THAT(listed()[0].detail, Contains("2 people with a place, 7 waiting"));
   file.areas[0].slots = file.areas[1].slots;
   CHECK_THAT(listed().at(0).detail, Contains("'a' moves into a clash for 1 person (1 with 'b')"));
   file.areas.erase(file.areas.begin() + 1);
@@ -56,6 +56,12 @@ TEST_CASE_METHOD(term, "consequences: a cut counts only below the bookings", "[d
   CHECK(listed().at(0).kind == consequence_kind::cut);
   CHECK(is_refused());
   CHECK_FALSE(is_refused(correction_level - 1));
+}
+
+TEST_CASE_METHOD(term, "consequences: new credits name those above the limit", "[domain]") {
+  file.credits_per_user = 5;
+  file.areas[0].credits = file.areas[1].credits = 3;
+  CHECK_THAT(listed().at(0).detail, Contains("Above `creditsPerUser` afterwards: 1 person"));
 }
 
 TEST_CASE_METHOD(term, "consequences: no cancellation is left out", "[domain]") {

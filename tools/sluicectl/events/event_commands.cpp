@@ -1,5 +1,4 @@
 // Setting events up and running them.
-#include "base/core/text/ascii.hpp"
 #include "base/core/text/percent_encoding.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
@@ -8,6 +7,7 @@
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/events/consequence_text.hpp"
 #include "sluicectl/events/event_series.hpp"
 #include "sluicectl/events/event_summary.hpp"
 #include "sluicectl/events/event_text.hpp"
@@ -133,19 +133,16 @@ public:
   }
 
   /// What the node has doubts about, and this program.
-  void print(const loaded_event& file, const json::document& answer) {
+  void print(const loaded_event& file, const json::document& answer, bool is_dry_run = false) {
     std::vector<domain::definition_error> all;
-    std::string consequences;
     for (const auto& w : list_in(answer, "warnings"))
       if (w.find("area") == nullptr)
         all.push_back({text_in(w, "pointer"), text_in(w, "detail")});
-      else
-        consequences += "\n  " + printable(ascii_lower_case(text_in(w, "kind")) + ": " + text_in(w, "detail"));
     print(file, all);
     print(file, file.doubts);
-    if (!consequences.empty()) // last, so that they stay on the screen
-      say(*printed_.insert(printable(file.definition.id) + ": consequences for people, gravest first" + consequences)
-               .first);
+    auto text = consequence_text(file.definition.id, answer); // last, so that it stays on the screen
+    if (!text.empty() && printed_.insert(text).second)
+      is_dry_run ? put(text + "\n") : say(text);
   }
 
   bool has_printed() const { return !printed_.empty(); }
@@ -258,7 +255,7 @@ public:
     note_refusal(file, plan.body);
     if (!settings_.json) {
       show_difference(file, plan.body);
-      warnings_.print(file, plan.body);
+      warnings_.print(file, plan.body, true);
       return put_remarks(plan.body);
     }
     std::string text;

@@ -25,6 +25,7 @@ public:
 
   void next_file() {
     audience_ = {};
+    offers_.clear();
     if (files_.empty())
       then_();
     else if (b_.services().models.catalogue()->feature_level < domain::correction_level)
@@ -48,14 +49,22 @@ private:
           if (page == nullptr)
             return self->finish_file(nullptr);
           for (const auto& listed : page->entries)
-            ++self->audience_.waiting[listed.entry.wish.area];
+            self->count(listed.entry);
           page->has_more ? self->count_waiting(page->entries.back().entry.number) : self->read_timetables();
         });
+  }
+
+  void count(const domain::waiting_entry& entry) {
+    if (entry.state == domain::waiting_state::offered && !entry.wish.area.empty())
+      offers_.push_back(entry.wish.area + ' ' + entry.user);
+    else
+      ++audience_.waiting[entry.wish.area];
   }
 
   void read_timetables() {
     rpc::sale_request request;
     request.event = event();
+    request.offers = offers_;
     request.task = rpc::sale_task::timetables;
     for (const auto& edit : file().edits)
       if (file().taken.in(edit.before.id) > 0)
@@ -94,7 +103,8 @@ private:
   bool force_;
   declared_events files_;
   std::function<void()> then_;
-  domain::area_audience audience_; // of the last of `files_`
+  domain::area_audience audience_;  // of the last of `files_`
+  std::vector<std::string> offers_; // likewise
 };
 
 } // namespace

@@ -80,11 +80,13 @@ std::int64_t cancellation_refund(const archive& all) {
   return sum;
 }
 
-std::string timetables(const archive& all, const domain::placed_event& event, const std::string& areas) {
-  std::istringstream words{areas};
+std::string timetables(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked) {
+  std::istringstream words{asked.place};
   std::set<std::string, std::less<>> wanted{std::istream_iterator<std::string>{words},
                                             std::istream_iterator<std::string>{}};
   std::map<std::string, std::set<std::string_view>> by_user;
+  for (std::string_view offer : asked.offers)
+    by_user[std::string{offer.substr(offer.find(' ') + 1)}].insert(offer.substr(0, offer.find(' ')));
   all.each(0, std::nullopt, [&](std::uint64_t, const bookings::booking& b) {
     for (const auto& part : b.last.parts)
       if (part.area && b.last.state == domain::reservation_state::confirmed && part.block.value <= event.blocks.size())

@@ -12,7 +12,7 @@ result<std::string> report_page(const archive& all, const domain::placed_event& 
 /// What cancelling the event would refund now. Blocks.
 std::int64_t cancellation_refund(const archive& all);
 
-/// One line for each user with a booking in one of `areas`, with all areas that they have booked. Both are ids with blanks between them. Blocks.
-std::string timetables(const archive& all, const domain::placed_event& event, const std::string& areas);
+/// One line for each user who has booked or is offered one of the asked areas: the ids of all their areas, with blanks between them. Blocks.
+std::string timetables(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked);
 
 } // namespace sluice::audit

@@ -2,7 +2,7 @@
 import { badge, count, el, facts, moment, money, note, table } from '../frame/index.js';
 import { t } from './words.js';
 
-/** @typedef {{pointer: string, detail: string, kind?: string, area?: string}} Warning */
+/** @typedef {{pointer: string, detail: string, kind?: string, area?: string, people?: number}} Warning */
 
 export const wouldChange = (/** @type {any} */ plan) => !plan.exists || plan.changes.length > 0 || plan.leftOut > 0 || Boolean(plan.seatsChange);
 
@@ -25,19 +25,24 @@ function warningNote(/** @type {Warning[]} */ warnings) {
   return lines.length > 0 && el('div', { class: 'note warn' }, el('strong', { text: t`Warnings` }), el('ul', { lang: 'en' }, lines));
 }
 
-/** @type {Record<string, () => HTMLElement>} */
-const kindBadges = {
-  CANCELLED: () => badge(t`To be cancelled`, 'bad'),
-  MISSING: () => badge(t`Not in the file`, 'bad'),
-  CLASH: () => badge(t`Time clash`, 'warn'),
-  CUT: () => badge(t`Capacity cut`, 'warn'),
-  UNDONE: () => badge(t`Cancelled earlier`, 'warn'),
-  CHANGED: () => badge(t`New times or credits`),
-};
+/** @type {() => Record<string, string>} gravest first */
+const kindHeadings = () => ({
+  CANCELLED: t`Cancelled: people lose their places for good`,
+  MISSING: t`Not in the file, so cancelled: people lose their places for good`,
+  CLASH: t`Moved into a clash: people keep both`,
+  CUT: t`Fewer places than bookings: everybody stays`,
+  UNDONE: t`The file contradicts an earlier change`,
+  CHANGED: t`New times or credits`,
+});
 
 function consequenceNote(/** @type {{id: string, warnings?: Warning[]}} */ { id, warnings = [] }) {
-  const lines = warnings.filter((w) => w.area).map((w) => el('li', {}, kindBadges[w.kind]?.(), ' ', el('span', { lang: 'en', text: w.detail })));
-  return lines.length > 0 && el('div', { class: 'note warn' }, el('strong', { text: t`Consequences for people in ${id}` }), el('ul', {}, lines));
+  const parts = Object.entries(kindHeadings()).flatMap(([kind, heading]) => {
+    const own = warnings.filter((w) => w.area && w.kind === kind);
+    const people = own.reduce((sum, w) => sum + (w.people ?? 0), 0);
+    const title = el('p', {}, el('strong', { text: heading }), ' ', people > 0 && badge(t`Bookings concerned: ${count(people)}`, 'bad'));
+    return own.length ? [title, el('ul', { lang: 'en' }, own.map((w) => el('li', { text: w.detail })))] : [];
+  });
+  return parts.length > 0 && el('div', { class: 'note warn' }, el('p', { text: t`Consequences for people in ${id}` }), parts);
 }
 
 /** @type {(plans: any[], warnings?: Warning[]) => (HTMLElement | false)[]} */
