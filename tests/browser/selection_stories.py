@@ -253,6 +253,20 @@ class OutdatedPage(RegistrationTest):
         self.browser.wait_text("Its times or credits have changed", ".problem")
         self.assertIn("08:50", self.browser.text("form.card"))
 
+    def test_an_offer_that_has_moved_into_a_clash_says_so(self):
+        self.enter()
+        self.register("ds")
+        release = self.other_buyer({"area": "art", "quantity": 1})
+        self.assertEqual(http("POST", f"{self.stack.url}/api/v1/events/term/waiting-list", {"area": "art"}, self.journey()["token"])[0], 201)
+        release()
+        self.open_timetable()
+        self.browser.find("[data-state=OFFERED]")
+        self.move("art", "Mon 09:30-10:20")
+        self.go("my")
+        self.browser.press("[data-kind=offer] button", "Accept")
+        self.browser.wait_text("Drawing (A) clashes with", "form .conflict")
+        self.assertIn("10:20", self.browser.text("main form"))
+
     def test_leaving_a_list_does_not_decline_an_unseen_offer(self):
         release = self.wait_for_art()
         self.go("my")

@@ -1,6 +1,9 @@
-// Stops a checkout whose courses have changed since the student chose them.
+// Shows the terms of held courses, and stops a checkout if they have changed since the student chose them.
 import * as store from '../client/store.js';
-import { itemsOf } from '../items.js';
+import { byId, hasCourses, itemsOf } from '../items.js';
+import { areaFacts } from '../purchase/area_row.js';
+import { clashesAmong } from '../purchase/rules.js';
+import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { changeWords } from './change_notice.js';
 import { changesIn, currentTerms } from './seen_terms.js';
@@ -20,4 +23,19 @@ export function heldTerms(event, hold) {
     seen = currentTerms(event, items);
     return words.length ? { text: words.map(({ text, next }) => `${text} ${next}`).join(' '), next: t`Check it, and decide again.` } : null;
   };
+}
+
+/**
+ * An offer may have moved since it was made, even onto another of the student's courses.
+ * @type {(event: import('../items.js').Sale, hold: import('../client/server_state.js').Hold) => HTMLElement[]}
+ */
+export function offerTerms(event, hold) {
+  const [item] = itemsOf(hold);
+  const course = hold.offer && hasCourses(event) && byId(event.areas, item.area);
+  if (!course) return [];
+  const clashes = clashesAmong(event, [item, ...store.itemsAt(event.id)]).filter(([first]) => first.id === course.id);
+  return [
+    el('p', { class: 'muted small', text: areaFacts(course).join(' · ') }),
+    ...clashes.map(([a, b]) => el('p', { class: 'conflict', text: t`${a.name || a.id} clashes with ${b.name || b.id}.` })),
+  ];
 }

@@ -1,6 +1,6 @@
 // A held order: pay for it, keep it a little longer, or release it.
 import * as api from '../client/api.js';
-import { heldTerms } from '../courses/held_terms.js';
+import { heldTerms, offerTerms } from '../courses/held_terms.js';
 import { refreshCatalogue } from '../courses/live_catalogue.js';
 import { turnReport } from '../courses/turn_report.js';
 import { hasCourses } from '../items.js';
@@ -133,6 +133,7 @@ export async function mount(root, context) {
     { class: 'card' },
     el('div', { class: 'order-head' }, el('h2', { text: t`Your order` }), left.node),
     orderTable(held, event),
+    offerTerms(event, held),
     !free && priceNote(event),
     held.replaces && el('p', { class: 'message rebooking', text: replacesText(held.replaces) }),
     el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
