@@ -250,7 +250,7 @@ class OutdatedPage(RegistrationTest):
         self.browser.wait_text("10:15", "form.card")
         self.move("art", "Fri 08:00-08:50")
         self.browser.press("button", "Join the waiting list")
-        self.browser.wait_text("Its times or credits have changed", ".problem")
+        self.browser.wait_text("Its times or credits have changed", "form .problem")
         self.assertIn("08:50", self.browser.text("form.card"))
 
     def test_an_offer_that_has_moved_into_a_clash_says_so(self):

@@ -1,6 +1,7 @@
 // An offer from a waiting list, with its deadline and its buttons, wherever it shows.
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { hasCourses } from '../items.js';
 import { busy, button, el, isBusy } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { askFirst, timer } from '../ui/parts.js';
@@ -29,7 +30,8 @@ async function accept(holdId, { event: id, token, signal, box, seen }) {
   if (isBusyElsewhere)
     return box.show({ text: t`You have another order in progress.`, next: t`Complete or release it first.` }, el('a', { class: 'button', href: address, text: t`Continue to payment` }));
   const [event, hold] = await Promise.all([api.event(id, { signal }), api.ownHold(id, holdId, token, { signal })]);
-  const paying = hold.amount === 0 && !event.contact && !event.buyerName && event.payment?.method !== 'external' ? { key: store.newKey(), hold: holdId } : undefined;
+  const isKnown = seen || !hasCourses(event); // otherwise the checkout shows the course's times first
+  const paying = isKnown && hold.amount === 0 && !event.contact && !event.buyerName && event.payment?.method !== 'external' ? { key: store.newKey(), hold: holdId } : undefined;
   const { sub, adr } = claimsOf(token);
   if (claimsOf(own.token).sub !== sub) store.update(id, { token, isForOffer: true, admission: undefined });
   if (adr) store.setEmail(id, adr);
