@@ -64,6 +64,7 @@ TEST_CASE("csv: amounts are numbers in their currency's decimals, negative ones 
 
 TEST_CASE("csv: a student number stays as it is, but not a month", "[reports]") {
   CHECK(written("2025-10004") == "2025-10004");
+  CHECK(written("7294601-01") == "7294601-01");
   CHECK(written("2025-10") == "\"'2025-10\"");
   CHECK(written("10-2025") == "\"'10-2025\"");
 }

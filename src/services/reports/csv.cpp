@@ -44,9 +44,10 @@ bool looks_like_value(std::string_view text) {
   if (text.size() >= 11 && text[3] == '-' && text[7] == '-' && text.find_first_not_of(decimal_digits) == 3 &&
       text.find_first_not_of(decimal_digits, 4) == 7)
     return false;
-  // Nor is a student number such as 2025-10004 a year and a month.
-  if (auto dash = text.find_first_not_of(decimal_digits);
-      dash >= 3 && text[dash] == '-' && text.size() > dash + 3 && dash == text.find_last_not_of(decimal_digits))
+  // Nor is a key such as 2025-10004 or 7294601-01 a year and a month.
+  if (auto dash = text.find_first_not_of(decimal_digits); dash >= 3 && text[dash] == '-' &&
+                                                          text.size() > dash + (dash > 4 ? 1 : 3) &&
+                                                          dash == text.find_last_not_of(decimal_digits))
     return false;
   for (auto at = text.find_first_not_of(number_marks); at != std::string_view::npos;) {
     auto end = std::min(text.find_first_of(number_marks, at), text.size());
