@@ -80,6 +80,7 @@ export function sentenceOf(entry, timeZone) {
     'group.revoked': () => [t`Was removed from the buyer group ${group}`],
     'waitlist.joined': () => [t`Joined the waiting list for ${list}`],
     'waitlist.skipped': () => [t`Was passed over on the waiting list for ${list}`, 'warn'],
+    'waitlist.changed': () => [t`Was told of a change while waiting for ${items}`],
     'waitlist.offered': () => [t`Was offered ${items} until ${until}`],
     'waitlist.accepted': () => [t`Accepted the offer from the waiting list for ${list}`, 'good'],
     'waitlist.exchanged': () => [t`Got ${items} in exchange, from the waiting list`, 'good'],
@@ -90,7 +91,6 @@ export function sentenceOf(entry, timeZone) {
     'waitlist.closed': () => [t`The waiting list for ${list} was closed`],
     'event.rescheduled': () => [t`Was told of a new schedule; the event starts on ${until}`],
     'event.moved': () => [t`Was told of new times or credits for ${items}`],
-    'waitlist.changed': () => [t`Was told of a change while waiting for ${items}`],
     'event.closed': () => [t`The sale was closed`],
     'event.cancelled': () => [t`The event was cancelled`, 'warn'],
   };
