@@ -1,5 +1,7 @@
 #include "api/http/long_polls.hpp"
 
+#include "domain/payment/payment_outcome.hpp"
+
 #include <boost/asio/post.hpp>
 
 #include <vector>
@@ -7,7 +9,7 @@
 namespace sluice::http {
 
 bool has_arrived(awaited what, const domain::reservation_reply& r) {
-  return r.state != domain::reservation_state::paying || (what == awaited::redirect && !r.redirect_url.empty());
+  return !is_payment_pending(r) || (what == awaited::redirect && !r.redirect_url.empty());
 }
 
 void long_polls::add(poller p) {

@@ -23,7 +23,9 @@ std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, do
 void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const hold_id& hold,
                    rpc::requester::on_reply done);
 
-/// Answers 202 with the reservation's id, or waits as `Prefer: wait` asks.
-void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r);
+/// Answers with the reservation in its current state. `proposed`: the id in this request's command, if it has sent one.
+/// `status`: without `Prefer: wait`.
+void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r, const reservation_id& proposed,
+                  unsigned status = 202);
 
 } // namespace sluice::http::routes

@@ -9,6 +9,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/payment/payment_outcome.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>
@@ -19,13 +20,24 @@ namespace sluice::http::routes {
 
 namespace {
 
-void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id, domain::reservation_state state) {
+/// For a payment that has begun, on a node that cannot learn more of it.
+void answer_accepted(bridge& b, const call_ptr& c, const reservation_id& id) {
   net::response out;
   out.status = 202;
   json::json_writer w{out.body};
-  w.begin_object().field("reservationId", to_text(id)).field("state", word_of(state)).end_object();
+  w.begin_object().field("reservationId", to_text(id)).field("state", word_of(domain::reservation_state::paying));
+  w.field("paymentPending", true).end_object();
   out.field("Location", reservation_path(id));
   b.answer(c, std::move(out));
+}
+
+void answer_current(bridge& b, const call_ptr& c, const reservation_id& id, unsigned status) {
+  b.partitions().ask(session_of(c), domain::ask_reservation{id},
+                     [&b, c, status](const domain::reply& reply, log_index) {
+                       if (const auto* why = std::get_if<domain::refusal>(&reply))
+                         return b.fail(c, *why);
+                       answer_reservation(b, c, std::get<domain::reservation_reply>(reply), status);
+                     });
 }
 
 /// Answers with the reservation once `what` has arrived, or with its present state at `until`. `preferred`: the request began
@@ -37,7 +49,7 @@ void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, a
     if (std::exchange(*answered, true))
       return;
     unsigned status = 200;
-    if (preferred && r.state == domain::reservation_state::paying)
+    if (preferred && is_payment_pending(r))
       status = 202;
     else if (preferred && r.state == domain::reservation_state::confirmed)
       status = 201;
@@ -65,7 +77,7 @@ void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, a
           return finish(*r);
         if (preferred && c->event->is_stale()) { // the payment has begun, and a client could take 503 for "not paid"
           *answered = true;
-          return answer_accepted(b, c, id, domain::reservation_state::paying);
+          return answer_accepted(b, c, id);
         }
         if (b.is_current(c))
           ask(true);
@@ -78,7 +90,7 @@ void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key
   b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
                      [&b, c, why](const domain::reply& reply, log_index) {
                        if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
-                         return answer_begun(b, c, *r);
+                         return answer_begun(b, c, *r, {});
                        const auto* refused = std::get_if<domain::refusal>(&reply);
                        if (refused != nullptr && net::status_of(refused->why) == 503)
                          return b.fail(c, *refused);
@@ -135,12 +147,7 @@ void pay(bridge& b, const call_ptr& c) {
   begin_payment(b, c, std::move(*payment), *hold, [&b, c, id](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail_with_token(c, *why);
-    const auto& r = std::get<domain::reservation_reply>(reply);
-    // A free booking is confirmed at once. Only a retry's reply, which has the first request's id, may be outdated.
-    bool is_final = r.reservation == id && r.state == domain::reservation_state::confirmed;
-    if (is_final && preferred_wait(c->req, b.limits().wait_max))
-      return answer_reservation(b, c, r, 201, true);
-    answer_begun(b, c, r);
+    answer_begun(b, c, std::get<domain::reservation_reply>(reply), id);
   });
 }
 
@@ -194,11 +201,7 @@ void show_reservation(bridge& b, const call_ptr& c) {
   if (wait->count() > 0)
     return answer_on_arrival(b, c, *id, until == "redirect" ? awaited::redirect : awaited::outcome,
                              b.clock().steady() + *wait, false);
-  b.partitions().ask(session_of(c), domain::ask_reservation{*id}, [&b, c](const domain::reply& reply, log_index) {
-    if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail(c, *why);
-    answer_reservation(b, c, std::get<domain::reservation_reply>(reply), 200);
-  });
+  answer_current(b, c, *id, 200);
 }
 
 void reservation_stream(bridge& b, const call_ptr& c) {
@@ -276,10 +279,15 @@ void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const
   pay_with_card_number(b, c, std::move(command), std::move(payment.card_number), std::move(done));
 }
 
-void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r) {
-  if (auto wait = preferred_wait(c->req, b.limits().wait_max))
+void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r, const reservation_id& proposed,
+                  unsigned status) {
+  bool is_repeat = r.reservation != proposed; // its reply is as old as the first request
+  auto wait = preferred_wait(c->req, b.limits().wait_max);
+  if (wait && (is_repeat || r.state != domain::reservation_state::confirmed))
     return answer_on_arrival(b, c, r.reservation, awaited::redirect, b.clock().steady() + *wait, true);
-  answer_accepted(b, c, r.reservation, r.state);
+  if (is_repeat)
+    return answer_current(b, c, r.reservation, status);
+  answer_reservation(b, c, r, wait ? 201 : status, wait.has_value());
 }
 
 std::vector<route> payment_routes() {

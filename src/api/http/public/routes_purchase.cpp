@@ -36,10 +36,8 @@ domain::idempotency once_for_hold(domain::idempotency once) {
   return once;
 }
 
-void answer_purchase(bridge& b, const call_ptr& c, const domain::reservation_reply& r) {
-  if (r.state == domain::reservation_state::confirmed)
-    return answer_reservation(b, c, r, 201);
-  answer_begun(b, c, r);
+void answer_purchase(bridge& b, const call_ptr& c, const domain::reservation_reply& r, const reservation_id& proposed) {
+  answer_begun(b, c, r, proposed, r.state == domain::reservation_state::confirmed ? 201 : 202);
 }
 
 /// The buyer does not know the hold's id, and could not release it.
@@ -73,9 +71,10 @@ void pay_new_hold(bridge& b, const call_ptr& c, const domain::hold_reply& h, pre
                                {}});
   if (!b.passes_limits(c, domain::limited_call::pay, c->who.user))
     return;
-  begin_payment(b, c, std::move(payment), h.hold, [&b, c, hold = h.hold](const domain::reply& reply, log_index) {
+  auto id = payment.command.reservation;
+  begin_payment(b, c, std::move(payment), h.hold, [&b, c, id, hold = h.hold](const domain::reply& reply, log_index) {
     if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
-      return answer_purchase(b, c, *r);
+      return answer_purchase(b, c, *r, id);
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return refuse_purchase(b, c, hold, *why);
     b.fail(c, errc::idempotency_key_reused, "the key was used with another request");
@@ -105,7 +104,7 @@ void purchase(bridge& b, const call_ptr& c) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail_with_token(c, *why);
     if (const auto* r = std::get_if<domain::reservation_reply>(&reply)) // a retry after the cluster's keys changed
-      return answer_purchase(b, c, *r);
+      return answer_purchase(b, c, *r, {});
     pay_new_hold(b, c, std::get<domain::hold_reply>(reply), std::move(*payment));
   });
 }

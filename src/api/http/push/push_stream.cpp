@@ -17,7 +17,8 @@ constexpr std::size_t behind_max = std::size_t{64} * 1024; // bytes kept for a s
 
 /// The reservation waits for the payment provider.
 bool awaits_provider(const domain::reservation_reply& r) {
-  return r.state == domain::reservation_state::paying || r.state == domain::reservation_state::refund_pending;
+  using enum domain::reservation_state;
+  return r.state == paying || r.state == stuck || r.state == refund_pending;
 }
 
 } // namespace

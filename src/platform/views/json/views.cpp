@@ -5,6 +5,7 @@
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
+#include "domain/payment/payment_outcome.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
@@ -588,6 +589,7 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
   w.field("reservationId", to_text(r.reservation)).field("holdId", to_text(r.hold));
   w.field("bookingNumber", domain::booking_number_of(r.reservation));
   w.field("event", plan.definition().id).field("state", word_of(r.state));
+  w.field("paymentPending", is_payment_pending(r));
   write_unless_empty(w, "reason", r.reason);
   if (r.method != domain::payment_method::free)
     w.field("method", word_of(r.method));

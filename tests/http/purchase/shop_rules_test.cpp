@@ -1,0 +1,60 @@
+// The rules that a shop's own client follows: when a payment and a refusal are final, and what it may send back.
+#include "base/json/document.hpp"
+#include "base/net/response.hpp"
+#include "support/fake_provider.hpp"
+#include "support/test_node.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace shop_rules_test {
+
+using namespace sluice;
+using namespace sluice::test;
+using namespace std::chrono_literals;
+
+std::string member(const std::string& body, std::string_view name) {
+  auto parsed = json::parse_json(body);
+  const auto* found = parsed->find(name);
+  return found != nullptr ? json::canonical_json(*found) : "null";
+}
+
+TEST_CASE("payment: one whose capture is unanswered stays pending, and each answer has the current state",
+          "[http][purchase]") {
+  test_node node;
+  node.put_event("show", {}, R"("paymentWindowSeconds":10)");
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  bool is_one_call = GENERATE(false, true);
+  std::string card = R"({"method":"card","card":"4242424242424242"})";
+  auto path = is_one_call ? ann.base + "/reservations" : ann.hold({"A-1-1"}) + "/payment";
+  auto body = is_one_call ? R"({"seats":["A-1-1"],"payment":)" + card + '}' : card;
+  auto repeat = [&] { return node.post(path, body, ann.admission, {{"Idempotency-Key", "pay"}}); };
+  auto unanswered = domain::charge_step::capture;
+  node.provider().adjust = [&](const domain::charge& c, domain::charge_settled& settled) {
+    if (c.step == unanswered)
+      settled = {c.reservation, c.step, c.attempt, domain::charge_outcome::unknown, {}};
+    return true;
+  };
+
+  auto waiting = node.begin("POST", path, body, ann.admission, {{"Idempotency-Key", "pay"}, {"Prefer", "wait=30"}});
+  node.pass(31s);
+  for (const auto& answer : {waiting->response().value(), repeat()}) {
+    CHECK(answer.status == 202);
+    CHECK(answer.text("/state") == "STUCK");
+    CHECK(member(answer.body, "paymentPending") == "true");
+  }
+  auto reservation = repeat().field("Location");
+  CHECK_FALSE(node.begin("GET", reservation + "?waitMs=30000", {}, ann.token)->response());
+
+  unanswered = domain::charge_step::refund;
+  node.pass(2min, 1s);
+  CHECK(repeat().text("/state") == "CONFIRMED");
+  CHECK(member(repeat().body, "paymentPending") == "false");
+
+  REQUIRE(node.send("DELETE", reservation, {}, ann.token).status == 202);
+  node.pass(10min, 1s);
+  CHECK(repeat().text("/state") == "STUCK");
+  CHECK(member(repeat().body, "paymentPending") == "false");
+}
+
+} // namespace shop_rules_test
