@@ -231,6 +231,13 @@ std::string title_of(errc e) {
   return title;
 }
 
+/// Whether the request is decided. After any other problem, an earlier copy of it may have taken effect.
+bool is_final_refusal(errc why) {
+  auto status = status_of(why);
+  return status < 500 && status != 401 && status != 408 && status != 429 && why != errc::idempotency_key_in_use &&
+         why != errc::challenge_required && why != errc::client_blocked;
+}
+
 /// The value of Retry-After.
 int retry_seconds(errc why) {
   switch (why) {
@@ -260,7 +267,7 @@ response problem(errc why, std::string_view detail, std::string_view request_id,
   w.field("status", r.status).field("detail", detail.empty() ? std::string_view{title_of(why)} : detail);
   if (!instance.empty())
     w.field("instance", instance);
-  w.field("code", code).field("requestId", request_id);
+  w.field("code", code).field("final", is_final_refusal(why)).field("requestId", request_id);
   if (!retry && (r.status == 503 || r.status == 429))
     retry = std::chrono::seconds{retry_seconds(why)};
   if (retry)

@@ -57,4 +57,13 @@ TEST_CASE("payment: one whose capture is unanswered stays pending, and each answ
   CHECK(member(repeat().body, "paymentPending") == "false");
 }
 
+TEST_CASE("problem: it is final only if no copy of the request can have taken effect", "[http][purchase]") {
+  using enum errc;
+  for (auto why : {seat_not_available, hold_lapsed, not_admitted, bad_value})
+    CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "true");
+  for (auto why : {timed_out, internal, too_many_requests, request_timeout, idempotency_key_in_use, client_blocked,
+                   login_required})
+    CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "false");
+}
+
 } // namespace shop_rules_test
