@@ -66,4 +66,54 @@ TEST_CASE("problem: it is final only if no copy of the request can have taken ef
     CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "false");
 }
 
+/// The members of an answer that name its places, as a client copies them.
+std::string places_in(const http_response& answer) {
+  std::string members;
+  for (const auto* name : {"seats", "area", "quantity", "items"})
+    members.append(members.empty() ? "\"" : ",\"").append(name).append("\":").append(member(answer.body, name));
+  return members;
+}
+
+const std::string shop_event =
+    R"("payment":"external","areas":[{"id":"floor","name":"Floor","category":"seat","capacity":9}])";
+
+TEST_CASE("items: what Sluice returns, it accepts back", "[http][purchase]") {
+  test_node node;
+  node.put_event("show", {},
+                 shop_event + GENERATE(as<std::string>{}, "", R"(,"ticketTypes":[{"id":"adult","name":"Adult"}])"));
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  auto post = [&](const std::string& path, const std::string& members, const std::string& token) {
+    auto answer = node.post(path, '{' + members + '}', token, {{"Idempotency-Key", std::to_string(++ann.keys)}});
+    CAPTURE(path, members, answer.body);
+    REQUIRE(answer.status < 300);
+    return answer;
+  };
+  auto wish = GENERATE(as<std::string>{}, R"("seats":["A-1-1","A-1-2"])", R"("area":"floor","quantity":2)",
+                       R"("items":[{"seat":"A-1-1"},{"area":"floor"}])");
+  auto first = post(ann.base + "/holds", wish, ann.admission);
+  node.send("DELETE", first.field("Location"), {}, ann.admission);
+  auto hold = post(ann.base + "/holds", places_in(first), ann.admission);
+  CHECK(places_in(hold) == places_in(first));
+  auto booked = post(hold.field("Location") + "/book", R"("orderId":"o-1","amount":10000,)" + places_in(hold),
+                     test_node::admin_key);
+  auto refunded =
+      post(ann.base + "/orders/" + booked.text("/reservationId") + "/refunds", places_in(booked), test_node::admin_key);
+  CHECK(refunded.number("/refundedAmount") == 10'000);
+  auto joined = post(ann.base + "/queue", R"("userId":"bob","claim":true,"intent":{)" + places_in(hold) + '}', {});
+  CHECK(joined.number("/hold/amount") == 10'000);
+}
+
+TEST_CASE("items: a price of the client's own, and seats that differ from the items, are refused", "[http][purchase]") {
+  test_node node;
+  node.put_event("show", {}, shop_event);
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  for (const auto* body :
+       {R"({"items":[{"seat":"A-1-1","price":1}]})", R"({"items":[{"seat":"A-1-1"}],"seats":["A-1-2"]})",
+        R"({"items":[{"area":"floor","quantity":1}],"area":"floor","quantity":2})",
+        R"({"seats":[{"id":"A-1-1","row":"1","ticketType":"child"}]})"})
+    CHECK(node.post(ann.base + "/holds", body, ann.admission, {{"Idempotency-Key", "k"}}).problem() == "422 BAD_VALUE");
+}
+
 } // namespace shop_rules_test

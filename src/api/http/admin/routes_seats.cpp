@@ -5,6 +5,7 @@
 #include "base/crypto/crypto.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/hall_view.hpp"
+#include "platform/views/json/returned_items.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -43,7 +44,8 @@ std::optional<domain::set_off_sale> off_sale_command(bridge& b, const call_ptr& 
   if (!command.group.empty() && !is_valid_name(command.group))
     r.fail("group", "must be the id of an offSale group of the event file");
   if (const auto* seats = r.take("seats", json::document::kind::array))
-    for (const auto& seat : seats->items) {
+    for (const auto& given : seats->items) {
+      const auto& seat = views::seat_id_in(given);
       if (seat.is != json::document::kind::string || !is_valid_name(seat.text)) {
         r.fail("seats", "must be an array of seat ids");
         break;

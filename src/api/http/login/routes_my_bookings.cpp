@@ -7,6 +7,7 @@
 #include "base/core/text/text_id.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "platform/views/json/holdings_view.hpp"
+#include "platform/views/json/returned_items.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
 #include <boost/asio/post.hpp>
@@ -163,7 +164,7 @@ void save_own_selection(bridge& b, const call_ptr& c) {
     if (!wanted)
       return b.fail(c, wanted.why());
     bool keeps_seen = b.services().models.catalogue()->feature_level >= domain::correction_level;
-    command.selection = json::canonical_json(keeps_seen ? *body : hold);
+    command.selection = json::canonical_json(views::in_request_form(keeps_seen ? *body : hold));
   }
   if (command.selection.size() > domain::save_selection::bytes_max)
     return b.fail(c, errc::too_many_seats, "the selection is too long; name fewer seats or items");

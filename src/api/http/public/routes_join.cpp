@@ -10,6 +10,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "formats/event_file/event_file.hpp"
+#include "platform/views/json/returned_items.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
@@ -76,7 +77,7 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const json::d
     m.pointer.insert(0, "/intent");
   if (!b.accept(c, mistakes))
     return std::nullopt;
-  auto text = json::canonical_json(*intent);
+  auto text = json::canonical_json(views::in_request_form(*intent));
   if (!parts || text.size() > intent_max) {
     b.fail(c, parts ? errc::too_many_seats : parts.why().code,
            "intent: " + (parts ? std::string{"is too long; name fewer seats or items"} : parts.why().detail));

@@ -1,5 +1,6 @@
 #include "api/http/public/shop_calls.hpp"
 
+#include "platform/views/json/returned_items.hpp"
 #include "platform/views/json/views.hpp"
 #include "platform/views/json/wanted_parts.hpp"
 
@@ -33,7 +34,7 @@ result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view
       selection.fields.push_back({name, *given});
   if (selection.fields.empty())
     return std::vector<domain::wanted_part>{};
-  return views::wanted_parts(plan, selection, mistakes);
+  return views::wanted_parts(plan, views::in_request_form(std::move(selection)), mistakes);
 }
 
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply) {

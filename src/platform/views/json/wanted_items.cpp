@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/seat_request.hpp"
+#include "platform/views/json/returned_items.hpp"
 #include "platform/views/json/wanted_parts.hpp"
 
 #include <set>
@@ -31,6 +32,8 @@ named_item read_named_item(const json::document& object, std::string pointer,
   json::object_reader r{object, std::move(pointer), mistakes};
   r.read("seat", item.seat).read("area", item.area).read("quantity", item.quantity, 1, places_per_request_max);
   r.read("ticketType", item.type);
+  if (r.take("price") != nullptr)
+    r.fail("price", "cannot be set; choose a ticketType");
   if (mistakes.size() == before && item.seat.empty() == item.area.empty())
     r.fail("seat", "name either a seat or an area", errc::missing_field);
   else if (!item.seat.empty() && item.quantity != 1)
@@ -74,7 +77,7 @@ std::vector<named_item> read_items(const json::document& array, const std::strin
   std::set<std::string> seats;
   for (const auto& object : array.items) {
     auto at = pointer + '/' + std::to_string(items.size());
-    const auto& item = items.emplace_back(read_named_item(object, at, mistakes));
+    const auto& item = items.emplace_back(read_named_item(without_descriptions(object), at, mistakes));
     count += item.quantity;
     if (!item.seat.empty() && !seats.insert(item.seat).second)
       mistakes.push_back({errc::bad_value, at + "/seat", "is named twice"});
@@ -133,13 +136,14 @@ result<domain::best_wish> wanted_best(const plan_view& plan, const json::documen
 
 result<wanted_hold> wanted_hold_of(const plan_view& plan, const json::document& body,
                                    std::vector<json::document_error>& mistakes) {
-  if (body.find("items") == nullptr && body.find("best") == nullptr) {
-    auto parts = wanted_parts(plan, body, mistakes);
+  auto request = in_request_form(body);
+  if (request.find("items") == nullptr && request.find("best") == nullptr) {
+    auto parts = wanted_parts(plan, request, mistakes);
     if (!parts)
       return parts.why();
     return wanted_hold{std::move(*parts)};
   }
-  json::object_reader r{body, "", mistakes};
+  json::object_reader r{request, "", mistakes};
   const auto* items = r.take("items", json::document::kind::array);
   const auto* best = r.take("best", json::document::kind::object);
   for (const char* name : {"seats", "area", "quantity"})
