@@ -5,6 +5,7 @@
 
 #include <catch2/catch.hpp>
 
+#include <boost/asio/read.hpp>
 #include <chrono>
 #include <memory>
 #include <string>
@@ -25,7 +26,7 @@ public:
 
   void look(std::chrono::steady_clock::time_point) override {}
 
-  void say(std::string_view json) { send("status", "1", json); }
+  void say(std::string_view json, bool last = false) { send("status", "1", json, last); }
 };
 
 /// One stream over a real socket, and its client's end.
@@ -46,6 +47,7 @@ struct conversation {
     tcp_socket accepted{context};
     door.accept(accepted);
     stream = std::make_shared<talker>(hub, client_socket{std::move(accepted), std::shared_ptr<ssl_ctx_st>{}});
+    stream->is_chunked = true;
     stream->begin("X-Request-ID: test\r\n");
   }
 };
@@ -84,6 +86,19 @@ TEST_CASE("stream: a client that takes a little now and then is not", "[http][st
   CHECK_FALSE(c.stream->over());
   c.stream->is_busy(began + gained + 11s, 10s);
   CHECK(c.stream->over());
+}
+
+TEST_CASE("stream: only one that ends on purpose has the last chunk", "[http][stream]") {
+  conversation c;
+  bool is_last = GENERATE(false, true);
+  c.stream->say("{}", is_last);
+  c.stream->close();
+  std::string received;
+  boost::system::error_code end;
+  asio::read(c.client, asio::dynamic_buffer(received), end);
+  CHECK_THAT(received, Catch::Contains("Transfer-Encoding: chunked\r\n") && Catch::Contains("no-transform"));
+  CHECK_THAT(received, Catch::EndsWith(std::string{"\r\n1e\r\nevent: status\nid: 1\ndata: {}\n\n\r\n"} +
+                                       (is_last ? "0\r\n\r\n" : "")));
 }
 
 } // namespace push_stream_test

@@ -56,6 +56,16 @@ json::document value_at(const http_response& r, std::string_view pointer, kind e
   return *value;
 }
 
+std::string joined_chunks(std::string_view chunks) {
+  std::string body;
+  for (auto end = chunks.find("\r\n"); end != std::string_view::npos; end = chunks.find("\r\n")) {
+    auto size = std::stoul(std::string{chunks.substr(0, end)}, nullptr, 16);
+    body += chunks.substr(end + 2, size);
+    chunks.remove_prefix(std::min(chunks.size(), end + size + 4));
+  }
+  return body;
+}
+
 struct manual_clock final : clock_source {
   wall_time wall() const override { return wall_time_from_ms(1'800'000'000'000) + passed + error; } // January 2027
 
@@ -138,7 +148,10 @@ std::optional<http_response> pending_request::response() {
   if (end == std::string::npos)
     return std::nullopt;
   auto status = static_cast<unsigned>(std::stoul(received_.substr(received_.find(' '), 4)));
-  return http_response{status, received_.substr(0, end + 2), received_.substr(end + 4)};
+  http_response r{status, received_.substr(0, end + 2), received_.substr(end + 4)};
+  if (r.field("Transfer-Encoding") == "chunked")
+    r.body = joined_chunks(r.body);
+  return r;
 }
 
 // ---- the node --------------------------------------------------------------------------------------------------------

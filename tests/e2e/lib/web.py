@@ -136,11 +136,18 @@ class EventStream:
         self.connection.request("GET", path, headers=fields)
         self.answer = self.connection.getresponse()
         self.retry = None
+        self.is_broken = False
+
+    def lines(self):
+        try:
+            yield from iter(self.answer.readline, b"")
+        except http.client.IncompleteRead:
+            self.is_broken = True
 
     def next(self):
         """The next event as {event, id, data}; None at the end of the stream."""
         event = {}
-        for line in self.answer:
+        for line in self.lines():
             line = line.decode().rstrip("\n").rstrip("\r")
             if not line:
                 if "data" in event:

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::size_t tls_read_small = 1'024; // OpenSSL reads ahead by much more
 
-/// The value of a line such as "data: …" in a server-sent event.
+/// The value of a line such as "data: …" in a server-sent event. A node's chunks hold whole events, so their sizes are
+/// just further lines.
 std::string_view event_line(std::string_view event, std::string_view prefix) {
   while (!event.empty()) {
     auto line = event.substr(0, event.find('\n'));

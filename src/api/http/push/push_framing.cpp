@@ -5,6 +5,9 @@
 #include "base/net/response.hpp"
 #include "base/net/web_socket.hpp"
 
+#include <array>
+#include <charconv>
+
 namespace sluice::http {
 
 namespace {
@@ -12,8 +15,8 @@ namespace {
 std::string event_stream_head(std::string_view fields, std::string_view) {
   std::string head = "HTTP/1.1 200 OK\r\nDate: ";
   head += net::http_date();
-  head += "\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\nX-Accel-Buffering: no\r\nConnection: "
-          "close\r\n";
+  head += "\r\nContent-Type: text/event-stream\r\nCache-Control: no-store, no-transform\r\n"
+          "X-Accel-Buffering: no\r\nConnection: close\r\n";
   head += fields;
   return head + "\r\n";
 }
@@ -83,5 +86,17 @@ const push_framing push_framing::web_socket{web_socket_head,
                                             ping,
                                             close_for_retry,
                                             true};
+
+void append_chunk(std::string& out, std::string_view bytes, bool last) {
+  std::array<char, 16> size{};
+  out.reserve(out.size() + bytes.size() + size.size());
+  if (!bytes.empty())
+    out.append(size.data(), std::to_chars(size.data(), size.data() + size.size(), bytes.size(), 16).ptr)
+        .append("\r\n")
+        .append(bytes)
+        .append("\r\n");
+  if (last)
+    out += "0\r\n\r\n";
+}
 
 } // namespace sluice::http

@@ -119,10 +119,12 @@ void push_hub::add(bridge& b, const call_ptr& c, maker make, std::string accept)
   }
   asio::post(context_,
              [this, protocol, handle, address, make = std::move(make), pings = c->req.parameter("ping") == "true",
+              is_http11 = c->req.version >= 11,
               fields = "X-Request-ID: " + c->request_id + "\r\n" + b.fields_for_origin(c), accept = std::move(accept)] {
                auto stream = make(net::client_socket::moved_to(context_, protocol, handle.first, handle.second));
                stream->address = address;
                stream->sends_pings = pings;
+               stream->is_chunked = is_http11 && accept.empty();
                streams_.push_back({stream, {}});
                if (ticker_)
                  ticker_->start();

@@ -44,9 +44,9 @@ net::edge& push_stream::edge() {
 void push_stream::begin(std::string_view fields, std::string_view accept) {
   framing_ = accept.empty() ? &push_framing::server_sent : &push_framing::web_socket;
   spoken_ = steady_now();
-  next_ = framing_->head(fields, accept);
+  out_ = framing_->head(std::string{fields}.append(is_chunked ? "Transfer-Encoding: chunked\r\n" : ""), accept);
   spread_reconnect({});
-  flush();
+  write({});
   if (!over_)
     watch();
 }
@@ -117,10 +117,19 @@ void push_stream::write(std::string bytes) {
       close(); // the client reconnects and gets the full state again
     return;
   }
-  out_ = next_.empty() ? std::move(bytes) : std::exchange(next_, {}) + bytes;
-  done_ = 0;
+  next_ = next_.empty() ? std::move(bytes) : std::move(next_) + bytes;
+  take_next();
   taken_ = spoken_;
   write_on();
+}
+
+void push_stream::take_next() {
+  if (is_chunked)
+    append_chunk(out_, std::exchange(next_, {}), last_);
+  else
+    out_ += std::exchange(next_, {});
+  done_ = 0;
+  is_complete_ = last_;
 }
 
 void push_stream::write_on() {
@@ -144,10 +153,9 @@ void push_stream::write_on() {
       continue;
     writing_ = false;
     std::string{}.swap(out_); // frees the buffer
-    if (next_.empty())
+    if (is_complete_ || next_.empty())
       break;
-    out_ = std::exchange(next_, {});
-    done_ = 0;
+    take_next();
   }
   if (last_)
     close();

@@ -41,6 +41,7 @@ public:
 
   std::string address;      // counts towards the connections per address; empty: exempt
   bool sends_pings = false; // keeps alive with `ping` events, since scripts see neither comments nor control frames
+  bool is_chunked = false;  // proxies then pass each event on at once, and a client can tell a break from the end
   std::uint32_t access_checked = 0; // at so many `ended_access::changes`
 
   void keep_alive(std::chrono::steady_clock::time_point now);
@@ -83,6 +84,7 @@ protected:
 
 private:
   void write(std::string bytes);
+  void take_next();
   void write_on();
   void watch();
   void heard(net::web_socket::frame kind, std::string_view payload);
@@ -99,6 +101,7 @@ private:
   milliseconds spread_{}; // as the client was told
   bool writing_ = false;
   bool last_ = false;
+  bool is_complete_ = false; // `out_` ends the response
   bool over_ = false;
   std::array<char, 64> ignored_{};
 };
