@@ -59,7 +59,7 @@ reading read_answer(std::string_view bytes, answer& a) {
         return reading::nonsense;
     } else if (starts_like(line, "connection:")) {
       a.closes = line.find("close") != std::string_view::npos;
-    } else if (starts_like(line, "transfer-encoding:")) {
+    } else if (starts_like(line, "transfer-encoding:") && head.find("text/event-stream") == std::string_view::npos) {
       return reading::nonsense;
     }
   }
