@@ -100,13 +100,19 @@ TEST_CASE("cors: only the origins that an event lists may call it", "[http][cors
   node.put_event("show", {}, R"("origins":["https://shop.example"])");
   node.put_event("other");
   const auto& models = node.services().models;
-  auto fields = [&](const char* event, const char* origin) {
-    return http::cors_fields(models.find(event)->plan()->definition(), origin);
+  auto may_read = [&](const char* path, const char* origin = "https://shop.example") {
+    return node.get(path, {}, {{"Origin", origin}}).field("Access-Control-Allow-Origin") == origin;
   };
-  CHECK_THAT(fields("show", "https://shop.example"),
-             Catch::Contains("Access-Control-Allow-Origin: https://shop.example\r\n"));
-  CHECK(fields("show", "https://else.example") == "Vary: Origin\r\n");
-  CHECK(fields("other", "https://shop.example").empty());
+  for (const auto* path : {"/api/v1/events/show", "/api/v1/events", "/api/v1/events/misspelt", "/api/v1/reservations",
+                           "/api/v1/me", "/api/v1/logins", "/readyz"}) {
+    CAPTURE(path);
+    CHECK(may_read(path));
+    CHECK_FALSE(may_read(path, "https://else.example"));
+  }
+  CHECK_FALSE(may_read("/api/v1/events/other"));
+  CHECK_FALSE(may_read("/admin/v1/events/show"));
+  CHECK(node.get("/api/v1/events").field("Vary") == "Origin");
+  CHECK(node.get("/api/v1/events/other/availability").field("Vary").empty());
   auto allows = [&](const char* path, const char* origin = "https://shop.example") {
     net::request r;
     r.path = path;

@@ -153,7 +153,9 @@ void bridge::run_handler(const call_ptr& c, const route& r) {
 
 net::response bridge::refuse(errc why, const net::request& r) {
   std::string id = is_valid_name(r.request_id) ? r.request_id : hex(crypto::random_bytes<8>());
-  return net::problem(why, {}, id, r.path);
+  auto refusal = net::problem(why, {}, id, r.path);
+  refusal.fields += cors_fields(services_.models, nullptr, r);
+  return refusal;
 }
 
 void bridge::tick(steady_time now) {
@@ -338,7 +340,7 @@ void bridge::send(const call_ptr& c, net::response& r) {
   if (r.status < 400)
     r.field("X-Request-ID", c->request_id);
   r.fields += c->extra_fields;
-  if (r.cacheable || !c->req.origin.empty())
+  if (r.cacheable || (!c->req.origin.empty() && c->req.method != net::method::options))
     r.fields += fields_for_origin(c);
   c->reply.answer(r);
 }
@@ -402,7 +404,7 @@ std::string bridge::fields_for_origin(const call_ptr& c) const {
   if (!plan && !c->req.origin.empty() && c->who.event)
     if (auto event = services_.models.find(c->who.event))
       plan = event->plan();
-  return plan ? cors_fields(plan->definition(), c->req.origin) : std::string{};
+  return cors_fields(services_.models, plan.get(), c->req);
 }
 
 } // namespace sluice::http

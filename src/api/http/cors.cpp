@@ -8,45 +8,62 @@ namespace sluice::http {
 
 namespace {
 
-bool lists_origin(const domain::event_definition& event, const std::string& origin) {
-  return std::find(event.origins.begin(), event.origins.end(), origin) != event.origins.end();
+bool is_open_to_origins(std::string_view path) {
+  return path.starts_with("/api/v1/") || path == "/readyz" || path == "/.well-known/jwks.json";
+}
+
+bool origin_may_call(const views::read_models& models, const views::plan_view* event, const net::request& r) {
+  return is_open_to_origins(r.path) &&
+         (event != nullptr ? lists_origin(event->definition(), r.origin) : is_listed_origin(models, r.origin));
+}
+
+/// The credentials are the cookies of a gate and of a login.
+std::string permission_for(const std::string& origin) {
+  return "Vary: Origin\r\nAccess-Control-Allow-Origin: " + origin + "\r\nAccess-Control-Allow-Credentials: true\r\n";
 }
 
 } // namespace
 
-std::string cors_fields(const domain::event_definition& event, const std::string& origin) {
-  if (event.origins.empty())
-    return {};
-  std::string fields = "Vary: Origin\r\n";
-  if (lists_origin(event, origin))
-    fields += "Access-Control-Allow-Origin: " + origin +
-              "\r\nAccess-Control-Expose-Headers: ETag, Retry-After, RateLimit, RateLimit-Policy, "
-              "Preference-Applied, X-Request-ID\r\n";
-  if (lists_origin(event, origin) && event.gate != domain::gate_mode::off) // a browser then keeps the gate's cookie
-    fields += "Access-Control-Allow-Credentials: true\r\n";
-  return fields;
+bool lists_origin(const domain::event_definition& event, std::string_view origin) {
+  return std::ranges::find(event.origins, origin) != event.origins.end();
+}
+
+bool is_listed_origin(const views::read_models& models, std::string_view origin,
+                      std::optional<std::string_view> login) {
+  return !origin.empty() && std::ranges::any_of(models.all(), [&](const auto& event) {
+    auto plan = event->summary();
+    return plan && lists_origin(plan->definition(), origin) && (!login || plan->definition().provider.login == *login);
+  });
+}
+
+bool is_from_listed_origin(const views::read_models& models, const net::request& r) {
+  bool is_own = r.fetch_site.empty() ? r.origin.ends_with("://" + r.host) : r.fetch_site == "same-origin";
+  return !is_own && is_listed_origin(models, r.origin);
+}
+
+std::string cors_fields(const views::read_models& models, const views::plan_view* event, const net::request& r) {
+  if (origin_may_call(models, event, r))
+    return permission_for(r.origin) +
+           "Access-Control-Expose-Headers: Age, Content-Disposition, Date, ETag, Location, "
+           "Preference-Applied, RateLimit, RateLimit-Policy, Retry-After, X-Request-ID, X-Stale\r\n";
+  bool may_vary = is_open_to_origins(r.path) && (event == nullptr || !event->definition().origins.empty());
+  return may_vary ? "Vary: Origin\r\n" : "";
 }
 
 std::optional<net::response> cors_preflight(const views::read_models& models, const net::request& r) {
   std::vector<std::string_view> segments;
   split_path(r.path, segments);
-  bool names_event = segments.size() > 3 && segments[2] == "events";
-  if (segments.size() < 3 || segments[0] != "api" || segments[1] != "v1")
-    return std::nullopt;
-  auto may_call = [&](const std::shared_ptr<views::event_view>& event) {
-    auto plan = event ? event->summary() : nullptr;
-    return plan && lists_origin(plan->definition(), r.origin);
-  };
-  auto all = names_event ? std::vector{models.find(segments[3])} : models.all();
-  if (std::none_of(all.begin(), all.end(), may_call))
+  auto event = segments.size() > 3 && segments[2] == "events" ? models.find(segments[3]) : nullptr;
+  auto plan = event ? event->summary() : nullptr;
+  if (!origin_may_call(models, plan.get(), r))
     return std::nullopt;
   net::response allowed;
   allowed.status = 204;
-  allowed.field("Access-Control-Allow-Origin", r.origin).field("Vary", "Origin");
-  allowed.field("Access-Control-Allow-Credentials", "true"); // the response to the request itself decides
+  allowed.fields = permission_for(r.origin);
   allowed.field("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE").field("Access-Control-Max-Age", "600");
-  allowed.field("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-None-Match, Prefer, "
-                                                "X-Challenge, X-Device, X-Queue-Token, X-Request-ID, X-User-Token");
+  allowed.field("Access-Control-Allow-Headers",
+                "Authorization, Cache-Control, Content-Type, Idempotency-Key, If-None-Match, Last-Event-ID, Prefer, "
+                "X-Challenge, X-CSRF-Token, X-Device, X-Queue-Token, X-Request-ID, X-User-Token");
   return allowed;
 }
 

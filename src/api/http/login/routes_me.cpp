@@ -1,4 +1,5 @@
 // A buyer's own login: who it is, getting one by mail, signing out, and tokens that need no place in the queue.
+#include "api/http/cors.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/given_tokens.hpp"
 #include "api/http/login/provider_logout.hpp"
@@ -34,11 +35,16 @@ std::string login_json(const std::optional<auth::login>& who) {
 }
 
 void show_me(bridge& b, const call_ptr& c) {
-  if (b.has_secrets(c))
-    b.answer_json(c, 200, login_json(cookie_login(b, c->req)));
+  if (!b.has_secrets(c))
+    return;
+  auto who = cookie_login(b, c->req);
+  const auto& models = b.services().models;
+  if (who && is_from_listed_origin(models, c->req) && !is_listed_origin(models, c->req.origin, who->provider))
+    who.reset();
+  b.answer_json(c, 200, login_json(who));
 }
 
-/// The cookie goes whatever the response. A page of another origin cannot send the header.
+/// The cookie goes whatever the response. A page of an unlisted origin cannot send the header.
 void sign_out_buyer(bridge& b, const call_ptr& c) {
   site_cookies cookies{public_url_of(b)};
   bool has_cookie = !c->req.csrf_token.empty() && !cookies.get(c->req, login_cookie).empty();

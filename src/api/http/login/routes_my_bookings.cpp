@@ -1,4 +1,5 @@
 // All that a buyer has, across events, and saving a selection for it.
+#include "api/http/cors.hpp"
 #include "api/http/login/address_check.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/given_tokens.hpp"
@@ -85,6 +86,8 @@ private:
   /// The token that reaches these holdings, which it reduces to what the caller may see. Empty: they are somebody else's.
   std::optional<std::string> token_for(domain::buyer_holdings& own, const views::plan_view& event) {
     const auto& d = event.definition();
+    if (is_for_other_origin_ && !lists_origin(d, c_->req.origin))
+      return std::nullopt;
     auto issue = [&](const auth::login_ref& login, const std::string& address) {
       auto who = b_.auth().buyer_claims(event, own.user, login);
       who.address = address;
@@ -113,6 +116,7 @@ private:
   call_ptr c_;
   std::optional<auth::login> login_;
   std::vector<given_token> tokens_;
+  bool is_for_other_origin_ = is_from_listed_origin(b_.services().models, c_->req);
   bool is_link_revoked_ = false; // a customer with its address was signed out
 };
 

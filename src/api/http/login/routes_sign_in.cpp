@@ -1,4 +1,5 @@
 // Signing in with an OpenID Connect provider, for buyers and for staff. None of these routes writes to the log.
+#include "api/http/cors.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/provider_logout.hpp"
 #include "api/http/login/revocation.hpp"
@@ -60,7 +61,7 @@ public:
 
   void start() {
     constexpr std::size_t return_bytes_max = 300;
-    if (auto to = c_->req.parameter("to").value_or(""); net::is_own_path(to) && to.size() <= return_bytes_max)
+    if (auto to = c_->req.parameter("to").value_or(""); to.size() <= return_bytes_max && may_return_to(to))
       return_to_ = std::move(to);
     // The cookie must be set on the host that the provider redirects to. A proxy may hide that host, so this is tried once.
     if (!site_.ends_with("//" + ascii_lower_case(c_->req.host)) && !c_->req.parameter("moved"))
@@ -94,6 +95,12 @@ private:
   auth::login_use use() const { return is_staff_ ? auth::login_use::staff : auth::login_use::buyer; }
 
   std::string redirect_uri() const { return provider_.url(is_staff_) + "/callback"; }
+
+  bool may_return_to(std::string_view to) const {
+    auto path = to.starts_with("http") ? to.find('/', std::string_view{"https://"}.size()) : 0;
+    return path != std::string_view::npos && net::is_own_path(to.substr(path)) &&
+           (path == 0 || (!is_staff_ && is_listed_origin(b_.services().models, to.substr(0, path), provider_.name)));
+  }
 
   void start_again() { redirect(provider_.url(is_staff_) + "/start?moved=1&to=" + percent_encoded(return_to_)); }
 
@@ -180,7 +187,7 @@ private:
     response_.field("Set-Cookie", id_token_cookie(provider_, is_staff_, has_room ? user->id_token : ""));
     if (follows_another_login())
       response_.field("Set-Cookie", cookies_.mark_signed_out(sign_out_record() + provider_mark()));
-    redirect(page() + "#/signed-in/" + percent_encoded(return_to_));
+    redirect(net::is_own_path(return_to_) ? page() + "#/signed-in/" + percent_encoded(return_to_) : return_to_);
   }
 
   void report_claims(const std::string& why) {
@@ -243,7 +250,7 @@ private:
   bool is_staff_;
   std::string site_;
   site_cookies cookies_;
-  std::string return_to_ = "/"; // what follows the # of the page's address
+  std::string return_to_ = "/"; // what follows the # of the page's address, or a URL on a listed origin
   net::response response_;
 };
 
