@@ -132,6 +132,23 @@ class OnThreeNodes(ClusterCase):
         ann.fetch(self.site + "/api/v1/logins/node/start?to=//other.example/")
         self.assertEqual(ann.landed, self.site + "/#/signed-in/%2F")
 
+    def test_a_listed_origin_gets_the_login_and_only_the_bookings_of_its_events(self):
+        shop, stranger = url_of(self.cluster.nodes[1]), url_of(self.cluster.nodes[2])
+        self.sell("listing", origins=[shop])
+        self.sell("private")
+        self.cluster.put_event(definition("no-login", origins=[stranger]))
+        ida = self.signed_in("ida")
+        for event in ("listing", "private"):
+            book(self.node, event, self.join(ida, event), "A-1-1")
+        wait_for(lambda: len(ida.holdings()) == 2, 10, "both are listed")
+        for origin, events in ((shop, ["listing"]), (stranger, [])):
+            ida.headers["Origin"] = origin
+            self.assertEqual(list(ida.holdings()), events)
+            self.assertEqual(ida.call("GET", "/api/v1/me").json["signedIn"], origin == shop)
+        for origin, landed in ((shop, shop + "/healthz"), (stranger, self.site + "/#/signed-in/%2F")):
+            ida.fetch(f"{self.site}/api/v1/logins/node/start?to={origin}/healthz")
+            self.assertEqual(ida.landed, landed)
+
     def test_a_sign_in_with_another_login_does_not_undo_a_sign_out(self):
         library = self.signed_in("ann")
         library.call("POST", "/api/v1/me/sign-out", {})
