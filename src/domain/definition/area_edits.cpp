@@ -57,18 +57,21 @@ bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places&
          });
 }
 
-void add_cancellations(event_definition& file, const event_definition& before, const taken_places& taken,
-                       bool may_reopen) {
+void add_cancellations(event_definition& file, const event_definition& before, const std::vector<area_edit>& edits,
+                       const taken_places& taken, apply_terms terms) {
+  if (!terms.is_confirmed && (terms.is_forced || terms.level < correction_level))
+    return;
   std::set<std::string> kept_cancelled;
-  for (const auto& edit : area_edits(before, file)) {
+  for (const auto& edit : edits) {
     const auto& was = edit.before;
-    if (edit.reopens && !may_reopen)
+    if (edit.reopens && terms.is_confirmed && !terms.is_forced)
       kept_cancelled.insert(was.id);
-    if (edit.is_missing() && (was.cancelled || taken.in(was.id) > 0)) // without its rules, whose groups may be gone too
+    auto places = terms.is_confirmed ? static_cast<std::uint32_t>(taken.in(was.id)) : 0;
+    if (edit.is_missing() && (was.cancelled || places > 0)) // without its rules, whose groups may be gone too
       file.areas.push_back({.id = was.id,
                             .name = was.name,
                             .category = category_index_in(file, before.categories[was.category]),
-                            .capacity = std::max(was.capacity, static_cast<std::uint32_t>(taken.in(was.id))),
+                            .capacity = std::max(was.capacity, places),
                             .slots = was.slots,
                             .cancelled = true,
                             .description = was.description});

@@ -33,10 +33,16 @@ std::vector<area_edit> area_edits(const event_definition& before, const event_de
 /// Whether the event refuses one of these edits unless the operator confirms it.
 bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken, std::uint32_t level);
 
-/// Completes a confirmed file. An area that it lacks is appended as cancelled, if it is held, booked or cancelled already. Unless the file
-/// `may_reopen` them, cancelled areas stay so.
-void add_cancellations(event_definition& file, const event_definition& before, const taken_places& taken,
-                       bool may_reopen);
+struct apply_terms {
+  bool is_confirmed = false;
+  bool is_forced = false;
+  std::uint32_t level = 0;
+};
+
+/// Completes a file. A cancelled area that it lacks is appended, so that a later file cannot sell it as new. A confirmed file
+/// also cancels the held or booked areas that it lacks, and reopens none unless it is forced.
+void add_cancellations(event_definition& file, const event_definition& before, const std::vector<area_edit>& edits,
+                       const taken_places& taken, apply_terms terms);
 
 /// How `placed_event::set_live` names an area's capacity.
 inline std::string live_capacity_name(const std::string& area) {

@@ -75,9 +75,9 @@ TEST_CASE_METHOD(term, "a confirmed file cancels the booked areas that it lacks,
   taken.by_area.erase("c");
   file.areas.resize(1);
   file.categories[0].id = "renamed";
-  auto completed = [this](bool may_reopen) {
+  auto completed = [this](bool is_forced) {
     auto copy = file;
-    add_cancellations(copy, before, taken, may_reopen);
+    add_cancellations(copy, before, area_edits(before, file), taken, {true, is_forced});
     return copy;
   };
   auto after = completed(false);

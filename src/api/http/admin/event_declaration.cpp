@@ -128,14 +128,10 @@ void compare_areas(const call_ptr& c, const views::event_view& event, declared_e
   const auto& before = declared.compared->definition();
   declared.edits = domain::area_edits(before, declared.definition);
   declared.taken = views::taken_places_of(event, *declared.compared);
-  if (is_confirmed(c))
-    return domain::add_cancellations(declared.definition, before, declared.taken, is_forced(c));
-  if (is_forced(c))
-    return;
-  declared.needs_confirmation = domain::needs_confirmation(declared.edits, declared.taken, level);
-  if (level >=
-      domain::correction_level) // only those that are cancelled already, so that a later file cannot sell them as new
-    domain::add_cancellations(declared.definition, before, {}, true);
+  declared.needs_confirmation =
+      !is_confirmed(c) && !is_forced(c) && domain::needs_confirmation(declared.edits, declared.taken, level);
+  domain::add_cancellations(declared.definition, before, declared.edits, declared.taken,
+                            {is_confirmed(c), is_forced(c), level});
 }
 
 /// Returns the number of changes that were left out.
