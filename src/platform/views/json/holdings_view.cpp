@@ -1,6 +1,7 @@
 #include "platform/views/json/holdings_view.hpp"
 
 #include "domain/definition/lookups.hpp"
+#include "domain/waitlist/list_name.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
@@ -9,13 +10,6 @@
 namespace sluice::views {
 
 namespace {
-
-std::string list_name_of(const plan_view& plan, const domain::waiting_wish& wish) {
-  if (const auto* area = wish.area.empty() ? nullptr : plan.find_place(wish.area))
-    return plan.place_name(area->number);
-  const auto* category = domain::find_by_id(plan.definition().categories, wish.category);
-  return category != nullptr && !category->name.empty() ? category->name : wish.area + wish.category;
-}
 
 /// Leaves out an item that the event no longer sells.
 void write_selected_item(json::json_writer& w, const plan_view& plan, const named_item& item) {
@@ -78,7 +72,7 @@ void write_holdings(json::json_writer& w, const event_view& event, const plan_vi
   w.end_array().key("waitingList").begin_array();
   for (const auto& entry : own.entries) {
     write_entry_fields(w.begin_object(), &plan, entry);
-    w.field("name", list_name_of(plan, entry.wish)).end_object();
+    w.field("name", list_name(entry.wish, plan.placed())).end_object();
   }
   w.end_array();
   write_selection(w, plan, own.selection);

@@ -6,6 +6,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "domain/waitlist/list_name.hpp"
 #include "formats/tickets/document_words.hpp"
 #include "services/delivery/notices/notice_content.hpp"
 #include "services/delivery/notices/notice_items.hpp"

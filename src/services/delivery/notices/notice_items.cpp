@@ -105,12 +105,4 @@ move_texts::area describe_area(const domain::area_definition& area, const domain
       area_name(area), times_text(area.slots, words), {}, domain::credits_text(area.credits, event.credit_decimals)};
 }
 
-std::string list_name(const domain::waiting_wish& wish, const domain::placed_event& event) {
-  auto name_in = [](const auto& all, const std::string& id) {
-    const auto* found = domain::find_by_id(all, id);
-    return found == nullptr || found->name.empty() ? id : found->name;
-  };
-  return wish.area.empty() ? name_in(event.definition.categories, wish.category) : name_in(event.blocks, wish.area);
-}
-
 } // namespace sluice::delivery

@@ -40,7 +40,5 @@ bool has_new_times(const domain::areas_moved& f, const domain::placed_event& eve
 /// With its current times and credits.
 move_texts::area describe_area(const domain::area_definition& area, const domain::event_definition& event,
                                const notice_wording& words);
-/// The name of the list's area or category, also after it was removed.
-std::string list_name(const domain::waiting_wish& wish, const domain::placed_event& event);
 
 } // namespace sluice::delivery
