@@ -1,5 +1,6 @@
 #include "services/support/holdings.hpp"
 
+#include "base/json/document.hpp"
 #include "domain/payment/refund_messages.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/bookings/sale_book.hpp"
@@ -14,8 +15,11 @@ namespace {
 
 /// A selection with `seen` is to be submitted at the buyer's turn, so it outlasts what staff book for them before that.
 bool uses_up(const domain::reservation_moved& moved, const std::string& selection) {
-  bool has_seen = selection.find(R"("seen":{)") != std::string::npos; // the JSON is canonical
-  return moved.state == domain::reservation_state::confirmed && !(moved.box_office && has_seen);
+  auto has_seen = [&] {
+    auto saved = json::parse_json(selection);
+    return saved && saved->find("seen") != nullptr;
+  };
+  return moved.state == domain::reservation_state::confirmed && !(moved.box_office && has_seen());
 }
 
 class event_holdings {
