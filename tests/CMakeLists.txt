@@ -67,7 +67,9 @@ endblock()
 if(NOT SLUICE_PURE_ONLY)
   set(unit_checks full) # only that check builds the load client
   sluice_test(bench_tests MODULE tools SOURCES tools/bench_*.cpp LINKS sluice_bench)
-  sluice_test_program(model_tests MODULE model LINKS sluice_services sluice_test_node)
+  sluice_fixture(described_api support/described_api.cpp SPEED background HEADERS none LINKS sluice_http PRIVATE_LINKS Boost::json)
+  target_compile_definitions(sluice_described_api PRIVATE VALIJSON_USE_EXCEPTIONS=1)
+  sluice_test_program(model_tests MODULE model LINKS sluice_services sluice_test_node sluice_described_api)
   sluice_check(model_tests COMMAND $<TARGET_FILE:model_tests> "[promises]" NEEDS model_tests LABELS unit model CHECKS basic full SECONDS 20)
   sluice_check(model_coverage COMMAND $<TARGET_FILE:model_tests> "~[promises]" NEEDS model_tests LABELS unit model KIND background SECONDS 40)
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes what each role may do into the help of `sluicectl key create`, from which tools/cli_reference.py takes it into the manual.
 
-Usage: tools/role_reference.py. It reads openapi.json, which a test compares with the route table.
+Usage: curl -s NODE/openapi.json | tools/role_reference.py
 """
 import json
 import pathlib
@@ -28,8 +28,7 @@ def permission(path: str, operation: dict[str, Any]) -> tuple[str, str]:
     return ("caller", text + ", for any user") if path.startswith("/api/") else ("viewer", text)
 
 
-def header() -> str:
-    paths = json.loads((REPOSITORY / "src/api/web/buyer/openapi.json").read_text())["paths"]
+def header(paths: dict[str, Any]) -> str:
     granted = [permission(path, operation) for path, item in paths.items() for operation in item.values() if {"adminKey": []} in operation["security"]]
     paragraphs = []
     for role, included in INCLUDED.items():
@@ -49,6 +48,6 @@ constexpr const char* role_help = R"(What each role may do and read:
 
 
 if __name__ == "__main__":
-    if sys.argv[1:]:
+    if sys.argv[1:] or sys.stdin.isatty():
         sys.exit(str(__doc__).strip())
-    OUTPUT.write_text(header())
+    OUTPUT.write_text(header(json.load(sys.stdin)["paths"]))

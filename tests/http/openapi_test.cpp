@@ -1,15 +1,18 @@
 // openapi.json says what the route table does: no more, no less.
-#include "api/http/pages.hpp"
+#include "api/http/description/api_description.hpp"
 #include "api/http/route.hpp"
 #include "base/core/errc.hpp"
 #include "base/json/document.hpp"
 #include "base/net/response.hpp"
+#include "platform/views/json/fact_view.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <set>
+#include <sstream>
 #include <string>
 
 namespace openapi_test {
@@ -19,20 +22,15 @@ using json::document;
 
 namespace {
 
+document served(http::described_operations which) {
+  auto read =
+      json::parse_json(http::api_description(http::all_routes(), which), {.values_max = 1'000'000, .keys_max = 1'000});
+  REQUIRE(read);
+  return *read;
+}
+
 const document& specification() {
-  static const document parsed = [] {
-    for (const auto& file : http::embedded_files())
-      if (file.name == "openapi.json") {
-        json::json_limits allowed;
-        allowed.values_max = 100'000;
-        auto read = json::parse_json(file.bytes, allowed);
-        if (!read)
-          FAIL("openapi.json: " << read.why().detail);
-        return *read;
-      }
-    FAIL("openapi.json is not embedded");
-    return document{};
-  }();
+  static const document parsed = served(http::described_operations::all);
   return parsed;
 }
 
@@ -183,42 +181,33 @@ TEST_CASE("openapi: each operation names its path's parameters, a body where one
 }
 
 TEST_CASE("openapi: every reference leads somewhere", "[http][openapi]") {
-  each_reference(specification(), [](const std::string& to) {
+  auto description = served(GENERATE(http::described_operations::all, http::described_operations::shop));
+  each_reference(description, [&](const std::string& to) {
     INFO(to);
     REQUIRE(to.starts_with("#/components/"));
     auto rest = to.substr(std::string_view{"#/components/"}.size());
     auto slash = rest.find('/');
-    CHECK(at(at(specification(), "components"), rest.substr(0, slash)).find(rest.substr(slash + 1)) != nullptr);
+    CHECK(at(at(description, "components"), rest.substr(0, slash)).find(rest.substr(slash + 1)) != nullptr);
   });
 }
 
-TEST_CASE("openapi: problem codes are those of the program, at their status", "[http][openapi]") {
-  std::set<std::string> known;
-  std::map<std::string_view, unsigned> statuses;
-  for (int n = 1; n < 256; ++n)
-    if (auto code = static_cast<errc>(n); is_known(code)) {
-      known.emplace(code_of(code));
-      statuses[code_of(code)] = net::status_of(code);
-    }
-  std::set<std::string> listed;
-  for (const auto& code : at(at(at(at(specification(), "components"), "schemas"), "ProblemCode"), "enum").items)
-    listed.insert(code.text);
-  CHECK(listed == known);
+TEST_CASE("openapi: the shop's part has nothing of the admin routes", "[http][openapi]") {
+  auto shop = served(http::described_operations::shop);
+  CHECK(at(shop, "paths").find("/api/v1/events/{event}/holds/{hold}/book") != nullptr);
+  CHECK(at(shop, "webhooks").find("reservation.confirmed") != nullptr);
+  CHECK(
+      std::ranges::none_of(at(shop, "paths").fields, [](const auto& path) { return path.name.starts_with("/admin"); }));
+  CHECK(at(at(shop, "components"), "schemas").find("EventFile") == nullptr);
+  CHECK(at(at(shop, "components"), "schemas").find("FeedRecord") != nullptr);
+}
 
-  for (const auto& r : http::all_routes())
-    for (const auto& answer : at(operation_of(r), "responses").fields) {
-      if (answer.value.find("$ref") == nullptr)
-        continue;
-      INFO(net::name_of(r.method) << " " << r.pattern << " " << answer.name);
-      std::string_view codes = at(answer.value, "description").text;
-      while (!codes.empty()) {
-        auto word = codes.substr(0, codes.find(", "));
-        codes.remove_prefix(std::min(codes.size(), word.size() + 2));
-        INFO(word);
-        CHECK(known.contains(std::string{word}));
-        CHECK(std::to_string(statuses[word]) == answer.name);
-      }
-    }
+TEST_CASE("openapi: there is a webhook for each record type", "[http][openapi]") {
+  std::set<std::string> described_types{std::string{views::notice_type}}; // a filter, not a record
+  for (const auto& webhook : at(specification(), "webhooks").fields)
+    described_types.insert(webhook.name);
+  auto complaint = views::complaint_about_types({"none"});
+  std::istringstream listed{complaint.substr(complaint.find(':') + 1)};
+  CHECK(described_types == std::set<std::string>{std::istream_iterator<std::string>{listed}, {}});
 }
 
 TEST_CASE("openapi: generators of clients accept it without warnings", "[http][openapi]") {

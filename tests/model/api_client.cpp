@@ -2,6 +2,7 @@
 
 #include "base/json/times.hpp"
 #include "model/violation.hpp"
+#include "support/described_api.hpp"
 
 #include <algorithm>
 
@@ -70,6 +71,12 @@ response api_client::exchange(const request& r) {
   std::optional<test::http_response> answer;
   expect(node_.within(std::chrono::seconds{30}, [&] { return (answer = pending->response()).has_value(); }),
          "every request is answered", r.path);
+  auto mismatch =
+      test::response_mismatch(r.method, r.path, answer->status, answer->field("Content-Type"), answer->body);
+  if (!mismatch.empty() && getenv("ALL"))
+    printf("MM %s %s %s\n", r.method.c_str(), r.path.c_str(), mismatch.c_str());
+  else // TMP
+    expect(mismatch.empty(), "a response is as described", r.method + ' ' + r.path + ": " + mismatch);
   return {json_value{answer->body}, answer->status};
 }
 

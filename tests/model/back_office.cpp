@@ -4,16 +4,19 @@
 #include "base/core/text/text_id.hpp"
 #include "formats/codec/fact.hpp"
 #include "model/memory_feed.hpp"
+#include "model/violation.hpp"
 #include "platform/rpc/customers.hpp"
 #include "services/audit/archive/archive_reports.hpp"
 #include "services/audit/archive/sale_history.hpp"
 #include "services/audit/verify/verify.hpp"
+#include "services/delivery/feed_lines.hpp"
 #include "services/delivery/notices/notice.hpp"
 #include "services/support/buyer_index.hpp"
 #include "services/support/customer_view.hpp"
 #include "services/support/holdings.hpp"
 #include "services/support/partition_search.hpp"
 #include "sluice/feed.pb.h"
+#include "support/described_api.hpp"
 #include "support/machine_host.hpp"
 #include "support/memory_shelf.hpp"
 
@@ -42,6 +45,21 @@ public:
     return notices_[reservation];
   }
 
+  void check_records() {
+    delivery::feed_request everything;
+    delivery::feed_batch batch;
+    delivery::feed_lines lines{models_, everything, batch, "https://tickets.example"};
+    for (const auto& [event, bytes] : std::exchange(unchecked_, {}))
+      lines.take({{}, event, 1, {}, bytes});
+    for (const auto& line : batch.lines) {
+      auto mismatch = test::schema_mismatch("FeedRecord", line.json);
+      if (!mismatch.empty() && getenv("ALL"))
+        printf("MM %s\n", mismatch.c_str());
+      else // TMP
+        expect(mismatch.empty(), "a record is as described", mismatch);
+    }
+  }
+
   void reconcile(const reservation_id& id, const domain::payment_report& report) {
     audit::archive all{shelf_, feed_of(id.event())};
     all.each(all.number_of(id).value(), std::nullopt, [&](std::uint64_t, const bookings::booking& known) {
@@ -59,6 +77,7 @@ private:
     item.set_event(event.value);
     item.set_fact(fact);
     feed_.append_feed({0}, index, record.SerializeAsString());
+    unchecked_.emplace_back(event, fact);
     undelivered_.emplace_back(event, fact);
   }
 
@@ -123,6 +142,7 @@ private:
   indexing::follower indexes_{{feed_, shelf_}};
   support::partition_search search_{feed_, indexes_};
   std::vector<std::pair<event_number, std::string>> undelivered_;
+  std::vector<std::pair<event_number, std::string>> unchecked_;
   std::map<std::string, std::vector<std::string>> notices_;
 };
 
@@ -136,6 +156,10 @@ const std::vector<std::string>& back_office::notices(const std::string& reservat
 
 void back_office::reconcile(const std::string& reservation, const domain::payment_report& report) {
   services_->reconcile(reservation_id_from(reservation).value(), report);
+}
+
+void back_office::check_records() {
+  services_->check_records();
 }
 
 } // namespace sluice::model

@@ -20,6 +20,9 @@ public:
   /// The texts of the notices about a reservation, oldest first.
   const std::vector<std::string>& notices(const std::string& reservation);
 
+  /// Validates the new feed records against the API description.
+  void check_records();
+
   /// Does what reconciliation does with the provider's record of one payment.
   void reconcile(const std::string& reservation, const domain::payment_report& report);
 

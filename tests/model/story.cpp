@@ -49,6 +49,7 @@ std::optional<violation> play(sale& s, const std::vector<step>& steps) {
       s.settle();
       check_holds_and_bookings(s);
       check_rules(s);
+      s.office.check_records();
     }
     check_views(s);
     return std::nullopt;

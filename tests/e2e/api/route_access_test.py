@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Tries every route that needs a key, with every role and scope. The routes and their roles come from /openapi.json, which
-tests/http/openapi_test.cpp holds against the route table, so a new route is tried without a change here."""
+the node generates from its route table, so a new route is tried without a change here."""
 import itertools
 import pathlib
 import re
@@ -60,7 +60,8 @@ class RouteAccess(Case):
         self.assertEqual(wrong, [])
 
     def test_the_help_on_roles_is_current(self):
-        self.assertEqual(role_reference.OUTPUT.read_text(), role_reference.header(), "run tools/role_reference.py")
+        paths = self.node.client().get("/openapi.json").json["paths"]
+        self.assertEqual(role_reference.OUTPUT.read_text(), role_reference.header(paths), "run tools/role_reference.py")
 
     def test_lists_have_only_the_events_in_scope(self):
         clerk = self.node.client(self.keys["clerk", "series"])

@@ -1,6 +1,8 @@
 // The node itself: health, metrics, the OpenAPI document, public token keys, and the web page.
 #include "api/http/content_coding.hpp"
+#include "api/http/description/api_description.hpp"
 #include "api/http/pages.hpp"
+#include "api/http/public/shared_answers.hpp"
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
@@ -122,7 +124,13 @@ void metrics(bridge& b, const call_ptr& c) {
 }
 
 void openapi(bridge& b, const call_ptr& c) {
-  answer_file(b, c, "openapi.json");
+  auto asked = c->req.parameter("operations").value_or("all");
+  if (asked != "all" && asked != "shop")
+    return b.fail(c, errc::bad_value, "operations must be all or shop");
+  auto which = asked == "all" ? described_operations::all : described_operations::shop;
+  answer_shared(b, c,
+                *b.services().responses.get({"/openapi/" + asked, nullptr, [] { return std::string{}; },
+                                             [which] { return api_description(all_routes(), which); }}));
 }
 
 void docs(bridge& b, const call_ptr& c) {
@@ -150,6 +158,8 @@ void embed(bridge& b, const call_ptr& c) {
 }
 
 void page(bridge& b, const call_ptr& c) {
+  if (!c->parameters.empty() && c->parameters.front() == "openapi.json") // the embedded file is incomplete
+    return openapi(b, c);
   answer_file(b, c, c->parameters.empty() ? std::string_view{"index.html"} : std::string_view{c->parameters.front()});
 }
 

@@ -1,5 +1,4 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
-#include "api/http/content_coding.hpp"
 #include "api/http/public/payment_request.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
@@ -11,6 +10,7 @@
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
 
+#include "api/http/public/shared_answers.hpp"
 #include "base/core/text/text_id.hpp"
 
 #include <absl/strings/escaping.h>
@@ -21,40 +21,6 @@
 namespace sluice::http::routes {
 
 namespace {
-
-bool accepts_gzip(const net::request& r) {
-  return best_coding(r.accept_encoding, content_coding::gzip) == content_coding::gzip;
-}
-
-/// A cacheable response in one coding, or 304 if the client's ETag matches. Only without a match is `body` called.
-net::response conditional_response(const net::request& asked, const std::string& tag, bool is_gzip, const auto& body) {
-  auto etag = "\"" + tag + (is_gzip ? "-gzip\"" : "\"");
-  net::response r;
-  r.cacheable = true;
-  r.field("ETag", etag);
-  if (net::names_tag(asked.if_none_match, etag)) {
-    r.status = 304;
-    return r;
-  }
-  r.body = body();
-  if (is_gzip)
-    r.field("Content-Encoding", "gzip");
-  return r;
-}
-
-/// Answers with JSON that is the same for everyone, and cacheable for 1 s.
-void answer_shared(bridge& b, const call_ptr& c, const shared_body& body) {
-  bool is_gzip = body.is_worth_compressing() && accepts_gzip(c->req);
-  auto r = conditional_response(c->req, body.tag(), is_gzip, [&] { return is_gzip ? body.gzip() : body.bytes(); });
-  r.field("Cache-Control", "public, max-age=1");
-  if (body.is_worth_compressing())
-    r.field("Vary", "Accept-Encoding");
-  b.answer(c, std::move(r));
-}
-
-void answer_shared(bridge& b, const call_ptr& c, std::string json) {
-  answer_shared(b, c, shared_body{std::move(json)});
-}
 
 /// The resource `name` of the call's event. It is built again only when the plan or `revision()` has changed.
 std::shared_ptr<const shared_body> cached_body(bridge& b, const call& c, const std::string& name,

@@ -114,7 +114,8 @@ function call(path, method, of) {
       el('p', { class: 'muted', text: token ? `Authorization: Bearer ${token}` : 'No token needed.' }),
       ...parameters([...(spec.paths[path].parameters ?? []), ...(of.parameters ?? [])]),
       ...(body ? [el('h4', { text: body.required ? 'Body' : 'Body, if any' }), ...contents(body.content)] : []),
-      ...responses(of.responses)));
+      ...responses(of.responses),
+      ...(of['x-itemSchema'] ? [el('h4', { text: 'Each message' }), ...shape(of['x-itemSchema'])] : [])));
 }
 
 function topics() {
