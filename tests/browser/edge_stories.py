@@ -18,7 +18,7 @@ WIDGET = """window.turnstile = { render(place, { sitekey, callback }) {
 } };"""
 
 
-WORK = (REPOSITORY / "src/api/web/buyer/client/work.js").read_text().replace("export ", "")
+WORK = (REPOSITORY / "src/api/web/connection/work.js").read_text().replace("export ", "")
 SOLVE = WORK + """const began = performance.now();
   return solve({ task: arguments[0], parts: 16, bits: 13 }).then(() => (performance.now() - began) / 1000);"""
 

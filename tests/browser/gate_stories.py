@@ -260,12 +260,85 @@ class Embedded(PageTest):
                 document.body.append(line);""", self.event, user)
             self.browser.wait(lambda: shown in self.browser.run("return document.querySelector('sluice-line').shadowRoot.textContent"), shown)
 
-    def test_a_line_inside_another_sites_page(self):
+    def embed(self, **attributes):
+        """Sets attributes of the page's element, which the first call creates."""
+        self.browser.run("""if (!window.embedded) {
+              document.head.append(Object.assign(document.createElement('script'), { src: 'embed.js' }));
+              window.embedded = document.body.appendChild(document.createElement('sluice-line'));
+              window.turns = [];
+              embedded.addEventListener('turn', ({ detail }) => turns.push(detail.admissionToken));
+            }
+            for (const [name, value] of Object.entries(arguments[0])) embedded.setAttribute(name, value);""", attributes)
+
+    def wait_embedded(self, text, is_shown=True):
+        self.browser.wait(lambda: (text in self.browser.run("return embedded.shadowRoot?.textContent ?? ''")) == is_shown, text)
+
+    def test_the_element_follows_its_attributes(self):
+        self.sell(SMALL, identity="anonymous")
+        other = self.event + "-2"
+        self.stack.put_event(**{**self.file, "id": other})
+        inside, _ = self.stack.enter(self.event, None)
+        self.stack.enter(other, None)
+        ahead = self.stack.join(other, None)["token"]
+        for event, position in ((self.event, 1), (other, 2)):
+            self.embed(event=event)
+            self.wait_embedded("Join the line")
+            self.browser.run("embedded.shadowRoot.querySelector('button').click()")
+            self.wait_embedded(f"You are number {position} in line")
+        self.stack.complete(self.event, inside)
+        self.embed(lang="ko")
+        self.wait_embedded("대기 순서 2번째")
+        self.assertEqual(self.browser.run("return turns"), [], "the first event is no longer followed")
+        self.embed(event=self.event)
+        self.wait_embedded("내 차례입니다")
+        self.embed(lang="en")
+        self.wait_embedded("It is your turn")
+        self.embed(**{"user-token": "e30.eyJzdWIiOiJib2IifQ.x"})  # bob
+        self.wait_embedded("Join the line")
+        self.embed(event=other, token=ahead)
+        self.wait_embedded("You are number 1 in line")
+        self.assertEqual(self.browser.run("return turns.length"), 1)
+        self.no_complaints()
+
+    def test_the_element_shows_the_operators_message(self):
+        self.sell(SMALL)
+        self.stack.enter(self.event, "inside")
+        self.stack.act(self.event, "message", {"message": "Doors open at six"})
+        self.embed(event=self.event, token=self.stack.join(self.event, "ann")["token"])
+        self.wait_embedded("Doors open at six")
+        self.stack.act(self.event, "message", {"message": "<b>Back soon</b>"})
+        self.wait_embedded("<b>Back soon</b>")
+        self.stack.act(self.event, "message", {"message": ""})
+        self.wait_embedded("Back soon", is_shown=False)
+        self.wait_embedded("You are number 1 in line")
+
+    def start_site(self):
         server = http.server.ThreadingHTTPServer(("127.0.0.1", free_port()), Shop)
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        site = f"http://127.0.0.1:{server.server_address[1]}"
+        return f"http://127.0.0.1:{server.server_address[1]}"
+
+    def test_another_site_buys_with_the_served_client(self):
+        site = self.start_site()
+        self.sell(SMALL, identity="anonymous", origins=[site])
+        Shop.page = f"""<!doctype html><title>Shop</title><h1>Our shop</h1><script type="module">
+          import {{ Sluice }} from '{self.stack.url}/pages/client.js';
+          const [sluice, event] = [new Sluice('{self.stack.url}'), '{self.event}'];
+          const show = (text) => (document.querySelector('h1').textContent = text);
+          const turn = await sluice.waitForTurn(event, (await sluice.join(event)).token, {{ onProgress: (entry) => show(entry.state) }});
+          const visit = sluice.visit(event, turn.admissionToken);
+          const booking = await visit.purchase({{ seats: ['room-1-1'] }}, {{ method: 'card', card: '4242424242424242' }});
+          show((await visit.outcome(booking.reservationId)).state);</script>""".encode()
+        inside, _ = self.stack.enter(self.event, None)
+        self.browser.open(site)
+        self.browser.wait_text("WAITING", "h1")
+        self.stack.complete(self.event, inside)
+        self.browser.wait_text("CONFIRMED", "h1")
+        self.no_complaints(["favicon"])
+
+    def test_a_line_inside_another_sites_page(self):
+        site = self.start_site()
         self.sell(SMALL, identity="anonymous", origins=[site + "/"])
         Shop.page = Shop.html.format(url=self.stack.url, event=self.event).encode()
         inside, _ = self.stack.enter(self.event, None)

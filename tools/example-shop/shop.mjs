@@ -5,7 +5,7 @@
 import { createHash, randomUUID, timingSafeEqual } from 'node:crypto';
 import { createServer } from 'node:http';
 import { json as readJson } from 'node:stream/consumers';
-import { Refusal, Sluice } from './sluice.mjs';
+import { Refusal, Sluice } from '../../src/api/web/connection/node.mjs'; // in your shop: 'sluice-client'
 
 /**
  * @typedef {object} Order
@@ -13,7 +13,7 @@ import { Refusal, Sluice } from './sluice.mjs';
  * @property {string} event
  * @property {string} hold
  * @property {'OPEN' | 'AUTHORISED' | 'PAID' | 'VOIDED'} state
- * @property {import('./sluice.mjs').Reservation} booking as Sluice last returned it
+ * @property {import('../../src/api/web/connection/client.js').Reservation} booking as Sluice last returned it
  */
 /** @typedef {{status: number, headers?: Record<string, string>, body?: string}} Reply */
 
@@ -23,7 +23,7 @@ if (!port || !key) {
   console.error('Usage: SLUICE_KEY=<caller key> node shop.mjs SLUICE_URL[,SLUICE_URL…] PORT [PAGES_URL]');
   process.exit(2);
 }
-const sluice = new Sluice(nodes.split(','), key);
+let sluice = new Sluice(nodes.split(','), { apiKey: key });
 /** @type {Map<string, Order>} */
 const orders = new Map();
 
@@ -35,7 +35,7 @@ const orders = new Map();
  * @param {string} hold
  */
 async function openOrder(event, hold) {
-  const booking = await sluice.checkout(event, hold);
+  const booking = await sluice.orders(event).checkout(hold);
   const known = [...orders.values()].find((order) => order.booking.reservationId === booking.reservationId);
   /** @type {Order} */
   const order = known ?? { id: randomUUID(), event, hold, state: 'OPEN', booking };
@@ -51,7 +51,7 @@ async function pay(order) {
   if (order.state === 'PAID' || order.state === 'VOIDED') return;
   order.state = 'AUTHORISED'; // authorise the amount with your payment provider here
   try {
-    order.booking = await sluice.book(order.event, order.hold, order.id, order.booking.amount);
+    order.booking = await sluice.orders(order.event).book(order.hold, { orderId: order.id, amount: order.booking.amount });
     // A repeated call can find the booking cancelled by the organiser. Capture the amount here, or void it.
     order.state = order.booking.state === 'CONFIRMED' ? 'PAID' : 'VOIDED';
   } catch (error) {
@@ -65,7 +65,7 @@ async function pay(order) {
 async function cancel(order) {
   if (order.state !== 'OPEN') return;
   order.state = 'VOIDED';
-  await sluice.release(order.event, order.hold);
+  await sluice.orders(order.event).release(order.hold);
 }
 
 // ---- the back office ----
@@ -83,7 +83,7 @@ function ledgerEntry({ id, event, hold, state, booking }) {
  * @param {string} once
  */
 async function refund(order, what, once) {
-  order.booking = await sluice.refund(order.event, order.booking.reservationId, what, once);
+  order.booking = await sluice.orders(order.event).refund(order.booking.reservationId, what, { key: once });
   return ledgerEntry(order); // refund the rise in `refundedAmount` with your payment provider here
 }
 
@@ -92,10 +92,10 @@ async function refund(order, what, once) {
  * @param {string} newKey
  */
 async function resendAll(newKey) {
-  sluice.key = newKey;
+  sluice = new Sluice(nodes.split(','), { apiKey: newKey });
   const paid = [...orders.values()].filter((order) => order.state === 'PAID');
   // Oldest first, so that a returned seat is free before the order that bought it next.
-  for (const order of paid) await sluice.resend(order.event, order.id, order.booking);
+  for (const order of paid) await sluice.orders(order.event).resend(order.booking);
   return { sent: paid.length };
 }
 
@@ -122,7 +122,7 @@ function checkoutPage({ id, booking }) {
   const format = new Intl.NumberFormat('en', { style: 'currency', currency: booking.currency });
   const price = format.format(booking.amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 0));
   const released = booking.area ? [{ area: booking.area, quantity: booking.quantity }] : booking.seats.map((seat) => ({ seat: seat.id }));
-  /** @type {import('./sluice.mjs').Item[]} */
+  /** @type {{seat?: string, area?: string, name?: string, quantity?: number}[]} */
   const ordered = booking.items ?? released;
   const items = ordered.map((item) => item.seat ?? `${item.quantity} × ${item.name ?? item.area}`).join(', ');
   return page(200, `<p>${escaped(items)}: <strong id="amount">${escaped(price)}</strong></p><p>No money is charged.</p>
@@ -156,7 +156,9 @@ async function route(request) {
   if (url.pathname === '/orders') return json(200, { orders: [...orders.values()].map(ledgerEntry) });
   if (url.pathname === '/resend' && request.method === 'POST') return json(200, await resendAll((await bodyOf(request)).key));
   if (!order || action !== 'refunds') return json(404, { detail: 'there is no such order or action' });
-  return json(200, await refund(order, await bodyOf(request), String(request.headers['idempotency-key'] ?? '')));
+  const once = request.headers['idempotency-key'];
+  if (!once) return json(400, { detail: 'a refund needs an Idempotency-Key' });
+  return json(200, await refund(order, await bodyOf(request), String(once)));
 }
 
 /** @param {import('node:http').IncomingMessage} request @param {unknown} error @returns {Reply} */

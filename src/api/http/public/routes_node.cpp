@@ -68,7 +68,7 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
     r.field("Cache-Control", cache_control_of(name));
   r.field("ETag", etag).field("Vary", "Accept-Encoding");
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "no-referrer");
-  if (name == "embed.js" || name == "work.js" || name == "widget.js") // what other sites load
+  if (name == "embed.js" || name == "client.js" || name == "work.js" || name == "widget.js") // for other sites
     r.field("Cross-Origin-Resource-Policy", "cross-origin").field("Access-Control-Allow-Origin", "*");
   if (name == "offline.js") // it serves the page, which is one folder up
     r.field("Service-Worker-Allowed", "../");

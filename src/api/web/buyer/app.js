@@ -230,7 +230,7 @@ function show(known) {
       ),
     );
     if (!problem.code) root.append(fallback); // a script has failed in this browser
-    if (!(problem instanceof Problem) || problem.final) return;
+    if (!(problem instanceof Problem) || problem.permanent) return;
     // Somebody who reloads during an outage must not miss their turn on a page that has given up.
     const again = setTimeout(() => ((shown = ''), show()), Math.max(problem.retryAfterMs ?? 0, 5_000));
     context.signal.addEventListener('abort', () => clearTimeout(again));

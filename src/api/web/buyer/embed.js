@@ -7,12 +7,11 @@
 // Attributes: `event`; `lang` (en, ko); `user-token`, where the event's identity is "signed"; `token`, a queue token from the site's
 // own server, where it is "keyed". The event's file has to name the site among its `origins`. `gate`: the URL of a gate's /line/,
 // which the turn then opens as well; by default the folder of this script, if that is a /line/.
-import { follow } from '../connection/follower.js';
-import { browser, whileShown } from '../connection/platform.js';
-import { pause, Problem, request } from '../connection/request.js';
-import { shownMinutes, ticketSubject } from '../connection/ticket.js';
+// A changed attribute takes effect at once.
+import { newKey, Sluice } from '../connection/client.js';
+import { shownMinutes } from '../connection/ticket.js';
+import { pathOf, Transport } from '../connection/transport.js';
 import { ask } from './client/widget.js';
-import { solve } from './client/work.js';
 
 const home = new URL('.', document.currentScript.src);
 const texts = {
@@ -63,6 +62,7 @@ const look = `
   :host { display: block; font: inherit; text-align: center; word-break: keep-all; }
   p { margin: 0.4em 0; }
   .place { font-size: 1.4em; font-weight: 700; }
+  .message { white-space: pre-line; overflow-wrap: break-word; font-weight: 600; }
   .small { opacity: 0.75; font-size: 0.9em; }
   button { font: inherit; font-weight: 600; padding: 0.6em 1.4em; min-height: 44px; cursor: pointer; }`;
 
@@ -103,11 +103,6 @@ const kept = {
   },
 };
 
-/// Also where the page comes without TLS, and has no randomUUID.
-const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('');
-
-const hasEnded = (state) => ['COMPLETED', 'LEFT', 'EXPIRED'].includes(state);
-
 /**
  * A constructed sheet needs no exception in the site's Content-Security-Policy, but iOS has them only from 16.4.
  * @param {ShadowRoot} root
@@ -122,27 +117,52 @@ function styleShadow(root) {
 }
 
 class SluiceLine extends HTMLElement {
+  static observedAttributes = ['event', 'token', 'user-token', 'lang'];
+
   connectedCallback() {
-    this.left = new AbortController();
-    const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
-    this.styles = styleShadow(root);
-    this.t = texts[(this.lang || document.documentElement.lang || navigator.language).slice(0, 2)] ?? texts.en;
-    this.key = `sluice-line.${home.host}.${this.getAttribute('event')}`;
-    const token = this.getAttribute('token') ?? (this.isSameUser() ? kept.get(this.key) : null);
-    if (token) this.follow(token);
-    else this.offer();
+    this.styles = styleShadow(this.shadowRoot ?? this.attachShadow({ mode: 'open' }));
+    this.start();
   }
 
   disconnectedCallback() {
-    this.left.abort();
-    this.following?.abort();
+    this.running.abort();
   }
 
-  show(...lines) {
+  /** Deferred, since a script may change `event` and `token` together. */
+  attributeChangedCallback() {
+    queueMicrotask(() => this.isConnected && this.running && (this.startedFor === this.identity() ? this.show(this.view) : this.start()));
+  }
+
+  /** Whose place in which queue the attributes name. A renewed `user-token` names the same. */
+  identity() {
+    return JSON.stringify([this.getAttribute('event'), this.getAttribute('token'), subjectOf(this.getAttribute('user-token'))]);
+  }
+
+  start() {
+    this.running?.abort();
+    this.running = new AbortController();
+    this.startedFor = this.identity();
+    this.eventId = this.getAttribute('event');
+    this.key = `sluice-line.${home.host}.${this.eventId}`;
+    this.sluice = new Sluice(home.href, { retryForMs: Infinity, onRetry: (code) => this.showTrouble(code), showCaptcha: this.showCaptcha.bind(this) });
+    const token = this.getAttribute('token') ?? (this.isSameUser() ? kept.get(this.key) : null);
+    if (!token) return this.offer();
+    this.show(() => []);
+    this.wait(token);
+  }
+
+  get t() {
+    return texts[(this.lang || document.documentElement.lang || navigator.language).slice(0, 2)] ?? texts.en;
+  }
+
+  /** `view` takes the texts of a language, and returns elements and pairs of a text and its class. Empty texts are left out. */
+  show(view) {
+    this.view = view;
     this.shadowRoot.replaceChildren(
       ...this.styles,
-      ...lines.map((line) => {
+      ...view(this.t).flatMap((line) => {
         if (line instanceof Node) return line;
+        if (!line[0]) return [];
         const p = document.createElement('p');
         [p.textContent, p.className] = line;
         p.setAttribute('role', 'status');
@@ -151,50 +171,21 @@ class SluiceLine extends HTMLElement {
     );
   }
 
-  queueUrl(base = home) {
-    return new URL(`api/v1/events/${encodeURIComponent(this.getAttribute('event'))}/queue`, base).href;
+  /** `text` and `label` are names in `texts`. */
+  offer(text, label = 'join', onclick = () => this.join()) {
+    this.show((t) => [[t[text], ''], Object.assign(document.createElement('button'), { textContent: t[label], onclick })]);
   }
 
-  /// Answers a challenge of the node.
-  async solve(challenge) {
-    const { signal } = this.left;
-    if (challenge.kind === 'work') return solve(challenge, signal);
-    while (!signal.aborted) {
-      const answer = await ask(challenge, this.t.person, signal).catch(() => null);
-      if (answer) return answer;
-      await new Promise((done) => this.offer(this.t.person, this.t.on, done)); // the widget has failed
+  showTrouble(code) {
+    this.show((t) => [[{ CLIENT_BLOCKED: t.blocked, OFFLINE: t.away, NODE_NOT_READY: t.away }[code] ?? t.busy, 'small']]);
+  }
+
+  async showCaptcha(challenge, signal) {
+    for (;;) {
+      const answer = await ask(challenge, this.t.person, signal).catch(() => '');
+      if (answer || signal.aborted) return answer;
+      await new Promise((done) => this.offer('person', 'on', done)); // the widget has failed
     }
-    return '';
-  }
-
-  showTrouble(problem) {
-    if (!problem || problem.challenge) return;
-    const isAway = ['OFFLINE', 'NODE_NOT_READY'].includes(problem.code);
-    this.show([problem.code === 'CLIENT_BLOCKED' ? this.t.blocked : isAway ? this.t.away : this.t.busy, 'small']);
-  }
-
-  /// Posts until Sluice has decided. Status 0: the element was removed meanwhile.
-  async surely(url, options) {
-    const { signal } = this.left;
-    const how = { ...options, signal, solve: (challenge) => this.solve(challenge), onTrouble: (problem) => this.showTrouble(problem) };
-    while (!signal.aborted) {
-      try {
-        return await request(browser, 'POST', url, how);
-      } catch (problem) {
-        if (!(problem instanceof Problem)) break;
-        if (problem.final) return { status: problem.status, body: { code: problem.code } };
-        this.showTrouble(problem);
-        await pause(browser, Math.min(problem.retryAfterMs ?? 4_000, 60_000), signal);
-      }
-    }
-    return { status: 0, body: {} };
-  }
-
-  offer(text, label = this.t.join, call = () => this.join()) {
-    const button = document.createElement('button');
-    button.textContent = label;
-    button.addEventListener('click', call);
-    this.show(...(text ? [[text, '']] : []), button);
   }
 
   /**
@@ -208,6 +199,8 @@ class SluiceLine extends HTMLElement {
   }
 
   async join() {
+    this.running.abort(); // an earlier click
+    const { signal } = (this.running = new AbortController());
     const user = this.getAttribute('user-token');
     // The same key gives the same place, should the answer be lost.
     const key = (this.isSameUser() && kept.get(`${this.key}.key`)) || newKey();
@@ -216,69 +209,54 @@ class SluiceLine extends HTMLElement {
       kept.set(`${this.key}.user`, subjectOf(user));
     }
     kept.set(`${this.key}.key`, key);
-    const { status, body } = await this.surely(this.queueUrl(), { key, headers: { 'X-User-Token': user }, expect: 'token' });
-    if (status === 0) return;
-    if (!body.token) return this.offer(this.t.shut);
-    kept.set(this.key, body.token);
-    this.follow(body.token);
+    const entry = await this.sluice.join(this.eventId, { userToken: user }, { key, signal }).catch(() => null);
+    if (signal.aborted) return;
+    if (!entry) return this.offer('shut');
+    kept.set(this.key, entry.token);
+    this.wait(entry.token);
   }
 
-  follow(token) {
-    this.following?.abort();
-    this.following = new AbortController();
-    const get = (url, options) => request(browser, 'GET', url, options);
-    const subject = {
-      ...ticketSubject(this.queueUrl(), token, get, { onTicket: (ticket) => this.tell(token, ticket) }),
-      onConnection: (isConnected) => isConnected || this.show([this.t.away, 'small']),
-      onEnd: () => this.end(),
-    };
-    whileShown(this.following.signal, () => follow(browser, subject));
+  async wait(token) {
+    const { signal } = this.running;
+    try {
+      const { admissionToken, expiresAt } = await this.sluice.waitForTurn(this.eventId, token, { signal, onProgress: (entry) => this.showEntry(entry) });
+      await this.openGate(token, signal);
+      if (signal.aborted) return;
+      this.show((t) => [[t.turn, 'place']]);
+      this.dispatchEvent(new CustomEvent('turn', { bubbles: true, detail: { admissionToken, expiresAt } }));
+    } catch (error) {
+      if (!signal.aborted) this.end(error.problem?.entry?.phase);
+    }
   }
 
-  tell(token, { state, phase, position, inDraw, estimatedWaitSeconds: wait }) {
-    if (['ADMITTED', 'ACTIVE'].includes(state)) return this.enter(token);
-    if (hasEnded(state)) return this.end(phase);
-    const minutes = shownMinutes(wait);
-    const halt = { SCHEDULED: this.t.early, PREQUEUE: this.t.early, PAUSED: this.t.paused }[phase];
-    const outlook = halt ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? this.t.standby : wait.unknown ? this.t.unknown : this.t.wait(minutes));
-    const place = (inDraw ?? phase === 'PREQUEUE') ? this.t.joined : this.t.place(position); // places may still be drawn
-    this.show([place, 'place'], [outlook, ''], [this.hasAttribute('token') || kept.isStored(this.key) ? this.t.stay : this.t.stayHere, 'small']);
+  showEntry({ state, phase, position, inDraw, message, estimatedWaitSeconds: wait }) {
+    const halt = { SCHEDULED: 'early', PREQUEUE: 'early', PAUSED: 'paused' }[phase];
+    const isWaiting = ['WAITING', 'AWAY', 'STANDBY'].includes(state);
+    if (!isWaiting && halt !== 'early') return; // a turn waits while the sale is postponed
+    const hasPosition = isWaiting && !(inDraw ?? phase === 'PREQUEUE'); // places may still be drawn
+    this.show((t) => [
+      [hasPosition ? t.place(position) : t.joined, 'place'],
+      [t[halt] ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? t.standby : wait.unknown ? t.unknown : t.wait(shownMinutes(wait))), ''],
+      [message, 'message'],
+      [this.hasAttribute('token') || kept.isStored(this.key) ? t.stay : t.stayHere, 'small'],
+    ]);
   }
 
   end(phase) {
-    this.following?.abort();
     kept.set(this.key, '');
-    if (phase === 'CLOSED') return this.show([this.t.closed, '']);
-    if (this.hasAttribute('token')) return this.show([this.t.over, '']); // the site's server joins for people
-    this.offer(this.t.over);
-  }
-
-  async enter(token) {
-    this.following.abort();
-    const { signal } = this.left;
-    const claim = { token, expect: 'state', hedge: true };
-    const { status, body } = await this.surely(`${this.queueUrl()}/admission`, claim);
-    if (status === 0) return;
-    if (status === 202 || body.code === 'EVENT_NOT_OPEN') {
-      // The turn has been put off, as when the sale is postponed.
-      this.show([this.t.joined, 'place'], [this.t.early, '']);
-      await pause(browser, 4_000, signal);
-      return signal.aborted || this.follow(token);
-    }
-    if (status !== 200) return this.end();
-    await this.openGate(claim);
-    if (signal.aborted) return;
-    this.show([this.t.turn, 'place']);
-    this.dispatchEvent(new CustomEvent('turn', { bubbles: true, detail: { admissionToken: body.admissionToken, expiresAt: body.expiresAt } }));
+    if (phase === 'CLOSED') return this.show((t) => [[t.closed, '']]);
+    if (this.hasAttribute('token')) return this.show((t) => [[t.over, '']]); // the site's server joins for people
+    this.offer('over');
   }
 
   /// Claimed again through a gate, the turn gives the cookie that opens the site. The turn counts even if that fails.
-  async openGate(claim) {
+  async openGate(token, signal) {
     const gate = this.getAttribute('gate') ?? (home.pathname.endsWith('/line/') ? home.href : null);
     if (!gate) return;
-    const how = { ...claim, credentials: 'include', tries: 2, signal: this.left.signal, solve: (challenge) => this.solve(challenge) };
     try {
-      await request(browser, 'POST', `${this.queueUrl(new URL(gate.replace(/\/?$/, '/'), location.origin + location.pathname))}/admission`, how);
+      const transport = new Transport([new URL(gate, location.origin + location.pathname).href], { showCaptcha: this.showCaptcha.bind(this) });
+      const claim = { token, signal, expect: 'state', hedge: true, credentials: /** @type {const} */ ('include'), tries: 2 };
+      await transport.request('POST', pathOf('events', this.eventId, 'queue', 'admission'), claim);
     } catch {
       // The gate then sends the visitor to its own waiting page.
     }

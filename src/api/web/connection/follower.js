@@ -92,7 +92,7 @@ export function follow(platform, subject) {
     } catch (error) {
       if (signal.aborted) return;
       const problem = error instanceof Problem ? error : new Problem(0);
-      if (problem.final) return stop(), subject.onEnd?.(problem);
+      if (problem.permanent) return stop(), subject.onEnd?.(problem);
       waiting(backoff(platform, problem, ++failures, began), asking);
       if (!waitMs) setConnected(false);
       return;

@@ -66,6 +66,7 @@ export function whileShown(signal, start) {
   if (signal.aborted) return;
   let stop = start();
   signal.addEventListener('abort', () => stop());
+  if (typeof document === 'undefined') return;
   addEventListener('pagehide', () => stop(), { signal });
   addEventListener('pageshow', (e) => e.persisted && (stop = start()), { signal });
 }

@@ -22,6 +22,7 @@ const challengesMax = 5;
  *   network, each of the browser's idle connections may be dead
  * @property {() => void} [onSlow] called with each such repeat
  * @property {number} [tries] by default, six answers from Sluice, and no limit while there is no connection
+ * @property {number} [retryFor] instead of `tries`, for a caller without a retry button: repeats after all but permanent problems for so long
  * @property {(problem: Problem | null) => void} [onTrouble] null: Sluice has answered, and nothing is being retried
  * @property {(challenge: any) => Promise<string>} [solve]
  */
@@ -48,11 +49,20 @@ export class Problem extends Error {
     return [0, 408, 429, 502, 503, 504].includes(this.status);
   }
 
-  /** Sluice has refused the request for good. */
+  /** Sluice has refused the request for good. Only then may its idempotency key change. Version 0.4 sends no `final`. */
   get final() {
-    return !this.passing && this.status < 500 && !this.challenge && this.code !== 'CLIENT_BLOCKED';
+    const isOpen = this.passing || this.status >= 500 || this.status === 401 || ['IDEMPOTENCY_KEY_IN_USE', 'CHALLENGE_REQUIRED', 'CLIENT_BLOCKED'].includes(this.code);
+    return this.body.final ?? !isOpen;
+  }
+
+  /** A retry is useless: the refusal is final, or the credentials are not accepted. */
+  get permanent() {
+    return this.final || this.status === 401;
   }
 }
+
+/** 128 random bits. A page without TLS has no randomUUID. */
+export const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('');
 
 /**
  * A hotspot, proxy or CDN can answer with any status. Its answers count as no connection.
@@ -187,7 +197,9 @@ export function pause(platform, ms, signal, wakes = false) {
  * @returns {Promise<Answer>}
  */
 export async function request(platform, method, url, options) {
-  const { signal, onTrouble, solve } = options;
+  const { signal, onTrouble, solve, retryFor } = options;
+  const deadline = platform.now() + (retryFor ?? Infinity);
+  const tries = retryFor ? Infinity : (options.tries ?? 6);
   let headers = options.headers;
   for (let failures = 1, counted = 0, challenges = 0; ; ) {
     const began = platform.now();
@@ -203,11 +215,13 @@ export async function request(platform, method, url, options) {
         continue;
       }
       const isRunning = problem.code === 'IDEMPOTENCY_KEY_IN_USE';
-      const mayRetry = (problem.passing || isRunning) && !(problem.retryAfterMs > 30_000); // the buyer is told of a long wait
+      const mayRetry = retryFor ? !problem.permanent : (problem.passing || isRunning) && !(problem.retryAfterMs > 30_000); // the buyer is told of a long wait
       if (!isRunning) onTrouble?.(mayRetry ? problem : null);
       if (problem.status || options.tries) ++counted;
-      if (!mayRetry || counted >= (options.tries ?? 6)) throw problem;
-      await pause(platform, backoff(platform, problem, failures++, began), signal, !problem.status);
+      const wait = backoff(platform, problem, failures++, began);
+      if (!mayRetry || counted >= tries || platform.now() + wait > deadline) throw problem;
+      await pause(platform, wait, signal, !problem.status);
+      challenges = 0;
     }
   }
 }

@@ -1,8 +1,7 @@
 // This phone's post at the door: its key and event, and its calls. A phone's camera opens a new tab for each ticket, so all
 // of it is kept in localStorage.
-import { newKey } from '../buyer/client/store.js';
 import { browser } from '../connection/platform.js';
-import { request } from '../connection/request.js';
+import { newKey, request } from '../connection/request.js';
 
 /**
  * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, sold?: number, checkedIn?: number, over?: boolean}} DoorEvent

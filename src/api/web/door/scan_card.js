@@ -79,7 +79,7 @@ export function scanCard(event, code, onChange) {
         show('undone', [t`Check-in undone`, t`The ticket can be scanned again.`], ticket);
         onChange();
       } catch (problem) {
-        show('unsure', [t`The check-in was not undone`, explainRefusal(problem).join('. ')], ticket, problem.final ? undefined : undoButton(ticket));
+        show('unsure', [t`The check-in was not undone`, explainRefusal(problem).join('. ')], ticket, problem.permanent ? undefined : undoButton(ticket));
       }
     });
     return undo;
@@ -94,8 +94,8 @@ export function scanCard(event, code, onChange) {
       onChange();
     } catch (problem) {
       const ticket = problem.body?.ticket;
-      const action = !problem.final ? button(t`Scan again`, scan) : problem.code === 'ALREADY_CHECKED_IN' ? undoButton(ticket) : undefined;
-      show(problem.final ? 'refuse' : 'unsure', explainRefusal(problem), ticket, action);
+      const action = !problem.permanent ? button(t`Scan again`, scan) : problem.code === 'ALREADY_CHECKED_IN' ? undoButton(ticket) : undefined;
+      show(problem.permanent ? 'refuse' : 'unsure', explainRefusal(problem), ticket, action);
     }
   }
 

@@ -74,7 +74,7 @@ export function showScanner(root, event, { signal, actions }) {
     readEvent(event.id).then(
       // Neither is a part of the other: a ticket can be refunded after its holder has entered.
       ({ checkedIn, sold }) => setText(figures, t`${count(checkedIn)} checked in · ${count(sold)} sold`),
-      (problem) => setText(figures, problem.final ? t`Sign in again, or choose another event.` : t`No connection`),
+      (problem) => setText(figures, problem.permanent ? t`Sign in again, or choose another event.` : t`No connection`),
     );
   const scan = (/** @type {string} */ code) => {
     earlier.prepend(...Array.from(latest.children));

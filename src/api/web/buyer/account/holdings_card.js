@@ -1,4 +1,5 @@
 // What a buyer has at one event: offers, bookings, waiting lists and the saved selection, each with its actions.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { adoptSelection, loadHoldings } from '../client/account.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
@@ -17,8 +18,6 @@ import * as store from '../client/store.js';
 /** @type {() => Record<string, string>} */
 const states = () => ({
   CONFIRMED: t`Confirmed`,
-  PAYING: t`Payment under way`,
-  STUCK: t`Payment under way`,
   FAILED: t`Not booked`,
   REFUND_FAILED: t`Refund not completed`,
 });

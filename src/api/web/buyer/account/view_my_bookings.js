@@ -1,4 +1,5 @@
 // All that a buyer has, across events: `#/my`. The organiser's site links to `#/my/<token>`.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { checkLogin, loadHoldings } from '../client/account.js';
 import { signOutAndLeave } from './account_bar.js';
 import * as api from '../client/api.js';
@@ -72,7 +73,7 @@ export async function mount(root, { id: token, signal, title, listEvents }) {
 
   /** Nobody may take a payment for open that has been settled since. */
   async function updateOpenPayments() {
-    const open = store.bookings().filter((/** @type {{state: string}} */ b) => ['PAYING', 'STUCK', 'REFUND_FAILED'].includes(b.state));
+    const open = store.bookings().filter((/** @type {{state: string, order?: any}} */ b) => b.state === 'REFUND_FAILED' || isPaymentPending(b.order ?? b));
     await Promise.allSettled(open.map((/** @type {{id: string, token: string}} */ b) => api.reservation(b.id, b.token, { signal, tries: 1 }).then(store.noteBooking)));
   }
 

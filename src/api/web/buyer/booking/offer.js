@@ -1,4 +1,5 @@
 // An offer from a waiting list, with its deadline and its buttons, wherever it shows.
+import { newKey } from '../../connection/request.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { hasCourses } from '../items.js';
@@ -31,7 +32,7 @@ async function accept(holdId, { event: id, token, signal, box, seen }) {
     return box.show({ text: t`You have another order in progress.`, next: t`Complete or release it first.` }, el('a', { class: 'button', href: address, text: t`Continue to payment` }));
   const [event, hold] = await Promise.all([api.event(id, { signal }), api.ownHold(id, holdId, token, { signal })]);
   const isKnown = seen || !hasCourses(event); // otherwise the checkout shows the course's times first
-  const paying = isKnown && hold.amount === 0 && !event.contact && !event.buyerName && event.payment?.method !== 'external' ? { key: store.newKey(), hold: holdId } : undefined;
+  const paying = isKnown && hold.amount === 0 && !event.contact && !event.buyerName && event.payment?.method !== 'external' ? { key: newKey(), hold: holdId } : undefined;
   const { sub, adr } = claimsOf(token);
   if (claimsOf(own.token).sub !== sub) store.update(id, { token, isForOffer: true, admission: undefined });
   if (adr) store.setEmail(id, adr);

@@ -1,4 +1,5 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import * as api from '../client/api.js';
 import { hasPreviews, previewChange } from './change_preview.js';
 import { bookingChanges } from './changes.js';
@@ -137,7 +138,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
         : cancelTerms(event, r.cancelUntil, api.now());
     setText(terms, rule);
     terms.hidden = stage !== 'CONFIRMED' || !rule;
-    setText(replaced, r.replaces && ['PAYING', 'CONFIRMED'].includes(r.state) ? replacesText(r.replaces) : '');
+    setText(replaced, r.replaces && (r.state === 'CONFIRMED' || isPaymentPending(r)) ? replacesText(r.replaces) : '');
     replaced.hidden = !replaced.textContent;
     drawOrder();
     tickets.show(r, event, stage === 'CONFIRMED');
@@ -209,7 +210,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
         } catch (problem) {
           const rebooking = { text: t`You have begun an order that replaces tickets of this booking.`, next: t`Complete or release it first.` };
           // The items, the state or the deadline may have changed since the page was loaded.
-          if (problem.final) await lookAgain().catch(() => {});
+          if (problem.permanent) await lookAgain().catch(() => {});
           if (signal.aborted || r.state !== 'CONFIRMED') return;
           box.show(problem.code === 'NOT_EXCHANGEABLE' ? rebooking : problem);
         }

@@ -1,4 +1,5 @@
 // What the page says about a reservation in each of its stages.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { money, t, timeOfDay } from '../ui/format.js';
 import { explain, explainDecline } from '../ui/problems.js';
 
@@ -61,7 +62,7 @@ export const headingOf = (stage, event) =>
  */
 export function stageOf(r, known) {
   if (r.state === 'FAILED' && r.reason === 'PAYMENT_ABANDONED') return 'ABANDONED';
-  if (r.state === 'STUCK' && r.refunds) return 'REFUND_PENDING';
+  if (r.state === 'STUCK' && !isPaymentPending(r)) return 'REFUND_PENDING';
   if (r.state === 'CONFIRMED' && known.eventCancelled) return 'CANCELLING';
   if (r.state === 'REFUND_PENDING' && r.method === 'box_office') return 'PAYOUT_DUE';
   if (r.state !== 'PAYING') return r.state;

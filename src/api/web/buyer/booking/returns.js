@@ -1,6 +1,6 @@
 // Gives items of a booking back by name, so that the node refuses if they have been exchanged meanwhile.
+import { newKey } from '../../connection/request.js';
 import * as api from '../client/api.js';
-import { newKey } from '../client/store.js';
 import { unsaveCourses } from '../courses/turn.js';
 import { countOf, itemsOf } from '../items.js';
 import { requestItems } from '../purchase/choice.js';

@@ -1,5 +1,6 @@
 // Changes a booking: returns some of its items, exchanges them for others, or begins a rebooking.
 // `#/change/<id>/<area>` goes straight to the replacement of that area.
+import { newKey } from '../../connection/request.js';
 import { findBooking } from '../client/account.js';
 import * as api from '../client/api.js';
 import { unsaveCourses } from '../courses/turn.js';
@@ -90,7 +91,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     if (!preview || !step.isConnected) return;
     const previewed = { ...body, ...(path === 'exchange' && { take: requestItems(preview.takes), best: undefined }), expect: preview.expect };
     const back = () => sending || (card.replaceWith(step), root.closest('main').focus());
-    const commit = () => send(path, previewed, (problem) => (problem.passing || back(), refused(problem)));
+    const commit = () => send(path, previewed, (problem) => (problem.permanent && back(), refused(problem)));
     const confirm = async () => (draft.sent || (await isAsSeen()) ? commit() : void back());
     /** @type {HTMLElement} */
     const card = previewCard(event, preview, { confirm, back });
@@ -107,7 +108,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
   async function send(path, body, refused = showRefusal) {
     if (sending) return;
     const isSame = JSON.stringify([draft.sent?.path, draft.sent?.body]) === JSON.stringify([path, body]);
-    save({ sent: isSame ? draft.sent : { key: store.newKey(), path, body } });
+    save({ sent: isSame ? draft.sent : { key: newKey(), path, body } });
     box.clear();
     sending = true;
     try {
@@ -119,7 +120,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     } catch (problem) {
       if (signal.aborted) return;
       sending = false;
-      if (!problem.passing) save({ sent: undefined });
+      if (problem.final) save({ sent: undefined });
       failed(problem, refused);
     }
   }

@@ -1,4 +1,5 @@
 // The end of a journey: what became of the payment, and what to do next.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import * as api from '../client/api.js';
 import { settleSelection } from '../courses/turn.js';
 import { turnReport } from '../courses/turn_report.js';
@@ -49,7 +50,7 @@ export async function mount(root, { id, signal, go, title, step }) {
     signal,
     title,
     onState: (r, event) => {
-      step(['PAYING', 'FAILED'].includes(r.state) ? 'checkout' : 'receipt');
+      step(r.state === 'FAILED' || isPaymentPending(r) ? 'checkout' : 'receipt');
       store.noteBooking(r);
       if (r.state === 'CONFIRMED' && !isCourses()) store.update(id, { choice: undefined });
       if (r.state === 'FAILED') return store.forgetBookings((b) => b.id === r.reservationId);
@@ -81,7 +82,7 @@ export async function mount(root, { id, signal, go, title, step }) {
       if (r.state === 'PAYING') return [];
       return [
         !isCourses() && el('a', { class: 'button', href: '#/', text: t`All events` }),
-        r.state !== 'STUCK' && button(t`Book more`, again, { class: 'quiet more-bookings' }),
+        !isPaymentPending(r) && button(t`Book more`, again, { class: 'quiet more-bookings' }),
       ].filter(Boolean);
     },
   });

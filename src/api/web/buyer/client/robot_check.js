@@ -1,7 +1,7 @@
 // Shows the node that this browser is no robot, where it asks for that: by a moment of work, or by the widget of a provider.
+import { digest, solve } from '../../connection/work.js';
 import { t } from '../ui/format.js';
 import { ask } from './widget.js';
-import { digest, solve } from './work.js';
 
 /// A code for the device, from what browsers tell any page. It names nobody, and differs between most devices.
 export function deviceCode() {

@@ -1,4 +1,5 @@
 // Brings what this browser has stored in line with the server, which also knows what another device or an `intent` has done.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import * as api from './api.js';
 import { itemsOf } from '../items.js';
 import * as store from './store.js';
@@ -65,7 +66,7 @@ export async function adoptOrders(event, { signal, state = 'ACTIVE', intentHold,
   for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
   if (journey.hold || journey.holding || journey.reservation) return false; // this browser's own order goes first
   const order =
-    orders.find((r) => ['PAYING', 'STUCK'].includes(r.state)) ?? orders.find((r) => state === 'COMPLETED' && r.state === 'CONFIRMED');
+    orders.find(isPaymentPending) ?? orders.find((r) => state === 'COMPLETED' && r.state === 'CONFIRMED');
   const hold = holds.find((h) => h.holdId !== journey.givenUp && !h.offer);
   if (order) store.update(event.id, { reservation: order.reservationId, outcome: order.state });
   else if (hold) store.update(event.id, { hold });

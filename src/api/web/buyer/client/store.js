@@ -1,5 +1,7 @@
 // What survives a reload: one journey per event, in this browser. Written before a request leaves, so that a repeat after
 // a reload is the same request to the node.
+import { isPaymentPending } from '../../connection/payment_state.js';
+import { newKey } from '../../connection/request.js';
 import { claimsOf } from './claims.js';
 import { countOf, itemsOf } from '../items.js';
 
@@ -146,7 +148,8 @@ export function stepOf(event) {
 /// A payment was sent, and no booking has come of it so far.
 export function isUnpaid(event) {
   const j = journey(event);
-  return j.reservation ? ['PAYING', 'STUCK', 'FAILED'].includes(j.outcome) : Boolean(j.hold && j.paying);
+  const refunds = bookings().find((b) => b.id === j.reservation)?.order?.refunds;
+  return j.reservation ? j.outcome === 'FAILED' || isPaymentPending({ state: j.outcome, refunds }) : Boolean(j.hold && j.paying);
 }
 
 /// What one calls oneself: shown here, sent nowhere.
@@ -241,7 +244,7 @@ for (const name of names().filter((one) => one.startsWith('others.'))) {
 export function bookingsAt(event) {
   const { sub } = claimsOf(journey(event).token);
   const isOwn = (b) => b.event?.id === event && (!sub || claimsOf(b.token).sub === sub);
-  return bookings().filter((b) => isOwn(b) && ['CONFIRMED', 'PAYING', 'STUCK'].includes(b.state));
+  return bookings().filter((b) => isOwn(b) && (b.state === 'CONFIRMED' || isPaymentPending(b.order ?? b)));
 }
 export const itemsAt = (event) => bookingsAt(event).flatMap((b) => itemsOf(b.order));
 export const ticketsAt = (event) => countOf(itemsAt(event));
@@ -275,11 +278,6 @@ export const setLeavingWith = (/** @type {string} */ event, /** @type {string | 
 /// How this tab last came back from a provider's page: {reservation, paid, at}.
 export const returned = (/** @type {string} */ event) => read(`returned.${event}`, () => sessionStorage);
 export const setReturned = (/** @type {string} */ event, /** @type {object} */ how) => write(`returned.${event}`, how, () => sessionStorage);
-
-export function newKey() {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
-}
 
 /// Another tab moved on in that event. Without an event: somebody signed in or out there.
 export function onOtherTab(call) {

@@ -1,12 +1,11 @@
 // The widget of a provider of challenges, in a box above whatever page it is called from.
+import { noWidget } from '../../connection/work.js';
 
 const providers = {
   turnstile: { script: 'https://challenges.cloudflare.com/turnstile/v0/api.js?render=explicit', name: 'turnstile' },
   hcaptcha: { script: 'https://js.hcaptcha.com/1/api.js?render=explicit', name: 'hcaptcha' },
 };
 
-/// The answer that asks the node for a proof of work instead.
-const noWidget = 'unavailable';
 /// The providers' codes for a frame or script that did not load.
 const loadErrors = ['200500', 'network-error', 'script-error'];
 const loadTimeoutMs = 10_000;

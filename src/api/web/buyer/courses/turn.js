@@ -70,7 +70,7 @@ export async function submitSelection(event, signal) {
     finish({ hold, paying, leftOut: { missed, changed: changesIn(event, choice).map(({ area }) => area) } });
     return Boolean(hold);
   } catch (problem) {
-    if (signal.aborted || !problem.final) throw problem;
+    if (signal.aborted || !problem.permanent) throw problem;
     finish({ refused: overtakenCodes.includes(problem.code) ? 'SUBMITTED_ELSEWHERE' : problem.code });
     return false;
   }

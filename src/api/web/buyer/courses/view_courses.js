@@ -1,4 +1,5 @@
 // A student's courses at one event, from all their bookings: `#/courses/<event>`.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { checkLogin, loadHoldings } from '../client/account.js';
 import * as api from '../client/api.js';
 import { el, every, say, setText } from '../ui/dom.js';
@@ -115,7 +116,7 @@ export async function mount(root, { id, signal, title }) {
     if (read !== reads || signal.aborted) return;
     for (const order of [...orders].reverse()) if (order.state !== 'FAILED') keepOrder(event, order, token);
     const courses = orders
-      .filter((order) => ['CONFIRMED', 'PAYING', 'STUCK'].includes(order.state))
+      .filter((order) => order.state === 'CONFIRMED' || isPaymentPending(order))
       .flatMap((order) => itemsOf(order).flatMap((item) => (item.area ? [{ order, item }] : [])))
       .sort((a, b) => a.item.area.localeCompare(b.item.area));
     const booked = courses.map(({ item }) => item);

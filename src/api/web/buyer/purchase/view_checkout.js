@@ -1,4 +1,5 @@
 // A held order: pay for it, keep it a little longer, or release it.
+import { newKey } from '../../connection/request.js';
 import * as api from '../client/api.js';
 import { heldTerms, offerTerms } from '../courses/held_terms.js';
 import { refreshCatalogue } from '../courses/live_catalogue.js';
@@ -179,7 +180,7 @@ export async function mount(root, context) {
     // Stored before it is sent. A second click, another tab and a reload all send this very payment again.
     const known = store.journey(id).paying;
     const same = known?.hold === held.holdId && (!card || store.card(known.key) === number) && known.email === email?.value() && known.name === name?.value();
-    const paying = same ? known : { key: store.newKey(), hold: held.holdId, email: email?.value(), name: name?.value() };
+    const paying = same ? known : { key: newKey(), hold: held.holdId, email: email?.value(), name: name?.value() };
     if (card) store.setCard(paying.key, number);
     if (method === 'redirect') store.setLeavingWith(id, held.holdId);
     store.update(id, { paying });
@@ -216,7 +217,7 @@ export async function mount(root, context) {
     rest(false);
     pay.textContent = payText;
     if (!problem) return;
-    if (!problem.passing) store.update(id, { paying: undefined });
+    if (problem.final) store.update(id, { paying: undefined });
     checkSale();
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
     if (endsVisit(problem)) return lapsed(problem, true);
@@ -250,7 +251,7 @@ export async function mount(root, context) {
     if (isBusy(longer)) return;
     busy(longer, true);
     box.clear();
-    const key = store.journey(id).extending ?? store.newKey();
+    const key = store.journey(id).extending ?? newKey();
     store.update(id, { extending: key });
     try {
       held = await api.extend(id, held.holdId, token, key, { signal });
@@ -261,7 +262,7 @@ export async function mount(root, context) {
       box.show({ code: 'EXTENSION_LIMIT' });
     } catch (problem) {
       if (signal.aborted) return;
-      if (!problem.passing) store.update(id, { extending: undefined });
+      if (problem.final) store.update(id, { extending: undefined });
       if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
       // A hold outlasts its visit, but cannot be extended without it.
       const isAtLimit = problem.code === 'EXTENSION_LIMIT' || (event.featureLevel >= 7 && ['NOT_ADMITTED', 'TOKEN_EXPIRED', 'EVENT_NOT_OPEN'].includes(problem.code));

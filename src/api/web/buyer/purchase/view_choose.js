@@ -1,4 +1,5 @@
 // The buyer's turn: they make a selection, and it is held for them.
+import { newKey } from '../../connection/request.js';
 import { selectionSaver } from '../account/saved_selection.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
@@ -66,11 +67,11 @@ export async function mount(root, { id, signal, go, title }) {
           busy(action, false);
           return chooser.show();
         }
-        holding = { key: store.newKey(), body };
+        holding = { key: newKey(), body };
       }
       store.update(id, { holding });
       const held = await api.hold(id, admission.token, holding.key, body, { signal });
-      const paying = booksAtOnce(event) && held.amount === 0 ? { key: store.newKey(), hold: held.holdId } : undefined;
+      const paying = booksAtOnce(event) && held.amount === 0 ? { key: newKey(), hold: held.holdId } : undefined;
       store.update(id, { hold: held, holding: undefined, paying, expected: holding.body.best ? undefined : chooser.choice.amount() });
       say(t`Your order is held.`, true);
       go();
@@ -78,7 +79,7 @@ export async function mount(root, { id, signal, go, title }) {
       if (signal.aborted) return;
       sending = false;
       busy(action, false);
-      if (!problem.passing) store.update(id, { holding: undefined });
+      if (problem.final) store.update(id, { holding: undefined });
       api.checkIfClosed(id, signal, problem.code);
       if (endsVisit(problem) || (problem.code === 'EVENT_NOT_OPEN' && endOfPhase(event))) return gone(problem);
       chooser.refused(problem);

@@ -1,4 +1,5 @@
 // The calls about a booking's tickets. `token` is the buyer's, or the key from the booking's link.
+import { newKey } from '../../connection/request.js';
 import * as api from '../client/api.js';
 import * as store from '../client/store.js';
 import { keepPageOffline } from './offline.js';
@@ -49,4 +50,4 @@ export async function loadTickets(id, token, signal) {
  * @param {AbortSignal} signal
  */
 export const resend = (id, token, email, signal) =>
-  api.call('POST', `${api.reservationPath(id)}/mail`, { token, signal, key: store.newKey(), body: { email } });
+  api.call('POST', `${api.reservationPath(id)}/mail`, { token, signal, key: newKey(), body: { email } });

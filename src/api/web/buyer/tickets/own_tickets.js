@@ -1,4 +1,5 @@
 // The tickets and receipts below a buyer's own reservation. They are loaded again whenever the booking has changed.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { button, el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { problemBox } from '../ui/parts.js';
@@ -23,7 +24,7 @@ export function ownTickets(root, { id, token, signal }) {
    */
   async function show(order, event, isValid) {
     const hasTickets = isValid && Boolean(event.tickets || event.contact || store.storedTickets(id)?.booked?.tickets.length);
-    const isPaid = order.amount > 0 && !['PAYING', 'STUCK', 'FAILED'].includes(order.state);
+    const isPaid = order.amount > 0 && order.state !== 'FAILED' && !isPaymentPending(order);
     const wanted = hasTickets || isPaid ? JSON.stringify([hasTickets, order.updatedAt, order.items, order.seats, order.quantity, event.startsAt]) : '';
     if (wanted === shown) return;
     shown = wanted;

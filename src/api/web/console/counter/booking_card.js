@@ -1,4 +1,5 @@
 // One booking, with everything that a clerk can do to it.
+import { isPaymentPending } from '../../connection/payment_state.js';
 import { hasCourses } from '../../buyer/items.js';
 import { actionButton, actions, confirmAction, el, facts, hasFreeCourses, note } from '../frame/index.js';
 import { drop, exchange, rebook, recordPayment, refund, reissue, resend, resolveRebooking } from './booking_actions.js';
@@ -64,7 +65,7 @@ export function bookingCard(booking, { eventId, sale, canMail, hasFailedRebookin
     eventId &&
       actions(
         hasOpenInvoice && action(t`Record the payment`, () => recordPayment(booking)),
-        !['PAYING', 'FAILED'].includes(state) && (!isFree || Boolean(sale.tickets)) && action(t`Tickets`, () => showTickets(booking.reservationId)),
+        state !== 'FAILED' && !isPaymentPending(booking) && (!isFree || Boolean(sale.tickets)) && action(t`Tickets`, () => showTickets(booking.reservationId)),
         (isConfirmed || booking.refundableAmount > 0) && (isFree ? action(t`Drop`, () => drop(booking)) : action(t`Refund`, () => refund(booking))),
         isConfirmed && action(isCourses ? t`Swap` : t`Exchange`, () => exchange(booking, eventId)),
         isConfirmed && !isFree && action(t`Rebook`, () => rebook(booking, eventId)),

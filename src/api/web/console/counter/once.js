@@ -2,10 +2,10 @@
 import { api, newKey } from '../frame/index.js';
 
 /**
- * @param {{status: number, code: string}} problem
+ * @param {{status: number}} problem a final one
  * @returns {boolean} whether the node has refused every copy of the request
  */
-const isOutcome = ({ status, code }) => (status === 409 || status === 410) && code !== 'IDEMPOTENCY_KEY_IN_USE';
+const isOutcome = ({ status }) => status === 409 || status === 410;
 
 /**
  * A refusal is remembered with its key, so a corrected request needs a new one. But once an answer was lost, the key stays:
@@ -21,7 +21,7 @@ export function postOnce() {
       return await api('POST', target, { body, headers: { 'Idempotency-Key': key } });
     } catch (problem) {
       const request = JSON.stringify([target, body]);
-      if (!(problem.status >= 400 && problem.status < 500)) unanswered.add(request);
+      if (!problem.final) unanswered.add(request);
       else if (isOutcome(problem)) unanswered.delete(request);
       if (unanswered.size === 0) key = newKey();
       throw problem;

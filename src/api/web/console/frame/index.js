@@ -1,8 +1,7 @@
 // What a view may use.
 export { button, el, say, setText, svg } from '../../buyer/ui/dom.js';
 export { count, language } from '../../buyer/ui/format.js';
-export { newKey } from '../../buyer/client/store.js';
-export { Problem } from '../../connection/request.js';
+export { newKey, Problem } from '../../connection/request.js';
 export { go, href, redraw, setQuery } from './address.js';
 export { api, download, path } from './api.js';
 export { chart } from './chart.js';

@@ -1,20 +1,23 @@
 // Work that costs a browser a moment and a robot with thousands of identities a lot: numbers whose SHA-256 begins with zeros. It is
 // done in slices, so that the page goes on.
 
+/** The answer to a widget's challenge that asks the node for a proof of work instead. */
+export const noWidget = 'unavailable';
+
 const constants = new Int32Array(64);
 const start = new Int32Array(8);
 for (let found = 0, n = 2; found < 64; ++n) {
   let isPrime = true;
   for (let d = 2; d * d <= n; ++d) isPrime &&= n % d !== 0;
   if (!isPrime) continue;
-  const fraction = (x) => ((x - Math.floor(x)) * 2 ** 32) | 0;
+  const fraction = (/** @type {number} */ x) => ((x - Math.floor(x)) * 2 ** 32) | 0;
   if (found < 8) start[found] = fraction(Math.sqrt(n));
   constants[found++] = fraction(Math.cbrt(n));
 }
 
 const words = new Int32Array(64);
 
-/// One block of 16 words, which stand in `words`, onto a state of 8.
+/** @param {Int32Array} state 8 words, into which the block in `words` is mixed */
 function mix(state) {
   for (let i = 16; i < 64; ++i) {
     const x = words[i - 15];
@@ -55,7 +58,7 @@ function mix(state) {
   state[7] += h;
 }
 
-/// SHA-256 of a text, as eight numbers.
+/** @param {string} text @returns {Int32Array} its SHA-256 */
 export function digest(text) {
   const bytes = new TextEncoder().encode(text);
   const padded = new DataView(new ArrayBuffer(((bytes.length + 72) >> 6) << 6));
@@ -72,22 +75,25 @@ export function digest(text) {
 
 /**
  * Lets the page run. Not by a timer: a hidden tab runs chained timers once a second, and later once a minute.
- * @param {MessageChannel} channel
  * @returns {Promise<unknown>}
  */
-function nextTask({ port1, port2 }) {
+function nextTask() {
+  const { port1, port2 } = new MessageChannel();
   return new Promise((done) => {
-    port1.onmessage = done;
+    port1.onmessage = () => done(port1.close()); // an open port keeps Node.js running
     port2.postMessage(null);
   });
 }
 
-/// The answer to a task of the node: its text, and a number for each part.
+/**
+ * @param {{task: string, parts: number, bits: number}} challenge
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<string>} the task, and a number for each part
+ */
 export async function solve({ task, parts, bits }, signal) {
   const seed = digest(task);
   const state = new Int32Array(8);
   const found = [];
-  const channel = new MessageChannel();
   let rest = performance.now();
   for (let part = 0; part < parts; ++part) {
     for (let n = 0; ; ++n) {
@@ -106,7 +112,7 @@ export async function solve({ task, parts, bits }, signal) {
         break;
       }
       if (n % 512 === 0 && performance.now() - rest > 25) {
-        await nextTask(channel);
+        await nextTask();
         if (signal?.aborted) throw new DOMException('The work was cancelled', 'AbortError');
         rest = performance.now();
       }
