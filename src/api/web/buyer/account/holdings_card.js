@@ -86,7 +86,7 @@ export function holdingsCard({ event, token, reservations, waitingList, selectio
   function bookingRow(order) {
     const isValid = order.state === 'CONFIRMED' && !event.cancelled;
     const facts = [order.bookingNumber, order.amount > 0 && money(order.amount, order.currency)].filter(Boolean).join(' · ');
-    const label = order.state === 'CONFIRMED' && !isValid ? undefined : states()[order.state];
+    const label = order.state === 'CONFIRMED' && !isValid ? undefined : isPaymentPending(order) ? t`Payment under way` : states()[order.state];
     const link = el('a', { class: 'button', href: `#/booking/${encodeURIComponent(order.reservationId)}`, text: isValid && Date.parse(event.startsAt) > api.now() ? t`Show, change or cancel` : t`Details` });
     return row(isValid ? 'booking' : 'other', label ?? t`Cancelled`, itemList(itemsOf(order), event), el('p', { class: 'muted small', text: facts }), el('div', { class: 'actions' }, link));
   }
