@@ -30,6 +30,7 @@ struct settings {
   std::string site_ca_file;               // PEM; empty: HTTPS sites are verified with the system's CAs
   std::string site_tls_name;              // in the certificate of `site`; empty: its host
   std::chrono::seconds drain_timeout{30}; // how long a stopping gate waits for requests in flight
+  bool forwards_sluice_cookies = false;   // to the sites
   std::size_t connections_max = 10'000;
   unsigned threads = 1;
 };

@@ -82,6 +82,7 @@ struct gate_options {
   std::string site_ca_file;
   std::string site_tls_name;
   unsigned drain_seconds = 30;
+  bool forwards_sluice_cookies = false;
 };
 
 gate::settings read_gate(const gate_options& o, const config& c) {
@@ -104,6 +105,7 @@ gate::settings read_gate(const gate_options& o, const config& c) {
   g.background = o.background;
   g.ends = o.ends;
   g.rules_file = o.rules_file;
+  g.forwards_sluice_cookies = o.forwards_sluice_cookies;
   g.accepts_safe = o.queued_get_status == 202;
   g.accepts_unsafe = o.queued_status == 202;
   auto rules = gate::load_rules(g, why);
@@ -294,6 +296,8 @@ config read_command_line(int argc, char** argv) {
          "429 or 202")
       ->capture_default_str()
       ->check(CLI::IsMember({429u, 202u}));
+  app.add_flag("--forward-sluice-cookies", gate.forwards_sluice_cookies,
+               "Gate only: send Sluice's own cookies to the site too. Most caches behind the gate then store nothing");
   app.add_option("--nodes", gate.nodes, "Gate only: HTTP addresses of Sluice nodes (comma-separated)")
       ->capture_default_str();
   app.add_option("--site-ca", gate.site_ca_file,

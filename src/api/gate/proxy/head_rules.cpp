@@ -10,6 +10,33 @@
 
 namespace sluice::gate {
 
+namespace {
+
+/// Leaves the field as it is if no cookie's name matches, and removes it if all do.
+void drop_cookies(web::fields& h, bool (*is_dropped)(std::string_view name)) {
+  auto all = joined(h, "Cookie", "; ");
+  std::string kept;
+  bool has_dropped = false;
+  for (std::string_view rest = all; !rest.empty();) {
+    auto cookie = rest.substr(0, rest.find(';'));
+    rest.remove_prefix(std::min(cookie.size() + 1, rest.size()));
+    auto start = std::min(cookie.find_first_not_of(' '), cookie.size());
+    if (is_dropped(cookie.substr(start, cookie.find('=') - start)))
+      has_dropped = true;
+    else if (kept.empty())
+      kept = cookie.substr(start);
+    else
+      (kept += ';') += cookie;
+  }
+  if (!has_dropped)
+    return;
+  h.erase(web::field::cookie);
+  if (!kept.empty())
+    h.set(web::field::cookie, kept);
+}
+
+} // namespace
+
 std::string text_of(beast::string_view v) {
   return {v.data(), v.size()};
 }
@@ -78,20 +105,13 @@ std::string forwarded_upgrade(const web::fields& h) {
 }
 
 void drop_site_credentials(web::fields& h) {
-  auto all = joined(h, "Cookie", ";");
-  std::string own;
-  for (std::string_view rest = all; !rest.empty();) {
-    auto cookie = rest.substr(0, rest.find(';'));
-    rest.remove_prefix(std::min(cookie.size() + 1, rest.size()));
-    cookie.remove_prefix(std::min(cookie.find_first_not_of(' '), cookie.size()));
-    if (cookie.substr(0, cookie.find('=')).find("sluice") != std::string_view::npos)
-      (own += own.empty() ? "" : "; ") += cookie;
-  }
-  h.erase(web::field::cookie);
-  if (!own.empty())
-    h.set(web::field::cookie, own);
+  drop_cookies(h, [](std::string_view name) { return name.find("sluice") == std::string_view::npos; });
   if (!beast::iequals(h[web::field::authorization].substr(0, 7), "Bearer "))
     h.erase(web::field::authorization);
+}
+
+void drop_sluice_cookies(web::fields& h) {
+  drop_cookies(h, [](std::string_view name) { return name.starts_with("__Host-sluice"); });
 }
 
 bool is_safe(web::verb method) {

@@ -48,6 +48,9 @@ std::string forwarded_upgrade(const web::fields& h);
 /// Removes the site's cookies and credentials from a request for a node, which has no use for them and limits their size.
 void drop_site_credentials(web::fields& h);
 
+/// Removes Sluice's cookies from a request for a site, whose cache would take them for a sign of a personal page.
+void drop_sluice_cookies(web::fields& h);
+
 /// Such requests can be sent twice, and change nothing.
 bool is_safe(web::verb method);
 

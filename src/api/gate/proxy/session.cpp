@@ -30,16 +30,21 @@ std::string visitor_of(const web::fields& h, const std::string& event, const std
   return "ticket " + pass.substr(0, pass.find('.'));
 }
 
-bool matches_any(const std::vector<request_pattern>& patterns, const head& h, const net::client_address& client) {
-  return std::ranges::any_of(patterns, [&](const request_pattern& pattern) {
-    return matches(pattern, text_of(h.method_string()), text_of(h.target()), client,
-                   [&h](const std::string& name) { return joined(h, name); });
-  });
+bool matches_head(const request_pattern& pattern, const head& h, const net::client_address& client) {
+  return matches(pattern, text_of(h.method_string()), text_of(h.target()), client,
+                 [&h](const std::string& name) { return joined(h, name); });
 }
 
-bool is_exempt(const rule_set& rules, const line_rule& rule, const head& h, const net::client_address& client) {
+bool matches_any(const std::vector<request_pattern>& patterns, const head& h, const net::client_address& client) {
+  return std::ranges::any_of(patterns, [&](const auto& pattern) { return matches_head(pattern, h, client); });
+}
+
+/// Whether the request needs no visit, whoever sends it.
+bool is_exempt_for_all(const rule_set& rules, const line_rule& rule, const head& h) {
   return (only_fetches(h) && is_always_open(text_of(h.target()), rule.path)) ||
-         matches_any(rules.exemptions, h, client);
+         std::ranges::any_of(rules.exemptions, [&h](const request_pattern& pattern) {
+           return pattern.addresses.empty() && pattern.fields.empty() && matches_head(pattern, h, {});
+         });
 }
 
 class session {
@@ -89,7 +94,8 @@ private:
     e.on_site_response = [this, &rules, rule, &h, &client, &e](const web::response_header<>& response) {
       end_visits_if_asked(*rules, rule, h, client, e, response);
     };
-    if (rule == nullptr || rule->event.empty() || is_exempt(*rules, *rule, h, client))
+    e.is_protected = rule != nullptr && !rule->event.empty() && !is_exempt_for_all(*rules, *rule, h);
+    if (!e.is_protected || matches_any(rules->exemptions, h, client))
       co_return co_await forward(in, e);
     // Anybody can send a preflight, and many sites answer it with the page itself.
     e.drops_response_body = is_preflight(h);
