@@ -91,7 +91,9 @@ class Browser:
         content = content.replace(self.origin.encode(), b"ORIGIN")
         ignored = INCIDENTAL | ({"content-length"} if is_compressed or has_origin or status in (204, 304) else set())
         fields = sorted((field.lower(), re.sub(r"(csrftoken|sessionid|messages|expires)=[^;]+", r"\1=", value))
-                        for field, value in answer.headers.items() if field.lower() not in ignored)
+                        for field, value in answer.headers.items() if field.lower() not in ignored | {"cache-control"})
+        # The directives for browsers must stay; gate_cache_test covers those for shared caches.
+        fields += sorted(set(", ".join(answer.headers.get_all("Cache-Control", [])).split(", ")) - {"", "private", "public"})
         self.record[name] = fields, content if len(content) < 20_000 else hashlib.sha256(content).hexdigest()
         return answer
 

@@ -242,7 +242,7 @@ class Gate(Case):
             visitor.keep(told)
             tickets.add(visitor.cookies["__Host-sluice-shop"].partition(".")[0])
             told = visitor.open("/thanks")
-            self.assertEqual((told.status, told.headers["Set-Cookie"], told.headers["Cache-Control"]), (200, None, None))
+            self.assertEqual((told.status, told.headers["Set-Cookie"], told.headers["Cache-Control"]), (200, None, "private"))
         self.assertEqual(len(tickets), len(self.running))
 
     def test_a_second_browser_at_one_address_and_a_hot_link(self):

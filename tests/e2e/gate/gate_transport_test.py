@@ -5,6 +5,7 @@ import http.client
 import http.server
 import os
 import pathlib
+import queue
 import shutil
 import signal
 import socket
@@ -45,6 +46,12 @@ class Pages(http.server.BaseHTTPRequestHandler):
         elif self.path == "/events":
             self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n6\r\ndata\n\n\r\n")
             self.rfile.read(1)
+        elif self.path.endswith("/stream"):  # sends what the test puts in, and breaks off at None
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store, no-transform\r\n"
+                             b"Transfer-Encoding: chunked\r\n\r\n")
+            while (data := self.server.chunks.get(timeout=30)) is not None:
+                self.wfile.write(b"%x\r\n%s\r\n" % (len(data), data))
+            self.close_connection = True
         elif self.headers["Upgrade"] == "websocket":
             self.wfile.write(b"HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                              b"Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n")
@@ -77,6 +84,7 @@ class Site(http.server.ThreadingHTTPServer):
         self.port = free_port()
         super().__init__(("127.0.0.1", self.port), Pages)
         self.seen, self.server_names, self.release = [], [], threading.Event()
+        self.chunks = queue.Queue()
         if certificate:
             tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             tls.load_cert_chain(f"{certificate}.crt", f"{certificate}.key")
@@ -148,13 +156,32 @@ class Transport(Case):
         hinted = self.connect(gate, "GET /hints HTTP/1.1")
         self.assertRegex(read_until(hinted, b"page"), b"^HTTP/1.1 103 Early Hints\r\nLink: </a.css>\r\n\r\nHTTP/1.1 200 ")
         old = read_until(self.connect(gate, "GET /hints HTTP/1.0", "Connection: keep-alive"), b"page")
-        self.assertRegex(old, b"^HTTP/1.1 200 Any\r\nContent-Length: 4\r\nConnection: keep-alive\r\n")
+        self.assertRegex(old, b"^HTTP/1.1 200 Any\r\nContent-Length: 4\r\nCache-Control: private\r\nConnection: keep-alive\r\n")
 
     def test_a_response_flows_while_the_request_is_sent(self):
         connection = self.connect(self.make_gate(), "POST /mirror HTTP/1.1", "Content-Length: 6")
         for word in (b"one", b"two"):
             connection.sendall(word)
             read_until(connection, word)
+
+    def test_an_event_stream_flows_at_once_and_a_broken_one_has_no_final_chunk(self):
+        gate = self.make_gate(nodes=[self.site], lines=("--lines", "/="))  # the site stands in for a node too
+        for path in ("/stream", "/line/api/v1/events/shop/queue/stream"):
+            for is_complete in (True, False):
+                with self.subTest(path=path, is_complete=is_complete):
+                    response = http.client.HTTPResponse(self.connect(gate, f"GET {path} HTTP/1.1"))
+                    self.addCleanup(response.close)
+                    response.begin()
+                    self.assertEqual((response.chunked, response.headers["Cache-Control"]), (True, "no-store, no-transform"))
+                    for event in (b"data: 1\n\n", b"data: 2\n\n"):
+                        self.site.chunks.put(event)
+                        self.assertEqual(response.read(len(event)), event)
+                    if is_complete:
+                        self.site.chunks.put(b"")
+                    self.site.chunks.put(None)
+                    with contextlib.nullcontext() if is_complete else self.assertRaises(http.client.IncompleteRead):
+                        self.assertEqual(response.read(), b"")
+                    wait_for(self.site.chunks.empty, 20, "the site has ended the stream")
 
     def test_large_heads(self):
         client = self.make_gate().client()
