@@ -24,11 +24,31 @@ load_verdict verdict_of_ramp(const Disturb& disturb, std::uint32_t waiting = 0) 
   load_report report{plan};
   for (std::uint32_t n = 1; n <= 12; ++n) {
     for (std::uint32_t i = 0; i < n; ++i)
-      report.note_response({.is_admitted = true}, 0.1);
+      report.note_response({.is_admitted = true, .reaches_goal = true}, 0.1);
     auto delay = disturb(report, n);
     REQUIRE(report.note_time(10.0 * n, 10 * n, waiting, delay));
   }
   return report.verdict();
+}
+
+/// One whole visit per second for two minutes. `server` gets the visitor's number and the URL.
+template <class Server>
+load_report report_of_visits(load_plan plan, const Server& server) {
+  plan.seconds = 120;
+  plan.visit_seconds = 10;
+  plan.pause_seconds = 1;
+  load_report report{plan};
+  for (int n = 1; n <= 120; ++n) {
+    load_visitor visitor{plan, "0123456789abcdef"};
+    for (int now = n; !visitor.is_done(); ++now)
+      report.note_response(visitor.on(server(n, visitor.next_request().url), now), 0.1);
+    report.note_time(n, 10, 0, 0);
+  }
+  return report;
+}
+
+std::pair<unsigned, limit> result_of(const load_report& report) {
+  return {report.verdict().users_per_minute, report.verdict().limited_by};
 }
 
 } // namespace
@@ -75,10 +95,41 @@ TEST_CASE("load test: the verdict names what held before the first trouble, and 
 TEST_CASE("load test: filling an empty site is no sustained rate", "[tools]") {
   auto verdict = verdict_of_ramp([](load_report& report, std::uint32_t n) {
     for (int i = 0; n == 1 && i < 1'000; ++i)
-      report.note_response({.is_admitted = true}, 0.1);
+      report.note_response({.is_admitted = true, .reaches_goal = true}, 0.1);
     return 0.0;
   });
   CHECK(verdict.users_per_minute == 66);
+}
+
+TEST_CASE("load test: redirects alone sustain nothing", "[tools]") {
+  auto site = [](int, const std::string& url) {
+    auto r = response(url == "/" ? 301 : 200);
+    r.headers = {{"x-queue-token", "t"}, {"location", "/home"}};
+    return r;
+  };
+  load_plan plan;
+  plan.pages = {"/"};
+  auto report = report_of_visits(plan, site);
+  CHECK(result_of(report) == std::pair{0u, limit::incomplete});
+  CHECK(report.successes().contains("redirects to /home"));
+  plan.pages = {"/", "/home"};
+  CHECK(result_of(report_of_visits(plan, site)) == std::pair{60u, limit::load});
+}
+
+TEST_CASE("load test: the rate counts only the visitors who held or paid as planned", "[tools]") {
+  load_plan plan;
+  plan.hold = "{}";
+  plan.payment = GENERATE("", "{}");
+  auto result_if = [&plan](bool (*gets_seat)(int)) {
+    return result_of(report_of_visits(plan, [gets_seat](int n, const std::string& url) {
+      return response(url.ends_with("/holds") && !gets_seat(n) ? 409 : 201,
+                      R"({"token":"t","admissionToken":"a","holdId":"h","state":"CONFIRMED"})");
+    }));
+  };
+  CHECK(result_if([](int) { return true; }) == std::pair{60u, limit::load});
+  CHECK(result_if([](int n) { return n % 5 > 0; }) == std::pair{48u, limit::load});
+  CHECK(result_if([](int n) { return n == 50; }) == std::pair{0u, limit::incomplete});
+  CHECK(result_if([](int n) { return n <= 60; }) == std::pair{60u, limit::incomplete});
 }
 
 TEST_CASE("load test: a visitor waits, holds, releases and frees its place", "[tools]") {

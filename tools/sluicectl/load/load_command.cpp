@@ -72,13 +72,23 @@ void print_interval(const load_interval& i) {
                            : "  overloaded");
 }
 
-void print_verdict(const load_report& report, const load_verdict& v) {
-  constexpr std::array limits{
-      "the test: nobody had to wait, so a higher --rate may show more",
-      "the event: visitors had to wait for its rate or cap, or it admits nobody",
-      "the server: over 1 % of the requests failed, or the 95th percentile exceeded --max-latency",
-      "refused requests: check the paths, the bodies, and the event's state and rate limits",
-      "this machine: it could not send the requests in time, so run the test on several at once"};
+const char* missed_goal_advice(const load_plan& plan) {
+  if (!plan.pages.empty())
+    return "too few pages served: redirects are not followed, so give their target in --path, or run a longer test";
+  if (plan.hold.empty())
+    return "too few visits: run a longer test";
+  return plan.payment.empty()
+             ? "too few holds: use \"best\" in --hold and an event with enough seats, or run a longer test"
+             : "too few payments: use \"best\" in --hold and an event with enough seats, or run a longer test";
+}
+
+void print_verdict(const load_plan& plan, const load_report& report, const load_verdict& v) {
+  const std::array limits{"the test: nobody had to wait, so a higher --rate may show more",
+                          "the event: visitors had to wait for its rate or cap, or it admits nobody",
+                          "the server: over 1 % of the requests failed, or the 95th percentile exceeded --max-latency",
+                          "refused requests: check the paths, the bodies, and the event's state and rate limits",
+                          "this machine: it could not send the requests in time, so run the test on several at once",
+                          missed_goal_advice(plan)};
   for (const auto& [what, count] : report.successes())
     put_line("counted     " + grouped(static_cast<std::int64_t>(count)) + ' ' + printable(what));
   for (const auto& [cause, count] : report.failures())
@@ -90,7 +100,7 @@ void print_verdict(const load_report& report, const load_verdict& v) {
 }
 
 std::string load_json(const load_report& report, const load_verdict& v) {
-  constexpr std::array limits{"LOAD", "SETTINGS", "SERVER", "REFUSALS", "CLIENT"};
+  constexpr std::array limits{"LOAD", "SETTINGS", "SERVER", "REFUSALS", "CLIENT", "INCOMPLETE"};
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("usersPerMinute", v.users_per_minute).field("activeUsers", v.active_users);
@@ -129,10 +139,12 @@ void test_load(const settings& s, const load_arguments& a) {
       print_interval(i);
   });
   auto verdict = report.verdict();
-  s.json ? put_line(load_json(report, verdict)) : print_verdict(report, verdict);
+  s.json ? put_line(load_json(report, verdict)) : print_verdict(plan, report, verdict);
   if (verdict.users_per_minute == 0)
     throw failure{exit_code::refused, "no load was sustained; the report says what limited it"};
-  if (plan.shape != load_shape::gradual && !std::ranges::all_of(report.intervals(), &load_interval::is_healthy))
+  bool has_held = verdict.limited_by != load_verdict::limit::incomplete &&
+                  std::ranges::all_of(report.intervals(), &load_interval::is_healthy);
+  if (plan.shape != load_shape::gradual && !has_held)
     throw failure{exit_code::refused, "the load was not sustained to the end"};
 }
 

@@ -17,6 +17,8 @@ struct load_interval {
   std::uint32_t admitted_per_minute = 0;
   std::uint32_t active = 0; // visitors, on average
   std::uint32_t waiting = 0;
+  std::uint32_t goals_reached = 0; // see load_visitor::outcome
+  std::uint32_t goals_missed = 0;
   std::uint64_t requests = 0;
   std::uint64_t failures = 0;
   std::uint32_t visit_p95_ms = 0;
@@ -27,11 +29,12 @@ struct load_interval {
 
 struct load_verdict {
   enum class limit : std::uint8_t {
-    load,     // the test asked for no more
-    settings, // visitors had to wait
-    server,   // an interval was not healthy
-    refusals, // likewise, but its requests were wrong or over a rate limit
-    client,   // the test itself fell behind
+    load,       // the test asked for no more
+    settings,   // visitors had to wait
+    server,     // an interval was not healthy
+    refusals,   // likewise, but its requests were wrong or over a rate limit
+    client,     // the test itself fell behind
+    incomplete, // too few of the admitted visitors reached their goal
   };
 
   std::uint32_t users_per_minute = 0; // 0: nothing was sustained
@@ -62,7 +65,8 @@ public:
 
   const std::map<std::string, std::uint64_t>& successes() const { return successes_; }
 
-  /// The highest figures that held in `sustained_intervals` in a row, before any interval was unhealthy.
+  /// The highest figures that held in `sustained_intervals` in a row, before any interval was unhealthy. Intervals
+  /// count only if most visitors reached their goal in them, and at least one for each interval.
   load_verdict verdict() const;
 
 private:
@@ -70,6 +74,8 @@ private:
     double began = 0;
     double active_seconds = 0;
     std::uint64_t admitted = 0;
+    std::uint32_t goals_reached = 0;
+    std::uint32_t goals_missed = 0;
     std::uint64_t failures = 0;
     std::uint64_t refusals = 0; // of those
     std::vector<std::uint32_t> visit_ms;

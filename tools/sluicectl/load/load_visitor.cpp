@@ -87,7 +87,9 @@ load_visitor::outcome load_visitor::on(const net::http_response& response, doubl
 
 load_visitor::outcome load_visitor::on_leave(const net::http_response& response) {
   step_ = step::done;
-  return {.is_queue_call = true, .failure = response.is_success() ? "" : failure_of(response) + " when a visitor left"};
+  return {.is_queue_call = true,
+          .misses_goal = !has_reached_goal_,
+          .failure = response.is_success() ? "" : failure_of(response) + " when a visitor left"};
 }
 
 void load_visitor::give_up() {
@@ -112,6 +114,9 @@ load_visitor::outcome load_visitor::on_gate(const net::http_response& response, 
   ++requests_;
   auto result = is_inside() ? outcome{.pause = go_on(now)} : admit(now);
   result.failure = is_served ? "" : failure_of(response);
+  result.reaches_goal = response.is_success() && reach_goal();
+  if (auto to = response.headers.find("location"); response.status / 100 == 3 && to != response.headers.end())
+    result.success = "redirects to " + to->second;
   return result;
 }
 
@@ -137,17 +142,20 @@ load_visitor::outcome load_visitor::on_visit(const net::http_response& response,
   has_held_ = has_held_ || step_ == step::hold;
   outcome result{.failure = response.is_success() || is_taken ? "" : failure_of(response)};
   result.success = is_held ? "holds made" : is_taken ? "holds refused with " + failure_of(response) : "";
+  bool is_goal = plan_->hold.empty() ? response.is_success() : is_held && plan_->payment.empty();
   if (is_held) {
     hold_ = text_in(body_of(response), "holdId");
     step_ = step::settle;
     result.pause = std::min(varied(plan_->pause_seconds), std::max(leaves_at_ - now, 0.0));
   } else if (step_ == step::settle && !plan_->payment.empty() && response.is_success()) {
     auto state = text_in(body_of(response), "state");
-    (state == "CONFIRMED" ? result.success : result.failure) = "payments " + state;
+    is_goal = state == "CONFIRMED";
+    (is_goal ? result.success : result.failure) = "payments " + state;
     step_ = step::leave;
   } else {
     result.pause = go_on(now);
   }
+  result.reaches_goal = is_goal && reach_goal();
   return result;
 }
 

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 
 namespace sluice::ctl {
 
@@ -16,11 +17,13 @@ public:
 
   struct outcome {
     bool is_queue_call = false;
-    bool is_admitted = false; // by this response
-    std::string failure = {}; // empty: the response is one that a visitor expects
-    bool is_refusal = false;  // the failure is no sign of overload
-    std::string success = {}; // what it has achieved, if that is worth counting
-    double pause = 0;         // until the next request
+    bool is_admitted = false;  // by this response
+    bool reaches_goal = false; // its first page or, as planned, its hold or its confirmed payment
+    bool misses_goal = false;  // it leaves without that
+    std::string failure = {};  // empty: the response is one that a visitor expects
+    bool is_refusal = false;   // the failure is no sign of overload
+    std::string success = {};  // what it has achieved, if that is worth counting
+    double pause = 0;          // until the next request
   };
 
   /// `name` is a secret of at least 16 characters, which also varies the visitor's times. `plan` must outlive it.
@@ -45,6 +48,10 @@ private:
   outcome on_queue(const net::http_response& response, double now);
   outcome on_visit(const net::http_response& response, double now);
   outcome admit(double now);
+
+  /// True the first time.
+  bool reach_goal() { return !std::exchange(has_reached_goal_, true); }
+
   /// The pause before its next request. After the last one it leaves.
   double go_on(double now);
   /// Between half of `mean` and one and a half.
@@ -57,6 +64,7 @@ private:
   std::string admission_;
   std::string hold_;
   bool has_held_ = false;
+  bool has_reached_goal_ = false;
   std::uint32_t requests_ = 0;
   std::uint32_t draws_ = 0;
   double leaves_at_ = 0;
