@@ -7,6 +7,7 @@
 #include "platform/rpc/erasure_calls.hpp"
 #include "platform/rpc/rpc_channel.hpp"
 #include "platform/rpc/sale_analytics_calls.hpp"
+#include "platform/views/estimates/queue_history.hpp"
 #include "services/analytics/sale_profile.hpp"
 #include "services/audit/archive/archive.hpp"
 #include "sluice/local_store.pb.h"
@@ -49,6 +50,7 @@ TEST_CASE("node: every record has a message, and agrees with libprotobuf in both
   check.compare<analytics::timeline_head>(proto::TimelineHead{});
   check.compare<analytics::bucket>(proto::TimelineBucket{});
   check.compare<analytics::sale_profile>(proto::SaleProfile{});
+  check.compare<views::queue_history>(proto::QueueHistory{});
   check.compare<decltype(rpc::calls::timeline::body)>(proto::TimelineCall{});
   check.compare<decltype(rpc::calls::forecast::body)>(proto::ForecastCall{});
   check.compare<decltype(rpc::calls::sale_profile::body)>(proto::SaleProfileCall{});

@@ -118,6 +118,35 @@ page_accuracy accuracy_of_small_crowds(const wait_simulation::tampering& tamper 
   return all;
 }
 
+/// The same crowds without a restart and with one, during the five minutes after it.
+struct restart_accuracy {
+  page_accuracy undisturbed;
+  page_accuracy restarted;
+  page_accuracy without_history;
+
+  void add(std::uint32_t cap, std::uint64_t count) {
+    for (std::uint64_t seed = cap; seed < cap + count; ++seed) {
+      auto s = crowd_of({seed % 2 == 0 ? gate_mode::fixed : gate_mode::renewed, seed % 4 > 1, cap}, seed);
+      auto at = 100.0 + 200.0 * static_cast<double>(seed % 3);
+      auto readings = [&] {
+        auto crowd = wait_simulation{s, ~seed}.run();
+        std::erase_if(crowd, [at](const told_wait& w) { return w.at < at || w.at > at + 300; });
+        return crowd;
+      };
+      undisturbed.add(readings());
+      s.restart_at = at;
+      restarted.add(readings());
+      s.gets_history = false;
+      without_history.add(readings());
+    }
+  }
+
+  std::string lines() const {
+    return undisturbed.line("no restart") + '\n' + restarted.line("restart") + '\n' +
+           without_history.line("restart without history");
+  }
+};
+
 /// The settings of docs/how-to/integrate/gate.md. Half of the visitors reach a page that ends their visit.
 site_usage usage_with(std::uint32_t timeout, double use_median, std::uint32_t cap) {
   simulated_sale s;
@@ -164,6 +193,35 @@ TEST_CASE("gate crowds: an earlier sale improves the first estimates", "[views][
   auto without = first_minutes(earlier.run());
   s.usual_visit = earlier.mean_visit();
   CHECK(first_minutes(wait_simulation{s, 2}.run()) < without / 2);
+}
+
+TEST_CASE("gate crowds: a restart adds little to the error of the waits", "[views][wait]") {
+  restart_accuracy all;
+  all.add(60, 6);
+  INFO(all.lines());
+  CHECK(all.restarted.median_error() < 1.5 * all.undisturbed.median_error());
+  CHECK(all.without_history.median_error() > 2 * all.undisturbed.median_error());
+}
+
+TEST_CASE("gate crowds: a history does not reopen a visit that has ended since", "[views][wait]") {
+  views::queue_history history;
+  history.open = {{{1}, milliseconds{50'000}}, {{2}, milliseconds{40'000}}};
+  views::visit_lengths visits;
+  visits.forget_open();
+  visits.end({1}, 9);
+  visits.begin({3}, 9);
+  visits.restore(history, 30, 10);
+  CHECK(visits.ages(10) == std::vector<double>{1, 40});
+  CHECK_FALSE(visits.has_gap());
+}
+
+TEST_CASE("gate crowds: the manual's figures for a restart", "[.restarts]") {
+  for (auto [cap, count] : {std::pair{10u, 60u}, {100u, 60u}, {1'000u, 24u}, {5'000u, 6u}}) {
+    restart_accuracy all;
+    all.add(cap, count);
+    std::printf("cap %u\n%s\n", cap, all.lines().c_str());
+    CHECK(all.restarted.median_error() < 2 * all.undisturbed.median_error());
+  }
 }
 
 TEST_CASE("gate crowds: the guide's settings keep most places in use", "[views][wait]") {

@@ -1,9 +1,13 @@
 // A simulated sale on the real state machines, which compares what a serving board tells people with how long they then wait.
 #pragma once
 
+#include "analytics/recorded_timeline.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/views/serving_board.hpp"
 #include "platform/views/site_use.hpp"
+#include "services/analytics/forecast.hpp"
+#include "services/analytics/forecast_inputs.hpp"
+#include "services/analytics/queue_history.hpp"
 #include "support/group.hpp"
 #include "support/property.hpp"
 
@@ -42,6 +46,8 @@ struct simulated_sale {
   double tail_index = 0;             // that time has a Pareto tail with this index; 0: it is log-normal
   double pause_median = 0;           // between two requests, log-normal; 0: shorter than any timeout
   std::optional<double> usual_visit; // as the node knows it from earlier sales
+  double restart_at = 0;             // the node loses its board; 0: never
+  bool gets_history = true;          // after that
 };
 
 /// How the places behind a gate were used.
@@ -77,6 +83,8 @@ public:
     }
     if (sale_.raffle)
       after(sale_.opens_after + 3, [this] { draw(); });
+    if (sale_.restart_at > 0)
+      after(sale_.restart_at, [this] { restart(); });
     after(1, [this] { look(); });
     if (sale_.gate != gate_mode::off)
       after(1, [this] { report_visits(1); });
@@ -181,7 +189,31 @@ private:
       board_.apply(group_.index, *update, group_.now.wall, steady());
     }
     group_.publications.clear();
+    if (seconds() <= sale_.restart_at)
+      timeline_.take(group_);
     group_.facts.clear();
+  }
+
+  /// The new board gets a snapshot, and then what admission::estimate_watch asks for.
+  void restart() {
+    auto outline = board_.outline();
+    board_ = {};
+    board_.set_outline(std::move(outline));
+    effects snapshot;
+    group_.the_event().publish_all(group_.now, snapshot);
+    for (auto& one : snapshot)
+      group_.publications.push_back(std::move(std::get<domain::publish>(one).body));
+    publish();
+    auto timeline = timeline_.read();
+    if (timeline.head().sums.vacated >= analytics::visits_needed) {
+      auto lengths = analytics::survival_of(timeline.visits(group_.now.wall));
+      lengths.limit = lengths.oldest + sale_.admission.active_ttl_seconds;
+      board_.set_usual_visit(lengths.summary().mean);
+    }
+    if (sale_.gets_history)
+      after(0.5, [this, history = analytics::queue_history_of(timeline, group_.now.wall)] {
+        board_.restore(history, steady());
+      });
   }
 
   void control(event_action action) { send(control_event{action, {}, false, {}}); }
@@ -337,6 +369,7 @@ private:
   group group_;
   log_time start_ = group_.now.log;
   views::serving_board board_;
+  recorded_timeline timeline_; // until the restart
   std::multimap<log_time, std::function<void()>> agenda_;
   std::uint32_t arrived_ = 0;
   views::site_use used_;

@@ -34,4 +34,14 @@ struct sale_profile {
   event_number event() const { return body.record.event; }
 };
 
+/// The answer is an encoded views::queue_history.
+struct queue_history {
+  using answer = document;
+  static constexpr std::string_view name = "queue-history";
+  static constexpr std::chrono::milliseconds timeout = 2s; // a later answer would be out of date
+  packed<rpc::profile_request> body;
+
+  event_number event() const { return body.record.event; }
+};
+
 } // namespace sluice::rpc::calls

@@ -177,6 +177,11 @@ void event_view::set_activity_of_visits(const std::optional<visit_activity>& act
   visit_activity_ = activity;
 }
 
+void event_view::restore(const queue_history& history) {
+  std::lock_guard lock{lock_};
+  board_.restore(history, clock_.steady());
+}
+
 void event_view::set_usual_visit(double seconds) {
   std::lock_guard lock{lock_};
   board_.set_usual_visit(seconds);

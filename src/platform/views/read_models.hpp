@@ -187,6 +187,7 @@ public:
 
   /// See wait_estimator.
   void set_usual_visit(double seconds);
+  void restore(const queue_history& history);
 
   newcomers& new_visitors() { return new_visitors_; }
 

@@ -97,6 +97,10 @@ public:
 
   void set_usual_visit(double seconds) { estimator_.set_usual_visit(seconds); }
 
+  bool needs_history() const { return estimator_.needs_history(); }
+
+  void restore(const queue_history& history, steady_time now) { estimator_.restore(history, away(), now); }
+
   bool has_measured_visits() const { return estimator_.has_measured_visits(); }
 
   /// When the sale opens, while it has not.

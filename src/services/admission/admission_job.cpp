@@ -10,8 +10,8 @@ admission_job::admission_job(parts p)
     : parts_{std::move(p)}, commands_{parts_.routes}, silences_{parts_.models, parts_.calls}, presence_{commands_,
                                                                                                         silences_},
       outflow_{{&commands_, parts_.read_node}}, order_{{&parts_.models, &commands_, parts_.secrets, &parts_.feeds}},
-      visits_{commands_}, activity_{silences_}, usual_visits_{parts_.calls}, caps_{commands_, parts_.accounts,
-                                                                                   parts_.budget} {
+      visits_{commands_}, activity_{silences_}, estimates_{parts_.calls}, caps_{commands_, parts_.accounts,
+                                                                                parts_.budget} {
   parts_.jobs.every(std::chrono::seconds{1}, "admission", [this](time_point now) { step(now); });
 }
 
@@ -22,7 +22,7 @@ void admission_job::step(time_point now) {
   for (const auto& event : parts_.models.polled(polled_to_)) {
     visits_.look(now, *event);
     activity_.look(now, event, others);
-    usual_visits_.look(now, event);
+    estimates_.look(now, event);
     audit_unchecked(*event);
     if (!parts_.leads(event->number()))
       continue;

@@ -7,10 +7,10 @@
 #include "services/admission/activity_watch.hpp"
 #include "services/admission/cap_controller.hpp"
 #include "services/admission/decisions.hpp"
+#include "services/admission/estimate_watch.hpp"
 #include "services/admission/order_watch.hpp"
 #include "services/admission/outflow_watch.hpp"
 #include "services/admission/presence_watch.hpp"
-#include "services/admission/usual_visit_watch.hpp"
 #include "services/admission/visit_watch.hpp"
 
 namespace sluice::admission {
@@ -52,7 +52,7 @@ private:
   order_watch order_;
   visit_watch visits_;
   activity_watch activity_;
-  usual_visit_watch usual_visits_;
+  estimate_watch estimates_;
   cap_controller caps_;
   event_number polled_to_{};
 };

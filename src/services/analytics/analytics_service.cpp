@@ -4,6 +4,7 @@
 #include "base/logging/logging.hpp"
 #include "services/analytics/analytics_json.hpp"
 #include "services/analytics/earlier_sales.hpp"
+#include "services/analytics/queue_history.hpp"
 #include "services/analytics/timeline_writer.hpp"
 
 #include <utility>
@@ -54,6 +55,13 @@ analytics_service::analytics_service(parts p) : parts_{std::move(p)} {
         auto work = [lead = seconds{q.body.record.lead_seconds}](const led_event& event, const on_document& reply) {
           bool has_run_out = event.state.sells && event.state.stock.available == 0;
           reply(rpc::calls::document{wire::write(profile_of(event.timeline, event.now, has_run_out, lead))});
+        };
+        serve(q, work, done);
+      });
+  parts_.calls.answer_with<rpc::calls::queue_history>(
+      [this](const rpc::calls::queue_history& q, const on_document& done) {
+        auto work = [](const led_event& event, const on_document& reply) {
+          reply(rpc::calls::document{wire::write(queue_history_of(event.timeline, event.now))});
         };
         serve(q, work, done);
       });

@@ -1,6 +1,7 @@
 #include "services/analytics/timeline_reader.hpp"
 
 #include "base/core/wire/wire_format.hpp"
+#include "base/storage/key_layout.hpp"
 
 #include <utility>
 
@@ -66,17 +67,25 @@ totals timeline_reader::totals_before(wall_time at) const {
 
 std::vector<visit_bin> timeline_reader::visits(wall_time now) const {
   auto table = head_.visits;
-  stored_.scan(visits_prefix(event_), {}, [&](std::string_view, std::string_view bytes) {
-    for (auto began : visit_chunk::decode(bytes).began)
-      if (began != 0) {
-        auto age = visit_age(began, now);
-        auto& bin = bin_for(table, age);
-        ++bin.open;
-        bin.open_ms += age.count();
-      }
-    return true;
+  each_open_visit(now, [&table](ticket_number, milliseconds age) {
+    auto& bin = bin_for(table, age);
+    ++bin.open;
+    bin.open_ms += age.count();
   });
   return table;
+}
+
+void timeline_reader::each_open_visit(wall_time now,
+                                      const std::function<void(ticket_number, milliseconds)>& visit) const {
+  stored_.scan(visits_prefix(event_), {}, [&](std::string_view suffix, std::string_view bytes) {
+    auto ticket = storage::read_be<std::uint32_t>(suffix) * visit_chunk::size;
+    for (auto began : visit_chunk::decode(bytes).began) {
+      if (began != 0)
+        visit({ticket}, visit_age(began, now));
+      ++ticket;
+    }
+    return true;
+  });
 }
 
 void timeline_reader::each_before(std::size_t resolution, wall_time end,

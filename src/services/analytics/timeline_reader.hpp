@@ -44,6 +44,7 @@ public:
   totals totals_before(wall_time at) const;
   /// The life table, with the visits that are open.
   std::vector<visit_bin> visits(wall_time now) const;
+  void each_open_visit(wall_time now, const std::function<void(ticket_number, milliseconds age)>& visit) const;
 
 private:
   /// Visits the buckets that begin before `end`, the latest first, until `visit` returns false.

@@ -20,8 +20,8 @@ class Room(Case):
         cls.programs.append(cls.gate)
         cls.url = f"http://127.0.0.1:{cls.gate.port}"
 
-    def put(self, **admission):
-        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous",
+    def put(self, gate="renewed", **admission):
+        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": gate, "identity": "anonymous",
                              "admission": {"usersPerMinute": 60_000, "maxActiveUsers": 1, "activeTtlSeconds": 600, **admission}})
         self.addCleanup(self.node.admin, "DELETE", "/events/shop?force=true")
 
@@ -75,6 +75,18 @@ class Room(Case):
         wait_for(lambda: present.is_inside() and self.node.stats("shop")["visits"]["inUse"] == 1, 20, "one visit is in use", 0.2)
         self.assertIn("1 of 2 admitted visitors used the site", self.node.ctl("event", "stats", "shop").stdout)
         self.assertIn('sluice_gate_visits_in_use{event="shop"} 1', self.node.client().get("/metrics").body.decode())
+
+    def test_a_restarted_node_knows_how_long_the_visits_have_left(self):
+        self.put("fixed", activeTtlSeconds=3600)
+        self.enter()
+        token = self.node.client().post("/api/v1/events/shop/queue", {}).json["token"]
+
+        def told():
+            return self.node.client().get("/api/v1/events/shop/queue", token).json.get("estimatedWaitSeconds", {}).get("likely", 0)
+        wait_for(lambda: told() > 3000, 30, told)
+        self.node.kill()
+        self.node.start()
+        wait_for(lambda: told() > 3000, 30, told)
 
     def load_test(self, *words, code=0):
         done = self.node.ctl("--json", "load-test", *words, "--seconds", "6", "--visit-seconds", "1", "--pause-seconds", "0.3",

@@ -35,16 +35,16 @@ survival_curve::moments survival_curve::summary() const {
   return {mean, std::max(square / (mean * mean) - 1, 0.0)};
 }
 
-bool visit_lengths::is_sampled(ticket_number t) const {
-  return mix(t.value) % stride_ == 0;
+bool visit_lengths::is_sampled(ticket_number t, std::uint32_t stride) {
+  return mix(t.value) % stride == 0;
 }
 
 void visit_lengths::begin(ticket_number t, double now) {
-  if (is_sampled(t))
+  if (is_sampled(t, stride_))
     open_.emplace(t, span{now});
   while (open_.size() > open_max) {
     stride_ *= 2;
-    std::erase_if(open_, [&](const auto& visit) { return !is_sampled(visit.first); });
+    std::erase_if(open_, [&](const auto& visit) { return !is_sampled(visit.first, stride_); });
   }
 }
 
@@ -54,6 +54,10 @@ void visit_lengths::claim(ticket_number t) {
 }
 
 void visit_lengths::end(ticket_number t, double now) {
+  if (has_gap_)
+    ended_since_gap_.push_back(t);
+  if (ended_since_gap_.size() > 4 * open_max)
+    ended_since_gap_.pop_front();
   if (auto visit = open_.extract(t))
     ended_.push_back({visit.mapped().begun, now, visit.mapped().is_claimed});
   if (ended_.size() > ended_max) {
@@ -62,6 +66,32 @@ void visit_lengths::end(ticket_number t, double now) {
   }
   if (open_.size() < open_max / 16)
     stride_ = std::max(stride_ / 2, 1u);
+}
+
+void visit_lengths::forget_open() {
+  open_.clear();
+  has_gap_ = true;
+}
+
+void visit_lengths::restore(const queue_history& history, double claim_window, double now) {
+  using real_seconds = std::chrono::duration<double>;
+  has_gap_ = false;
+  stride_ = std::max(stride_, history.stride);
+  for (const auto& visit : history.open)
+    open_.emplace(visit.ticket, span{now - real_seconds{visit.age}.count(), 0, true});
+  for (auto t : std::exchange(ended_since_gap_, {}))
+    open_.erase(t);
+  std::erase_if(open_, [&](const auto& visit) { return !is_sampled(visit.first, stride_); });
+  if (history.ended.size() < ended_.size())
+    return;
+  complete_since_ = now - real_seconds{history.window}.count();
+  ended_.clear();
+  for (const auto& visit : history.ended) {
+    auto begun = now - real_seconds{visit.age}.count();
+    auto length = real_seconds{visit.length}.count();
+    // A history has no claims, but an unclaimed turn lasts as long as the claim window.
+    ended_.push_back({begun, begun + length, std::abs(length - claim_window) > 1});
+  }
 }
 
 std::vector<age_bin> visit_lengths::count(const std::vector<double>& edges, double now) const {

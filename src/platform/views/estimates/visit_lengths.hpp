@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "platform/views/estimates/queue_history.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -42,12 +43,20 @@ public:
   static constexpr std::size_t open_max = 1'024;
   static constexpr std::size_t ended_max = 512;
 
+  static bool is_sampled(ticket_number t, std::uint32_t stride);
+
   void begin(ticket_number t, double now);
   void claim(ticket_number t);
   void end(ticket_number t, double now);
 
   /// Forgets the open visits, after updates may have been missed.
-  void forget_open() { open_.clear(); }
+  void forget_open();
+
+  /// From `forget_open` until `restore`.
+  bool has_gap() const { return has_gap_; }
+
+  /// Adds what was missed. The history may be a few seconds old.
+  void restore(const queue_history& history, double claim_window, double now);
 
   /// One bin between each two of the ascending `edges`. Open visits count too: the first ones to end are the short ones,
   /// so their mean alone would be too low.
@@ -71,12 +80,12 @@ private:
     bool is_claimed = false;
   };
 
-  bool is_sampled(ticket_number t) const;
-
   std::map<ticket_number, span> open_;
   std::deque<span> ended_;    // the latest
   double complete_since_ = 0; // every sampled visit that ended later is in `ended_`
   std::uint32_t stride_ = 1;  // a power of two
+  bool has_gap_ = false;
+  std::deque<ticket_number> ended_since_gap_; // the latest; a history may still list them as open
 };
 
 } // namespace sluice::views

@@ -73,6 +73,15 @@ void wait_estimator::set_usual_visit(double seconds) {
   cache_.reset();
 }
 
+void wait_estimator::restore(const queue_history& history, std::uint32_t away, steady_time now) {
+  if (!needs_history())
+    return;
+  visits_.restore(history, settings_.claim_window_seconds, seconds_of(now));
+  if (auto waited = static_cast<double>(history.waiting_ms) / 1'000; waited > seen_.drop_outs.exposure)
+    seen_.drop_outs = {static_cast<double>(history.gave_up + away), waited};
+  cache_.reset();
+}
+
 void wait_estimator::fading_ratio::pass(double seconds, double memory, double exposure_per_second) {
   auto kept = std::exp(-seconds / memory);
   events *= kept;
@@ -127,8 +136,9 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
       u.phase == domain::event_phase::closed || phase_ == domain::event_phase::closed || u.phase_id != phase_id_;
   if (observed_ && !u.full && u.raffle.given == raffle_.given && !is_closed)
     count_crowd(u, present);
-  if (u.admitted_total - u.active != admitted_total_ - active_ + u.vacated.size())
-    visits_.forget_open(); // some ended unseen
+  if (u.admitted_total != admitted_total_ + u.admitted.size() ||
+      u.admitted_total - u.active != admitted_total_ - active_ + u.vacated.size())
+    visits_.forget_open(); // some began or ended unseen
   for (auto t : u.admitted)
     visits_.begin(t, time);
   for (auto t : u.entered)

@@ -73,11 +73,17 @@ public:
 
   const sale_outline& outline() const { return outline_; }
 
-  /// The mean length of a visit in earlier sales, or in this one before the node started.
+  /// The mean length of a visit according to the forecast, which knows earlier sales.
   void set_usual_visit(double seconds);
 
   /// Whether its own measurements outweigh that length.
   bool has_measured_visits() const { return visits_.ended() >= 100; }
+
+  /// Whether it has missed the start or the end of visits: after a restart, or if updates were lost.
+  bool needs_history() const { return visits_.has_gap(); }
+
+  /// `away`: how many of those who wait are away.
+  void restore(const queue_history& history, std::uint32_t away, steady_time now);
 
   /// `present`: by lane, who waits and is not away after this update.
   void observe(const domain::board_update& u, std::vector<std::uint32_t> present, steady_time now);
