@@ -1,4 +1,5 @@
 // The API description, for the records and streams that the stories do not produce.
+#include "formats/codec/written_seats.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "support/described_api.hpp"
 #include "support/random_record.hpp"
@@ -23,6 +24,8 @@ TEST_CASE("description: every kind of record has the described fields") {
       noted->what = noted->replaces ? "rebooked" : "received";
     if (auto* checked = std::get_if<domain::sale_checked>(&fact))
       checked->what = "mismatch";
+    if (auto* moved = std::get_if<domain::reservation_moved>(&fact); moved != nullptr && moved->box_office)
+      moved->box_office->original = domain::tender::cash; // never `moved`
     auto type = views::type_of(fact);
     if (!views::complaint_about_types({type}).empty())
       continue; // internal

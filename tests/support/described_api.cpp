@@ -35,18 +35,20 @@ const object& resolved(const value& part) {
 }
 
 /// The schema without references, and closed to other members. The parts of an `allOf` are closed together.
-object closed(const value& schema) {
+object closed(const value& schema, int depth = 0) {
+  if (depth == 16) // a schema may contain itself
+    return {};
   auto made = resolved(schema);
   for (auto& member : made) {
     auto& part = member.value();
     if (member.key() == "properties")
       for (auto& property : part.as_object())
-        property.value() = closed(property.value());
+        property.value() = closed(property.value(), depth + 1);
     else if (member.key() == "items" || (member.key() == "additionalProperties" && part.is_object()))
-      part = closed(part);
+      part = closed(part, depth + 1);
     else if (member.key().ends_with("Of"))
       for (auto& choice : part.as_array())
-        choice = closed(choice);
+        choice = closed(choice, depth + 1);
   }
   auto members = made.contains("properties") ? made.at("properties").as_object() : object{};
   if (auto* parts = made.if_contains("allOf"))

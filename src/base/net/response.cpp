@@ -8,6 +8,8 @@
 
 #include <boost/beast/http/status.hpp>
 
+#include <algorithm>
+#include <array>
 #include <charconv>
 #include <ctime>
 
@@ -233,9 +235,12 @@ std::string title_of(errc e) {
 
 /// Whether the request is decided. After any other problem, an earlier copy of it may have taken effect.
 bool is_final_refusal(errc why) {
+  using enum errc;
+  constexpr std::array inconclusive{
+      idempotency_key_in_use, idempotency_key_reused, challenge_required, client_blocked, forbidden, tls_required};
   auto status = status_of(why);
-  return status < 500 && status != 401 && status != 408 && status != 429 && why != errc::idempotency_key_in_use &&
-         why != errc::challenge_required && why != errc::client_blocked;
+  return status < 500 && status != 401 && status != 408 && status != 429 &&
+         std::ranges::find(inconclusive, why) == inconclusive.end();
 }
 
 /// The value of Retry-After.

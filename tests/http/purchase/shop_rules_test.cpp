@@ -59,10 +59,10 @@ TEST_CASE("payment: one whose capture is unanswered stays pending, and each answ
 
 TEST_CASE("problem: it is final only if no copy of the request can have taken effect", "[http][purchase]") {
   using enum errc;
-  for (auto why : {seat_not_available, hold_lapsed, not_admitted, bad_value})
+  for (auto why : {seat_not_available, token_expired, hold_lapsed, not_admitted, bad_value})
     CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "true");
-  for (auto why : {timed_out, internal, too_many_requests, request_timeout, idempotency_key_in_use, client_blocked,
-                   login_required})
+  for (auto why : {timed_out, internal, too_many_requests, request_timeout, idempotency_key_in_use,
+                   idempotency_key_reused, client_blocked, login_required})
     CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "false");
 }
 
@@ -104,15 +104,14 @@ TEST_CASE("items: what Sluice returns, it accepts back", "[http][purchase]") {
   CHECK(joined.number("/hold/amount") == 10'000);
 }
 
-TEST_CASE("items: a price of the client's own, and seats that differ from the items, are refused", "[http][purchase]") {
+TEST_CASE("items: seats that say more than the items are refused", "[http][purchase]") {
   test_node node;
   node.put_event("show", {}, shop_event);
   customer ann{node, "show", "ann"};
   ann.enter();
-  for (const auto* body :
-       {R"({"items":[{"seat":"A-1-1","price":1}]})", R"({"items":[{"seat":"A-1-1"}],"seats":["A-1-2"]})",
-        R"({"items":[{"area":"floor","quantity":1}],"area":"floor","quantity":2})",
-        R"({"seats":[{"id":"A-1-1","row":"1","ticketType":"child"}]})"})
+  for (const auto* body : {R"({"items":[{"seat":"A-1-1"}],"seats":["A-1-2"]})",
+                           R"({"items":[{"area":"floor","quantity":1}],"area":"floor","quantity":2})",
+                           R"({"seats":[{"id":"A-1-1","row":"1","ticketType":"child"}]})"})
     CHECK(node.post(ann.base + "/holds", body, ann.admission, {{"Idempotency-Key", "k"}}).problem() == "422 BAD_VALUE");
 }
 

@@ -3,6 +3,8 @@
 
 const hedgeEvery = 2_500;
 const challengesMax = 5;
+/** These never pass, but an earlier request for the same order may have taken effect. */
+const inconclusive = ['IDEMPOTENCY_KEY_REUSED', 'FORBIDDEN', 'TLS_REQUIRED'];
 
 /**
  * @typedef {{status: number, body: any, etag: string | null, headers: Headers}} Answer
@@ -51,13 +53,13 @@ export class Problem extends Error {
 
   /** Sluice has refused the request for good. Only then may its idempotency key change. Version 0.4 sends no `final`. */
   get final() {
-    const isOpen = this.passing || this.status >= 500 || this.status === 401 || ['IDEMPOTENCY_KEY_IN_USE', 'CHALLENGE_REQUIRED', 'CLIENT_BLOCKED'].includes(this.code);
-    return this.body.final ?? !isOpen;
+    const isOpen = this.passing || this.status >= 500 || this.status === 401;
+    return this.body.final ?? !(isOpen || [...inconclusive, 'IDEMPOTENCY_KEY_IN_USE', 'CHALLENGE_REQUIRED', 'CLIENT_BLOCKED'].includes(this.code));
   }
 
-  /** A retry is useless: the refusal is final, or the credentials are not accepted. */
+  /** A retry is useless: the refusal is final, or the credentials or the key are not accepted. */
   get permanent() {
-    return this.final || this.status === 401;
+    return this.final || this.status === 401 || inconclusive.includes(this.code);
   }
 }
 

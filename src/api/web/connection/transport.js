@@ -29,9 +29,6 @@ const headless = {
   shareStreams: () => ({ mayHold: () => true, claim() {}, close() {} }),
 };
 
-/** These refuse one request, but an earlier one for the same order may have taken effect. */
-const inconclusive = ['IDEMPOTENCY_KEY_REUSED', 'FORBIDDEN', 'TLS_REQUIRED'];
-
 /** @param {string[]} segments below /api/v1 */
 export const pathOf = (...segments) => `api/v1/${segments.map(encodeURIComponent).join('/')}`;
 
@@ -49,7 +46,7 @@ export function keyed({ signal, key = newKey() }) {
 export function publicError(error, { signal, key }) {
   if (signal?.aborted) return new OutcomeUnknown({ code: 'ABORTED', message: 'the call was aborted' }, key);
   if (!(error instanceof Problem)) return error;
-  return error.final && !inconclusive.includes(error.code) ? new Refusal(error.body) : new OutcomeUnknown(error, key);
+  return error.final ? new Refusal(error.body) : new OutcomeUnknown(error, key);
 }
 
 /**

@@ -33,7 +33,7 @@ named_item read_named_item(const json::document& object, std::string pointer,
   r.read("seat", item.seat).read("area", item.area).read("quantity", item.quantity, 1, places_per_request_max);
   r.read("ticketType", item.type);
   if (r.take("price") != nullptr)
-    r.fail("price", "cannot be set; choose a ticketType");
+    r.fail("price", "cannot be set; choose a ticketType", errc::unknown_field);
   if (mistakes.size() == before && item.seat.empty() == item.area.empty())
     r.fail("seat", "name either a seat or an area", errc::missing_field);
   else if (!item.seat.empty() && item.quantity != 1)

@@ -2,7 +2,7 @@
 import { api, newKey } from '../frame/index.js';
 
 /**
- * @param {{status: number}} problem a final one
+ * @param {{status: number}} problem a permanent one
  * @returns {boolean} whether the node has refused every copy of the request
  */
 const isOutcome = ({ status }) => status === 409 || status === 410;
@@ -21,7 +21,7 @@ export function postOnce() {
       return await api('POST', target, { body, headers: { 'Idempotency-Key': key } });
     } catch (problem) {
       const request = JSON.stringify([target, body]);
-      if (!problem.final) unanswered.add(request);
+      if (!problem.permanent) unanswered.add(request);
       else if (isOutcome(problem)) unanswered.delete(request);
       if (unanswered.size === 0) key = newKey();
       throw problem;
