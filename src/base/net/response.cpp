@@ -239,6 +239,8 @@ bool is_final_refusal(errc why) {
   constexpr std::array inconclusive{
       idempotency_key_in_use, idempotency_key_reused, challenge_required, client_blocked, forbidden, tls_required};
   auto status = status_of(why);
+  if (why == token_expired) // a keyed request gets it only from the session, which has looked for its key
+    return true;
   return status < 500 && status != 401 && status != 408 && status != 429 &&
          std::ranges::find(inconclusive, why) == inconclusive.end();
 }

@@ -115,4 +115,21 @@ TEST_CASE("items: seats that say more than the items are refused", "[http][purch
     CHECK(node.post(ann.base + "/holds", body, ann.admission, {{"Idempotency-Key", "k"}}).problem() == "422 BAD_VALUE");
 }
 
+TEST_CASE("purchase: a retry finds its booking although the event would now refuse the request", "[http][purchase]") {
+  test_node node;
+  node.put_event("show");
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  auto buy = [&](const char* key) {
+    return node.post(ann.base + "/reservations",
+                     R"({"seats":["A-1-1"],"payment":{"method":"card","card":"4242424242424242"}})", ann.admission,
+                     {{"Idempotency-Key", key}});
+  };
+  buy("first");
+  node.pass(1s);
+  node.put_event("show", {}, R"("contact":"required")");
+  CHECK(buy("second").problem() == "422 MISSING_FIELD");
+  CHECK(buy("first").text("/state") == "CONFIRMED");
+}
+
 } // namespace shop_rules_test

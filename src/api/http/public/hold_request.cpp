@@ -1,5 +1,6 @@
 #include "api/http/public/hold_request.hpp"
 
+#include "api/http/public/payment_calls.hpp"
 #include "api/http/routes.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
@@ -8,12 +9,17 @@
 namespace sluice::http::routes {
 
 std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const json::document& body,
-                                                 domain::idempotency once, std::vector<json::document_error> mistakes) {
+                                                 domain::idempotency once, std::vector<json::document_error> mistakes,
+                                                 const std::string& payment_key) {
   auto wanted = views::wanted_hold_of(*c->plan, body, mistakes);
-  if (!b.accept(c, mistakes))
+  if (!wanted || !mistakes.empty()) {
+    auto refuse = [&b, c, mistakes, wanted] {
+      if (b.accept(c, mistakes))
+        b.fail(c, wanted.why());
+    };
+    payment_key.empty() ? refuse() : refuse_unless_repeated(b, c, payment_key, refuse);
     return std::nullopt;
-  if (!wanted)
-    return reject(b, c, wanted.why());
+  }
   if (wanted->level > 1 && !b.is_active(c, wanted->level))
     return std::nullopt;
   auto event = c->event->number();

@@ -8,9 +8,11 @@
 
 namespace sluice::http::routes {
 
-/// `mistakes`: those found in other parts of the body, which are reported with the hold's. Empty: the call was answered.
+/// `mistakes`: those found in other parts of the body, which are reported with the hold's. `payment_key`: of a
+/// purchase, which may have been made under an earlier event file. Empty: the call was answered.
 std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, const json::document& body,
                                                  domain::idempotency once,
-                                                 std::vector<json::document_error> mistakes = {});
+                                                 std::vector<json::document_error> mistakes = {},
+                                                 const std::string& payment_key = {});
 
 } // namespace sluice::http::routes

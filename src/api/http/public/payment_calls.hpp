@@ -28,4 +28,7 @@ void begin_payment(bridge& b, const call_ptr& c, prepared_payment payment, const
 void answer_begun(bridge& b, const call_ptr& c, const domain::reservation_reply& r, const reservation_id& proposed,
                   unsigned status = 202);
 
+/// The event or this node's accounts may have changed since a payment began. Its retry must still get the reservation.
+void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key, const std::function<void()>& refuse);
+
 } // namespace sluice::http::routes

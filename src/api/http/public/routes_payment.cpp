@@ -85,19 +85,6 @@ void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, a
   ask(false);
 }
 
-/// The event or this node's accounts may have changed since a payment began. Its retry must still get the first answer.
-void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key, const error& why) {
-  b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
-                     [&b, c, why](const domain::reply& reply, log_index) {
-                       if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
-                         return answer_begun(b, c, *r, {});
-                       const auto* refused = std::get_if<domain::refusal>(&reply);
-                       if (refused != nullptr && net::status_of(refused->why) == 503)
-                         return b.fail(c, *refused);
-                       b.fail(c, why);
-                     });
-}
-
 void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number,
                           rpc::requester::on_reply done) {
   if (b.services().models.catalogue()->feature_level < domain::secrets_level || b.services().node.cards == nullptr) {
@@ -245,13 +232,25 @@ void abandon_payment(bridge& b, const call_ptr& c) {
 
 } // namespace
 
+void refuse_unless_repeated(bridge& b, const call_ptr& c, const std::string& key, const std::function<void()>& refuse) {
+  b.partitions().ask(session_of(c), domain::ask_repeat{b.auth().fingerprints().all_forms(key, c->fingerprinted)},
+                     [&b, c, refuse](const domain::reply& reply, log_index) {
+                       if (const auto* r = std::get_if<domain::reservation_reply>(&reply))
+                         return answer_begun(b, c, *r, {});
+                       const auto* refused = std::get_if<domain::refusal>(&reply);
+                       if (refused != nullptr && net::status_of(refused->why) == 503)
+                         return b.fail(c, *refused);
+                       refuse();
+                     });
+}
+
 std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, domain::idempotency once,
                                                 payment_request request) {
   auto event = c->event->number();
   auto id = make_routed_id<reservation_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket);
   auto terms = terms_of(request, b.services().node.accounts, c->plan->definition(), id);
   if (!terms) {
-    refuse_unless_repeated(b, c, once.key, terms.why());
+    refuse_unless_repeated(b, c, once.key, [&b, c, why = terms.why()] { b.fail(c, why); });
     return std::nullopt;
   }
   domain::pay_hold command{std::move(once), c->who.id, {}, id, request.method, std::move(request.token)};

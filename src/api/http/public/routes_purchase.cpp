@@ -93,7 +93,7 @@ void purchase(bridge& b, const call_ptr& c) {
     return b.fail(c, once.why());
   std::vector<json::document_error> mistakes;
   auto request = take_payment(*body, *c->plan, mistakes);
-  auto command = prepare_hold(b, c, *body, once_for_hold(*once), std::move(mistakes));
+  auto command = prepare_hold(b, c, *body, once_for_hold(*once), std::move(mistakes), once->key);
   if (!command)
     return;
   auto prepared = prepare_payment(b, c, *once, std::move(request));
