@@ -97,9 +97,10 @@ TEST_CASE("items: what Sluice returns, it accepts back", "[http][purchase]") {
   CHECK(places_in(hold) == places_in(first));
   auto booked = post(hold.field("Location") + "/book", R"("orderId":"o-1","amount":10000,)" + places_in(hold),
                      test_node::admin_key);
-  auto refunded =
-      post(ann.base + "/orders/" + booked.text("/reservationId") + "/refunds", places_in(booked), test_node::admin_key);
-  CHECK(refunded.number("/refundedAmount") == 10'000);
+  auto orders = GENERATE_REF(ann.base + "/orders/", std::string{"/admin/v1/reservations/"});
+  auto refunded = post(orders + booked.text("/reservationId") + "/refunds", R"("reason":"ill",)" + places_in(booked),
+                       test_node::admin_key);
+  CHECK(refunded.number("/refunds/0/amount") == 10'000);
   auto joined = post(ann.base + "/queue", R"("userId":"bob","claim":true,"intent":{)" + places_in(hold) + '}', {});
   CHECK(joined.number("/hold/amount") == 10'000);
 }

@@ -30,7 +30,8 @@ bool read_with_reason(bridge& b, const call_ptr& c, std::string& reason,
     return false;
   }
   std::vector<json::document_error> mistakes;
-  json::object_reader r{*body, "", mistakes};
+  auto request = views::in_request_form(std::move(*body));
+  json::object_reader r{request, "", mistakes};
   read(r);
   reason = read_reason(r, !is_preview(c));
   r.finish();
@@ -73,22 +74,9 @@ void show_to_operator(bridge& b, const call_ptr& c) {
 /// The tickets that a refund returns, as the request names them.
 using named_tickets = std::vector<views::named_item>;
 
-std::vector<std::string> read_seat_ids(json::object_reader& r) {
-  std::vector<std::string> ids;
-  if (const auto* seats = r.take("seats", json::document::kind::array))
-    for (const auto& seat : seats->items) {
-      const auto& id = views::seat_id_in(seat);
-      if (id.is != json::document::kind::string || id.text.size() > 200 || ids.size() == 1'000) {
-        r.fail("seats", "must be a list of at most 1000 seat ids");
-        break;
-      }
-      ids.push_back(id.text);
-    }
-  return ids;
-}
-
 void read_refund(json::object_reader& r, named_tickets& named, domain::refund_reservation& command) {
-  auto seats = read_seat_ids(r);
+  std::vector<std::string> seats;
+  read_texts(r, "seats", seats, 1'000);
   views::named_item places{.quantity = 0};
   r.read("area", places.area).read("quantity", places.quantity, 1, 1'000'000);
   if (const auto* items = r.take("items")) {

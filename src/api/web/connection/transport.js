@@ -56,7 +56,7 @@ export function publicError(error, { signal, key }) {
  */
 function withoutItemDetails(body) {
   const reduced = (/** @type {import('./documents.js').Item} */ { seat, area, quantity, ticketType }) => (seat ? { seat, ticketType } : { area, quantity, ticketType });
-  return JSON.parse(JSON.stringify(body, (_, value) => (value?.price !== undefined && (value.seat || value.area) ? reduced(value) : value)));
+  return JSON.parse(JSON.stringify(body, (_, value) => (value?.category !== undefined && (value.seat || value.area) ? reduced(value) : value)));
 }
 
 export class Transport {

@@ -23,6 +23,7 @@ bool repeats_seats(const json::document& seats, const json::document& items) {
   return seats.is == json::document::kind::array && listed == in_items;
 }
 
+/// Only returned items count, which have a category. Beside others, staff may name further places of the same area.
 bool repeats_area(const json::document& body, const json::document& items) {
   auto quantity_in = [](const json::document& object) {
     const auto* quantity = object.find("quantity");
@@ -31,7 +32,7 @@ bool repeats_area(const json::document& body, const json::document& items) {
   auto area = body.text_of("area");
   std::uint64_t places = 0;
   for (const auto& item : items.items)
-    places += item.text_of("area") == area ? quantity_in(item) : 0;
+    places += item.text_of("area") == area && item.find("category") != nullptr ? quantity_in(item) : 0;
   return !area.empty() && places > 0 && places == quantity_in(body);
 }
 
@@ -50,6 +51,8 @@ const json::document& seat_id_in(const json::document& seat) {
 }
 
 json::document in_request_form(json::document body) {
+  const auto* given_items = body.find("items");
+  bool is_area_repeated = given_items != nullptr && repeats_area(body, *given_items);
   for (auto& [name, list] : body.fields)
     for (auto& one : list.items)
       if (name == "items")
@@ -61,7 +64,6 @@ json::document in_request_form(json::document body) {
       erase_members(body, {name});
   const auto* seats = body.find("seats");
   const auto* items = body.find("items");
-  bool is_area_repeated = items != nullptr && repeats_area(body, *items);
   if (seats != nullptr &&
       (items != nullptr ? repeats_seats(*seats, *items) : body.find("area") != nullptr && repeats_seats(*seats, {})))
     erase_members(body, {"seats"});
