@@ -1,5 +1,6 @@
 #include "api/http/cors.hpp"
 
+#include "api/http/login/buyer_login.hpp"
 #include "api/http/router.hpp"
 
 #include <algorithm>
@@ -12,9 +13,13 @@ bool is_open_to_origins(std::string_view path) {
   return path.starts_with("/api/v1/") || path == "/readyz" || path == "/.well-known/jwks.json";
 }
 
+bool uses_login(const domain::event_definition& event, std::string_view login) {
+  return login.empty() ? has_mail_logins(event) : event.provider.login == login;
+}
+
 bool origin_may_call(const views::read_models& models, const views::plan_view* event, const net::request& r) {
   return is_open_to_origins(r.path) &&
-         (event != nullptr ? lists_origin(event->definition(), r.origin) : is_listed_origin(models, r.origin));
+         (event != nullptr ? lists_origin(event->definition(), r.origin) : is_from_listed_origin(models, r));
 }
 
 /// The credentials are the cookies of a gate and of a login.
@@ -32,7 +37,7 @@ bool is_listed_origin(const views::read_models& models, std::string_view origin,
                       std::optional<std::string_view> login) {
   return !origin.empty() && std::ranges::any_of(models.all(), [&](const auto& event) {
     auto plan = event->summary();
-    return plan && lists_origin(plan->definition(), origin) && (!login || plan->definition().provider.login == *login);
+    return plan && lists_origin(plan->definition(), origin) && (!login || uses_login(plan->definition(), *login));
   });
 }
 

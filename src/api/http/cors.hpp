@@ -12,7 +12,7 @@ namespace sluice::http {
 
 bool lists_origin(const domain::event_definition& event, std::string_view origin);
 
-/// Whether any event lists the origin. With `login`: any event with that login, where "" stands for none.
+/// Whether any event lists the origin. With `login`: any event with that login, where "" is the one by mail.
 bool is_listed_origin(const views::read_models& models, std::string_view origin,
                       std::optional<std::string_view> login = {});
 

@@ -34,20 +34,23 @@ std::string login_json(const std::optional<auth::login>& who) {
   return text;
 }
 
-void show_me(bridge& b, const call_ptr& c) {
-  if (!b.has_secrets(c))
-    return;
-  auto who = cookie_login(b, c->req);
+/// A page on another origin reaches only the logins of the events that list it.
+bool is_login_hidden(bridge& b, const net::request& r) {
   const auto& models = b.services().models;
-  if (who && is_from_listed_origin(models, c->req) && !is_listed_origin(models, c->req.origin, who->provider))
-    who.reset();
-  b.answer_json(c, 200, login_json(who));
+  auto who = is_from_listed_origin(models, r) ? cookie_login(b, r) : std::nullopt;
+  return who && !is_listed_origin(models, r.origin, who->provider);
+}
+
+void show_me(bridge& b, const call_ptr& c) {
+  if (b.has_secrets(c))
+    b.answer_json(c, 200, login_json(is_login_hidden(b, c->req) ? std::nullopt : cookie_login(b, c->req)));
 }
 
 /// The cookie goes whatever the response. A page of an unlisted origin cannot send the header.
 void sign_out_buyer(bridge& b, const call_ptr& c) {
   site_cookies cookies{public_url_of(b)};
-  bool has_cookie = !c->req.csrf_token.empty() && !cookies.get(c->req, login_cookie).empty();
+  bool has_cookie = !c->req.csrf_token.empty() && !cookies.get(c->req, login_cookie).empty() &&
+                    !(b.auth().has_secrets() && is_login_hidden(b, c->req));
   if (has_cookie)
     c->extra_fields +=
         "Set-Cookie: " + cookies.remove(login_cookie) + "\r\nSet-Cookie: " + cookies.mark_signed_out() + "\r\n";
