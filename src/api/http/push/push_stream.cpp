@@ -191,6 +191,11 @@ void push_stream::close() {
   if (over_)
     return;
   over_ = true;
+  if (is_chunked && !is_complete_ && out_.empty()) { // the client has all events, so the stream is not broken
+    append_chunk(out_, {}, true);
+    boost::system::error_code ignored;
+    socket_.write_some(asio::buffer(out_.data(), out_.size()), ignored);
+  }
   socket_.shutdown_send();
   socket_.close();
 }
