@@ -82,7 +82,7 @@ void visit_lengths::restore(const queue_history& history, double claim_window, d
   for (auto t : std::exchange(ended_since_gap_, {}))
     open_.erase(t);
   std::erase_if(open_, [&](const auto& visit) { return !is_sampled(visit.first, stride_); });
-  if (history.ended.size() < ended_.size())
+  if (std::min(history.ended.size(), ended_max / 4) < ended_.size()) // its own are more recent than the whole sale's
     return;
   complete_since_ = now - real_seconds{history.window}.count();
   ended_.clear();
