@@ -73,10 +73,7 @@ response api_client::exchange(const request& r) {
          "every request is answered", r.path);
   auto mismatch =
       test::response_mismatch(r.method, r.path, answer->status, answer->field("Content-Type"), answer->body);
-  if (!mismatch.empty() && getenv("ALL"))
-    printf("MM %s %s %s\n", r.method.c_str(), r.path.c_str(), mismatch.c_str());
-  else // TMP
-    expect(mismatch.empty(), "a response is as described", r.method + ' ' + r.path + ": " + mismatch);
+  expect(mismatch.empty(), "a response is as described", r.method + ' ' + r.path + ": " + mismatch);
   return {json_value{answer->body}, answer->status};
 }
 

@@ -53,10 +53,7 @@ public:
       lines.take({{}, event, 1, {}, bytes});
     for (const auto& line : batch.lines) {
       auto mismatch = test::schema_mismatch("FeedRecord", line.json);
-      if (!mismatch.empty() && getenv("ALL"))
-        printf("MM %s\n", mismatch.c_str());
-      else // TMP
-        expect(mismatch.empty(), "a record is as described", mismatch);
+      expect(mismatch.empty(), "a record is as described", mismatch);
     }
   }
 

@@ -82,6 +82,16 @@ TEST_CASE("description: a missing, mistyped or undescribed member is found") {
   CHECK(schema_mismatch("QueueNotice", R"({"message":""})").empty());
   for (const auto* wrong : {"{}", R"({"message":1})", R"({"message":"","more":1})"})
     CHECK_FALSE(schema_mismatch("QueueNotice", wrong).empty());
+  test_node node;
+  node.put_event("show");
+  auto joined = customer{node, "show", "ann"}.join().body;
+  auto mismatch = [](unsigned status, const std::string& body) {
+    return response_mismatch("POST", "/api/v1/events/show/queue", status, "application/json", body);
+  };
+  CHECK(mismatch(200, joined).empty());
+  CHECK_THAT(mismatch(200, R"({"more":1,)" + joined.substr(1)), Catch::Contains("'more'"));
+  CHECK_THAT(mismatch(201, joined), Catch::Contains("status is not described"));
+  CHECK_THAT(mismatch(409, R"({"code":"SCAN_UNDONE"})"), Catch::Contains("code is not described"));
 }
 
 } // namespace model_description_test

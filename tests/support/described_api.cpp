@@ -11,6 +11,7 @@
 
 #include <map>
 #include <sstream>
+#include <unordered_set>
 
 namespace sluice::test {
 
@@ -39,6 +40,8 @@ object closed(const value& schema, int depth = 0) {
   if (depth == 16) // a schema may contain itself
     return {};
   auto made = resolved(schema);
+  for (const auto* slow : {"format", "pattern"}) // they need std::regex; openapi_live_test.py checks them
+    made.erase(slow);
   for (auto& member : made) {
     auto& part = member.value();
     if (member.key() == "properties")
@@ -120,6 +123,10 @@ std::string response_mismatch(std::string_view method, std::string_view target, 
     return stream_mismatch(operation.at("x-itemSchema"), body);
   if (!content_type.ends_with("json"))
     return {};
+  static std::unordered_set<std::size_t> valid; // a story reads the same documents after each step
+  auto hash = std::hash<std::string>{}(body) ^ std::hash<const void*>{}(described);
+  if (valid.contains(hash))
+    return {};
   auto sent = boost::json::parse(body);
   if (status >= 400) {
     auto listed = [](const value& codes) { return ' ' + std::string{codes.as_string()} + ','; };
@@ -128,7 +135,10 @@ std::string response_mismatch(std::string_view method, std::string_view target, 
   }
   const auto* content = resolved(*described).if_contains("content");
   const auto* media = content != nullptr ? content->as_object().if_contains(content_type) : nullptr;
-  return media != nullptr ? mismatch(media->at("schema"), sent) : "the body is not described: " + body;
+  auto found = media != nullptr ? mismatch(media->at("schema"), sent) : "the body is not described: " + body;
+  if (found.empty())
+    valid.insert(hash);
+  return found;
 }
 
 } // namespace sluice::test

@@ -21,6 +21,16 @@ class Streams(ContractCase):
         self.assertTrue(stream.answer.headers["X-Request-ID"])
         return stream
 
+    def test_a_stream_looks_broken_only_if_its_node_dies(self):
+        node = self.make_node(name="ending")
+        for end, is_broken in ((node.stop, False), (node.kill, True)):
+            node.start().put_event(definition("show"))
+            stream = EventStream(node.port, "/api/v1/events/show/status/stream")
+            self.assertEqual(stream.next()["event"], "status")
+            end()
+            list(stream.lines())
+            self.assertEqual(stream.is_broken, is_broken)
+
     def test_the_own_place(self):
         inside = self.customer("narrow").enter()
         front, back = self.customer("narrow"), self.customer("narrow")

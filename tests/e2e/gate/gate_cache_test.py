@@ -8,7 +8,7 @@ import socket
 import threading
 
 from gate_test import PLACES, SAMPLES, Caddy, Front, HAProxy, Nginx, OwnGate
-from harness import Case, Node, free_port, main, wait_for
+from harness import Case, EventStream, Node, free_port, main, wait_for
 
 LIFETIMES = {
     "shared": {"Cache-Control": "public, s-maxage=600"},
@@ -116,6 +116,12 @@ class Caches(Case):
     def misses_of_three(self, front, path):
         self.assertEqual([get(front, path, Cookie=self.cookie).status for _ in range(3)], [200] * 3, path)
         return self.site.reached[path]
+
+    def test_a_cache_passes_the_events_of_a_stream_at_once(self):
+        for kind in installed(Varnish, NginxCache):
+            stream = EventStream(self.launch(kind, self.node.port).port, "/api/v1/events/shop/status/stream", Accept_Encoding="gzip")
+            self.addCleanup(stream.close)
+            self.assertEqual(stream.next()["event"], "status")
 
     def test_a_cache_in_front_stores_only_static_files(self):
         for gate, kind in itertools.product(self.gates, installed(SampleVarnish, NginxCache)):
