@@ -4,14 +4,15 @@ vcl 4.1;
 backend gate {
   .host = "127.0.0.1";
   .port = "8000";
+  .first_byte_timeout = 670s; # the gate holds a request with Prefer: wait
 }
 
-# Long polls need their If-None-Match, and WebSockets a connection of their own.
+# Requests that wait must not hold up others for the same URL, and WebSockets need a connection of their own.
 sub vcl_recv {
   if (req.http.Upgrade ~ "(?i)websocket") {
     return (pipe);
   }
-  if (req.http.X-Queue-Token) {
+  if (req.http.X-Queue-Token || req.http.Prefer) {
     return (pass);
   }
 }

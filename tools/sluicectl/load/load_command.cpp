@@ -38,6 +38,8 @@ load_plan plan_for(const settings& s, const load_arguments& a) {
   plan.api = address->text() + path;
   auto answer = http_client{*address, {s.trust.authority, {}}}.send({.target = path, .body = {}, .key = {}});
   auto event = json::parse_json(answer.body, {.values_max = answer.body.size()});
+  if (answer.status / 100 == 3)
+    throw failure{exit_code::refused, address->text() + " answers with a redirect; give the address that it leads to"};
   if (answer.status != 200 || !event || text_in(*event, "id") != a.event)
     throw failure{exit_code::refused, address->text() + " does not know the event '" + a.event + "' (status " +
                                           std::to_string(answer.status) + "); check the address and the event's id"};
