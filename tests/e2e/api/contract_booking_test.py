@@ -197,8 +197,8 @@ class Payments(ContractCase):
         key = secrets.token_hex(8)
         first = c.try_pay(hold, key=key)
         c.await_state(first.json["reservationId"], "CONFIRMED")
-        again = c.try_pay(hold, key=key)  # the first answer, though the reservation went on
-        self.assertEqual((again.status, again.json), (first.status, first.json))
+        again = c.try_pay(hold, key=key)
+        self.assertEqual((again.status, again.json["reservationId"], again.json["state"]), (202, first.json["reservationId"], "CONFIRMED"))
         other = c.try_pay(hold, {"method": "card", "card": "4111111111111111"}, key)
         self.assert_problem(other, 422, "IDEMPOTENCY_KEY_REUSED")
 

@@ -1,4 +1,6 @@
 """Server-sent events: their names, ids and order, and that they end or go on as the contract says."""
+import contextlib
+import http.client
 import threading
 
 import contract
@@ -23,13 +25,13 @@ class Streams(ContractCase):
 
     def test_a_stream_looks_broken_only_if_its_node_dies(self):
         node = self.make_node(name="ending")
-        for end, is_broken in ((node.stop, False), (node.kill, True)):
+        for end, outcome in ((node.stop, contextlib.nullcontext()), (node.kill, self.assertRaises(http.client.IncompleteRead))):
             node.start().put_event(definition("show"))
             stream = EventStream(node.port, "/api/v1/events/show/status/stream")
             self.assertEqual(stream.next()["event"], "status")
             end()
-            list(stream.lines())
-            self.assertEqual(stream.is_broken, is_broken)
+            with outcome:
+                stream.answer.read()
 
     def test_the_own_place(self):
         inside = self.customer("narrow").enter()

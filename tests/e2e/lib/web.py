@@ -136,18 +136,11 @@ class EventStream:
         self.connection.request("GET", path, headers=fields)
         self.answer = self.connection.getresponse()
         self.retry = None
-        self.is_broken = False
-
-    def lines(self):
-        try:
-            yield from iter(self.answer.readline, b"")
-        except http.client.IncompleteRead:
-            self.is_broken = True
 
     def next(self):
         """The next event as {event, id, data}; None at the end of the stream."""
         event = {}
-        for line in self.lines():
+        for line in self.answer:
             line = line.decode().rstrip("\n").rstrip("\r")
             if not line:
                 if "data" in event:
