@@ -385,7 +385,7 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
 
 void bridge::fail_with_token(const call_ptr& c, const domain::refusal& why) {
   if (why.why == errc::not_admitted && c->who.expires + auth::clock_grace <= clock().wall())
-    return fail(c, errc::token_expired, "the token has expired");
+    return fail(c, errc::token_expired, "the token has expired", R"(,"final":true)"); // the session has decided
   fail(c, why);
 }
 

@@ -239,8 +239,6 @@ bool is_final_refusal(errc why) {
   constexpr std::array inconclusive{
       idempotency_key_in_use, idempotency_key_reused, challenge_required, client_blocked, forbidden, tls_required};
   auto status = status_of(why);
-  if (why == token_expired) // a keyed request gets it only from the session, which has looked for its key
-    return true;
   return status < 500 && status != 401 && status != 408 && status != 429 &&
          std::ranges::find(inconclusive, why) == inconclusive.end();
 }
@@ -274,7 +272,9 @@ response problem(errc why, std::string_view detail, std::string_view request_id,
   w.field("status", r.status).field("detail", detail.empty() ? std::string_view{title_of(why)} : detail);
   if (!instance.empty())
     w.field("instance", instance);
-  w.field("code", code).field("final", is_final_refusal(why)).field("requestId", request_id);
+  w.field("code", code).field("requestId", request_id);
+  if (!extra.starts_with(R"(,"final":)")) // the caller may know more than the code says
+    w.field("final", is_final_refusal(why));
   if (!retry && (r.status == 503 || r.status == 429))
     retry = std::chrono::seconds{retry_seconds(why)};
   if (retry)

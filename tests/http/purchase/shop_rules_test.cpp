@@ -59,9 +59,9 @@ TEST_CASE("payment: one whose capture is unanswered stays pending, and each answ
 
 TEST_CASE("problem: it is final only if no copy of the request can have taken effect", "[http][purchase]") {
   using enum errc;
-  for (auto why : {seat_not_available, token_expired, hold_lapsed, not_admitted, bad_value})
+  for (auto why : {seat_not_available, hold_lapsed, not_admitted, bad_value})
     CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "true");
-  for (auto why : {timed_out, internal, too_many_requests, request_timeout, idempotency_key_in_use,
+  for (auto why : {timed_out, token_expired, internal, too_many_requests, request_timeout, idempotency_key_in_use,
                    idempotency_key_reused, client_blocked, login_required})
     CHECK(member(net::problem(why, {}, "id", "/").body, "final") == "false");
 }
@@ -131,6 +131,18 @@ TEST_CASE("purchase: a retry finds its booking although the event would now refu
   node.put_event("show", {}, R"("contact":"required")");
   CHECK(buy("second").problem() == "422 MISSING_FIELD");
   CHECK(buy("first").text("/state") == "CONFIRMED");
+}
+
+TEST_CASE("purchase: it is refused for good once the visit and its token have expired", "[http][purchase]") {
+  test_node node;
+  node.put_event("show", R"("activeTtlSeconds":20)");
+  customer ann{node, "show", "ann"};
+  ann.enter();
+  node.pass(1h, 1s);
+  auto refused =
+      node.post(ann.base + "/reservations", R"({"seats":["A-1-1"]})", ann.admission, {{"Idempotency-Key", "k"}});
+  CHECK(refused.problem() == "401 TOKEN_EXPIRED");
+  CHECK(member(refused.body, "final") == "true");
 }
 
 } // namespace shop_rules_test

@@ -53,7 +53,7 @@ export class Problem extends Error {
 
   /** Sluice has refused the request for good. Only then may its idempotency key change. Version 0.4 sends no `final`. */
   get final() {
-    const isOpen = this.passing || this.status >= 500 || (this.status === 401 && this.code !== 'TOKEN_EXPIRED');
+    const isOpen = this.passing || this.status >= 500 || this.status === 401;
     return this.body.final ?? !(isOpen || [...inconclusive, 'IDEMPOTENCY_KEY_IN_USE', 'CHALLENGE_REQUIRED', 'CLIENT_BLOCKED'].includes(this.code));
   }
 
