@@ -306,7 +306,7 @@ class Walk(Running):
             self.ask("GET", term + path, 200)
         self.ask("POST", term + "/queue", 409, {"userId": "ada"})
         event = "/api/v1/events/concert"
-        for path in ("/api/v1/events", event, f"{event}/availability", f"{event}/blocks/A", f"{event}/status",
+        for path in ("/api/v1/events", event, f"{event}/availability", f"{event}/blocks/A", f"{event}/progress", f"{event}/status",
                      f"{event}/plan", f"{event}/plan/state"):
             self.ask("GET", path, 200)
         token = self.ask("POST", f"{event}/queue", 200, {"userId": "ada"})["token"]

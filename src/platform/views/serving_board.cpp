@@ -207,32 +207,42 @@ std::uint32_t serving_board::waiting_in(std::uint32_t lane) const {
   return others;
 }
 
-std::optional<std::uint32_t> serving_board::users_ahead(ticket_number t) const {
-  if (auto lane = known_ ? lane_of(t) : 0; lane > 0)
-    return lanes_[lane - 1].waiting.between({}, t) - 1;
+bool serving_board::is_waiting(ticket_number t) const {
+  if (lane_of(t) > 0)
+    return true;
   if (!known_ || t > figures_.last_ticket || gone_.contains(t))
-    return std::nullopt;
-  auto serving = figures_.now_serving;
-  // Of those the line has gone past, some still wait: who is away, and who came back and is next.
-  const auto& back = figures_.back;
-  auto passed = [&](ticket_number until) {
-    auto first = std::upper_bound(back.begin(), back.end(), until);
-    return away_.between({}, until) + static_cast<std::uint32_t>(first - back.begin());
-  };
-  if (t <= serving) {
-    bool waits = away_.contains(t) || std::binary_search(back.begin(), back.end(), t);
-    return waits ? std::optional{passed(t) - 1} : std::nullopt;
+    return false;
+  return t > figures_.now_serving || away_.contains(t) || std::ranges::binary_search(figures_.back, t);
+}
+
+queue_place serving_board::place_in(std::uint32_t lane, ticket_number t) const {
+  ticket_number before{t.value - 1};
+  std::uint32_t ahead = 0;
+  if (lane > 0) {
+    ahead = lanes_[lane - 1].waiting.between({}, before);
+  } else {
+    // Of those the line has gone past, some still wait: who is away, and who came back and is next.
+    auto passed = std::min(before, figures_.now_serving);
+    auto back = static_cast<std::uint32_t>(std::ranges::upper_bound(figures_.back, passed) - figures_.back.begin());
+    ahead = away_.between({}, passed) + back + before.value - passed.value - gone_.between(passed, before);
   }
-  return t.value - serving.value - gone_.between(serving, t) - 1 + passed(serving);
+  auto away_ahead = std::min(away_in(lane).between({}, before), ahead);
+  return {lane, ahead - away_ahead, away_ahead, false};
+}
+
+std::optional<std::uint32_t> serving_board::users_ahead(ticket_number t) const {
+  if (!is_waiting(t))
+    return std::nullopt;
+  auto place = place_in(lane_of(t), t);
+  return place.present_ahead + place.away_ahead;
 }
 
 std::optional<queue_standing> serving_board::standing_of(ticket_number t, steady_time now, wall_time wall) const {
-  auto ahead = users_ahead(t);
-  if (!ahead)
-    return std::nullopt;
-  auto lane = lane_of(t);
-  auto away_ahead = std::min(away_in(lane).between({}, {t.value - 1}), *ahead);
-  auto standing = standing_at({lane, *ahead - away_ahead, away_ahead, false}, now, wall);
+  return is_waiting(t) ? std::optional{standing_in(lane_of(t), t, now, wall)} : std::nullopt;
+}
+
+queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const {
+  auto standing = standing_at(place_in(lane, t), now, wall);
   standing.is_away = away_in(lane).contains(t);
   const auto& raffle = figures_.raffle;
   if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || t <= raffle.entrants)) {

@@ -79,9 +79,14 @@ public:
   /// admitted, is gone, or is newer than the board.
   std::optional<std::uint32_t> users_ahead(ticket_number t) const;
 
+  /// Counts those who wait in this lane with a number below `t`, which is at least 1.
+  queue_place place_in(std::uint32_t lane, ticket_number t) const;
+
   /// Empty as for `users_ahead`.
   std::optional<queue_standing> standing_of(ticket_number t, steady_time now, wall_time wall) const;
 
+  /// The same for any number, as if it waited in this lane.
+  queue_standing standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const;
   /// The same for somebody who joins now without an access code. No wait: they pass at once.
   queue_standing standing_of_newcomer(steady_time now, wall_time wall) const;
 
@@ -120,6 +125,9 @@ public:
   /// Who has waited longest in any lane; nobody: no ticket.
   ticket_number first_in_lanes() const;
 
+  /// Includes lane 0, and removed lanes in which people still wait.
+  std::uint32_t lane_count() const { return static_cast<std::uint32_t>(lanes_.size() + 1); }
+
   /// How many wait in a lane.
   std::uint32_t waiting_in(std::uint32_t lane) const;
 
@@ -142,6 +150,7 @@ private:
 
   void sample(std::chrono::steady_clock::time_point now);
   void set_lane(ticket_number t, std::uint32_t lane);
+  bool is_waiting(ticket_number t) const;
 
   const ticket_set& away_in(std::uint32_t lane) const { return lane == 0 ? away_ : lanes_[lane - 1].away; }
 

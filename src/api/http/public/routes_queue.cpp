@@ -2,12 +2,14 @@
 #include "api/http/gate_cookie.hpp"
 #include "api/http/presence.hpp"
 #include "api/http/public/intent_calls.hpp"
+#include "api/http/public/shared_answers.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "api/http/ticket_calls.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
+#include "platform/views/json/progress_view.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>
@@ -151,6 +153,12 @@ void status(bridge& b, const call_ptr& c) {
   b.answer(c, std::move(r));
 }
 
+/// Built twice a second, however often the queue changes. Its time lets clients recognise a stale cache.
+void progress(bridge& b, const call_ptr& c) {
+  auto revision = [now = b.clock().steady()] { return std::to_string(now.time_since_epoch() / milliseconds{500}); };
+  answer_shared(b, c, *cached_body(b, *c, "progress", revision, [&] { return views::progress_json(*c->event); }));
+}
+
 void status_stream(bridge& b, const call_ptr& c) {
   b.services().pushes.add_status_stream(b, c);
 }
@@ -174,6 +182,7 @@ std::vector<route> queue_routes() {
       {post, "/api/v1/events/{event}/queue/heartbeat", kind::optional_json, {}, heartbeat, present},
       {get, "/api/v1/events/{event}/queue/stream", kind::none, {}, own_ticket_stream, poll},
       {get, "/api/v1/events/{event}/queue/ws", kind::none, {}, own_ticket_socket, poll},
+      {get, "/api/v1/events/{event}/progress", kind::none, {}, progress, a_current_event},
       {get, "/api/v1/events/{event}/status", kind::none, {}, status, a_current_event},
       {get, "/api/v1/events/{event}/status/stream", kind::none, {}, status_stream, a_current_event},
   };

@@ -22,14 +22,6 @@ namespace sluice::http::routes {
 
 namespace {
 
-/// The resource `name` of the call's event. It is built again only when the plan or `revision()` has changed.
-std::shared_ptr<const shared_body> cached_body(bridge& b, const call& c, const std::string& name,
-                                               std::function<std::string()> revision,
-                                               std::function<std::string()> build) {
-  return b.services().responses.get(
-      {c.plan->definition().id + '/' + name, c.plan, std::move(revision), std::move(build)});
-}
-
 bool is_date(std::string_view text) {
   if (text.size() != 10 || text[4] != '-' || text[7] != '-')
     return false;

@@ -26,6 +26,14 @@ net::response conditional_response(const net::request& asked, const std::string&
   return r;
 }
 
+/// The resource `name` of the call's event. It is built again only when the plan or `revision()` has changed.
+inline std::shared_ptr<const shared_body> cached_body(bridge& b, const call& c, const std::string& name,
+                                                      std::function<std::string()> revision,
+                                                      std::function<std::string()> build) {
+  return b.services().responses.get(
+      {c.plan->definition().id + '/' + name, c.plan, std::move(revision), std::move(build)});
+}
+
 /// Answers with JSON that is the same for everyone, and cacheable for 1 s.
 inline void answer_shared(bridge& b, const call_ptr& c, const shared_body& body) {
   bool is_gzip = body.is_worth_compressing() && accepts_gzip(c->req);

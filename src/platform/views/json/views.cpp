@@ -67,15 +67,6 @@ void write_operator_details(json::json_writer& w, const domain::reservation_repl
   write_unless_empty(w, "providerPaymentId", r.ref.payment);
 }
 
-void write_wait(json::json_writer& w, const wait_estimate& wait) {
-  w.key("estimatedWaitSeconds").begin_object().field("min", wait.min_seconds).field("max", wait.max_seconds);
-  if (wait.unknown)
-    w.field("unknown", word_of(*wait.unknown));
-  else
-    w.field("likely", wait.likely_seconds);
-  w.end_object();
-}
-
 ticket_view view_of(const serving_board& board, ticket_number ticket, const queue_standing& standing) {
   const auto& f = board.figures();
   ticket_view v;
@@ -106,6 +97,15 @@ domain::stock_counts stock_of(const event_view& event, const plan_view& plan) {
 }
 
 // ---- tickets ---------------------------------------------------------------------------------------------------------
+
+void write_wait(json::json_writer& w, const wait_estimate& wait) {
+  w.key("estimatedWaitSeconds").begin_object().field("min", wait.min_seconds).field("max", wait.max_seconds);
+  if (wait.unknown)
+    w.field("unknown", word_of(*wait.unknown));
+  else
+    w.field("likely", wait.likely_seconds);
+  w.end_object();
+}
 
 std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket) {
   return event.with_board([&](const serving_board& board) -> std::optional<ticket_view> {

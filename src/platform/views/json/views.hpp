@@ -34,6 +34,9 @@ std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket
 /// The place according to the leader's answer, with the position from the serving board.
 ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version);
 
+/// The member `estimatedWaitSeconds`.
+void write_wait(json::json_writer& w, const wait_estimate& wait);
+
 /// The ticket's state as clients read it.
 std::string_view state_word(const ticket_view& v);
 
