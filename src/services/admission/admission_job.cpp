@@ -17,7 +17,6 @@ admission_job::admission_job(parts p)
 
 void admission_job::step(time_point now) {
   auto others = parts_.reachable_others();
-  bool are_visitors_reconnecting = grace_.update(now, others);
   std::vector<std::shared_ptr<views::event_view>> led;
   for (const auto& event : parts_.models.polled(polled_to_)) {
     visits_.look(now, *event);
@@ -26,12 +25,11 @@ void admission_job::step(time_point now) {
     audit_unchecked(*event);
     if (!parts_.leads(event->number()))
       continue;
-    if (!are_visitors_reconnecting)
-      presence_.look(event, others);
     outflow_.look(now, *event);
     order_.look(now, event);
     led.push_back(event);
   }
+  presence_.step(now, led, others);
   if (auto catalogue = parts_.models.catalogue(); catalogue->feature_level >= domain::accounts_level)
     caps_.step(now, led);
 }

@@ -45,7 +45,6 @@ private:
 
   parts parts_;
   rpc::event_port commands_;
-  reconnect_grace grace_;
   silence_poll silences_;
   presence_watch presence_;
   outflow_watch outflow_;

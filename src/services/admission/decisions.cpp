@@ -9,7 +9,7 @@ namespace sluice::admission {
 bool reconnect_grace::update(time_point now, const std::vector<node_id>& reachable) {
   for (auto node : reachable)
     last_seen_[node] = now;
-  std::erase_if(last_seen_, [now](const auto& seen) { return now - seen.second >= length; });
+  std::erase_if(last_seen_, [&](const auto& seen) { return now - seen.second >= length_; });
   return std::any_of(last_seen_.begin(), last_seen_.end(), [&](const auto& seen) {
     return std::find(reachable.begin(), reachable.end(), seen.first) == reachable.end();
   });

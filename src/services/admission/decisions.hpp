@@ -18,12 +18,13 @@ using time_point = std::chrono::steady_clock::time_point;
 /// Visitors whose node became unreachable need time to reconnect to another one. Until then, nobody is marked as away.
 class reconnect_grace {
 public:
-  static constexpr std::chrono::seconds length{30};
+  explicit reconnect_grace(std::chrono::seconds length = std::chrono::seconds{30}) : length_{length} {}
 
   /// Takes the nodes that are reachable now, and returns whether a grace period is running.
   bool update(time_point now, const std::vector<node_id>& reachable);
 
 private:
+  std::chrono::seconds length_;
   std::map<node_id, time_point> last_seen_;
 };
 

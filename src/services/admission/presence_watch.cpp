@@ -13,10 +13,21 @@ constexpr std::size_t tickets_a_command = 10'000;
 
 } // namespace
 
-void presence_watch::look(const std::shared_ptr<views::event_view>& event, const std::vector<node_id>& others) {
-  if (auto due = due_soon(*event))
-    poll_.ask(event->number(), due->first, due->second, others,
-              [this, event](const silences& heard) { mark_silent(*event, heard); });
+void presence_watch::step(time_point now, const std::vector<std::shared_ptr<views::event_view>>& led,
+                          const std::vector<node_id>& others) {
+  bool are_visitors_reconnecting = grace_.update(now, others);
+  bool lacks_node = far_back_grace_.update(now, others);
+  std::erase_if(fronts_, [now](const auto& front) { return front.second.is_outdated(now); });
+  for (const auto& event : led) {
+    if (event->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
+      continue;
+    auto front = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
+    if (auto due = due_soon(*event); due && !are_visitors_reconnecting)
+      poll_.ask(event->number(), due->first, due->second, others,
+                [this, event, exempt = heartbeat_exemption{front, lacks_node}](const silences& heard) {
+                  mark_silent(*event, heard, exempt);
+                });
+  }
 }
 
 std::optional<presence_watch::span> presence_watch::due_soon(const views::event_view& event) {
@@ -24,7 +35,7 @@ std::optional<presence_watch::span> presence_watch::due_soon(const views::event_
     const auto& f = board.figures();
     using enum domain::event_phase;
     bool lets_in = f.phase == queueing || f.phase == open || f.phase == draining || f.phase == prequeue;
-    if (!board.known() || f.admission.away_after_seconds == 0 || f.waiting == 0 || !lets_in)
+    if (!board.known() || f.waiting == 0 || !lets_in)
       return std::nullopt;
     auto soon = std::uint64_t{f.admission.users_per_minute} * static_cast<std::uint64_t>(near.count()) / 60;
     // Lanes may be ahead of the rest.
@@ -43,12 +54,16 @@ std::optional<presence_watch::span> presence_watch::due_soon(const views::event_
   return is_early ? std::nullopt : due;
 }
 
-void presence_watch::mark_silent(const views::event_view& event, const silences& heard) {
+void presence_watch::mark_silent(const views::event_view& event, const silences& heard,
+                                 const heartbeat_exemption& exempt) {
   domain::mark_away silent;
   auto setting = event.with_board([](const auto& board) { return board.figures().admission.away_after_seconds; });
   for (auto t = heard.first; t <= heard.last && silent.tickets.size() < tickets_a_command; ++t.value) {
     auto silence = heard.seconds_of(t);
     if (silence < setting)
+      continue;
+    auto lane = event.with_board([t](const auto& board) { return board.lane_of(t); });
+    if (exempt.covers(lane, t, std::chrono::seconds{silence}))
       continue;
     auto v = views::look_up(event, t);
     if (!v || v->is_away || v->state != domain::ticket_state::waiting)

@@ -2,8 +2,11 @@
 #pragma once
 
 #include "platform/rpc/event_port.hpp"
+#include "services/admission/decisions.hpp"
+#include "services/admission/front_history.hpp"
 #include "services/admission/silence_poll.hpp"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -17,18 +20,22 @@ class presence_watch {
 public:
   presence_watch(rpc::event_port& commands, silence_poll& poll) : commands_{commands}, poll_{poll} {}
 
-  /// Call once a second for each event that this node leads. `others` are the reachable nodes.
-  void look(const std::shared_ptr<views::event_view>& event, const std::vector<node_id>& others);
+  /// Call once a second with the events that this node leads, even if there are none. `others` are the reachable nodes.
+  void step(time_point now, const std::vector<std::shared_ptr<views::event_view>>& led,
+            const std::vector<node_id>& others);
 
 private:
   using span = std::pair<ticket_number, ticket_number>; // first and last
 
   /// The entries whose turn comes within minutes.
   static std::optional<span> due_soon(const views::event_view& event);
-  void mark_silent(const views::event_view& event, const silences& heard);
+  void mark_silent(const views::event_view& event, const silences& heard, const heartbeat_exemption& exempt);
 
   rpc::event_port& commands_;
   silence_poll& poll_;
+  reconnect_grace grace_;
+  reconnect_grace far_back_grace_{heartbeat_exemption::silence_max};
+  std::map<event_number, front_history> fronts_;
 };
 
 } // namespace sluice::admission
