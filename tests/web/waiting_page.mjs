@@ -46,7 +46,7 @@ export function openPage(tab, { follow, request, ticketSubject } = layer) {
   }
 
   page.close = follow(tab, {
-    ...ticketSubject(queueUrl, 'secret', (url, options) => request(tab, 'GET', url, options), { onTicket }),
+    ...ticketSubject(tab, queueUrl, 'secret', (url, options) => request(tab, 'GET', url, options), { onTicket }),
     onConnection(is) {
       page.isConnected = is;
       if (!is) ++page.losses;

@@ -177,6 +177,7 @@ export class World {
     const sleepers = new Set();
     const tab = {
       isVisible: true,
+      isHidden: () => !tab.isVisible,
       locks: 0,
       stayAwake: () => (++tab.locks, () => --tab.locks),
       wake: () => [...sleepers].forEach((call) => call()),

@@ -17,6 +17,9 @@
  * @property {'WAITING' | 'AWAY' | 'STANDBY' | 'ADMITTED' | 'ACTIVE' | 'COMPLETED' | 'LEFT' | 'EXPIRED'} state
  * @property {number} ticketNumber
  * @property {number} position
+ * @property {number} usersAhead
+ * @property {number} waitingUsers
+ * @property {number} version
  * @property {{min: number, max: number, likely?: number, unknown?: string}} estimatedWaitSeconds
  * @property {'SCHEDULED' | 'PREQUEUE' | 'OPEN' | 'QUEUEING' | 'PAUSED' | 'DRAINING' | 'SOLD_OUT' | 'CLOSED'} phase
  * @property {boolean} [inDraw]

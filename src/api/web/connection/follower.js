@@ -3,7 +3,7 @@
 //
 //            ┌─> streaming ─── error, silence ──┐
 //   asking ──┼─> polling ───── error, timeout ──┼─> asking        any state: on wake ─> asking
-//            └─> resting (other tabs stream) ───┘
+//            └─> resting (needs no stream) ─────┘
 //
 // Each state owns its timers and requests, and loses them when it is left, so a late answer changes nothing.
 import { backoff, Problem } from './request.js';
@@ -25,6 +25,7 @@ const restFor = 4_000;
  *   and no side effect. With `waitMs`, the node may hold the answer until the state changes
  * @property {number} pollEvery the least time between polls
  * @property {() => number} [mayWaitMs] how long the page can do without news at present
+ * @property {() => number | undefined} [restFor] after an answer: the time until the next `ask`, if no stream is needed until then
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -99,13 +100,18 @@ export function follow(platform, subject) {
     }
     if (signal.aborted) return;
     failures = 0;
-    listen(); // before the page's code runs: it may stop the follower, or throw
-    setConnected(true);
-    subject.onAnswer(answer);
+    try {
+      setConnected(true);
+      subject.onAnswer(answer);
+    } finally {
+      if (!signal.aborted) listen(); // the page's code may stop the follower, or throw
+    }
   }
 
   function listen() {
-    if (!share.mayHold()) waiting(restFor, asking);
+    const rest = subject.restFor?.();
+    if (rest !== undefined) waiting(rest, asking);
+    else if (!share.mayHold()) waiting(restFor, asking);
     else if (platform.now() - streamsFailedAt < pollFor) waiting(subject.pollEvery, () => asking(pollWait));
     else waiting(0, streaming); // the page's reaction to the answer, such as a claim, gets the connection that has just worked
   }

@@ -11,6 +11,7 @@ import { shareStreams } from './stream_share.js';
  *   opens server-sent events without reconnecting; returns a function that closes them
  * @property {(call: () => void) => () => void} onWake calls when the page comes into view or the network changes; returns a
  *   function that stops this
+ * @property {() => boolean} isHidden
  * @property {() => () => void} stayAwake asks the browser not to freeze the page while it is hidden; returns a function that ends this
  * @property {(onChange: () => void) => import('./stream_share.js').StreamShare} shareStreams
  */
@@ -19,6 +20,7 @@ import { shareStreams } from './stream_share.js';
 export const browser = {
   now: () => performance.now(),
   random: Math.random,
+  isHidden: () => globalThis.document?.visibilityState === 'hidden',
   fetch: (url, init) => fetch(url, init),
 
   after(ms, call) {

@@ -1,7 +1,9 @@
 // A queue entry as a subject to follow.
+import { FarBack } from './far_back.js';
 
 const queueFront = 1_000; // as `queue_front` of the node
 const estimateFreshFor = 20_000; // an ETag does not cover the wait
+const timerDelayMax = 10_000; // a page whose timers are later than this needs a stream
 
 /**
  * The wait that a page shows; 0: less than a minute. `wait_estimate::shown_minutes` rounds alike.
@@ -13,22 +15,42 @@ export function shownMinutes({ min, max, likely = (min + max) / 2 }) {
 }
 
 /**
+ * @param {import('./platform.js').Platform} platform
  * @param {string} url of the event's queue
  * @param {string} token
  * @param {(url: string, options: import('./request.js').Options) => Promise<import('./request.js').Answer>} get
- * @param {{onTicket: (ticket: any) => void, onNotice?: (message: string) => void}} page
+ * @param {{onTicket: (ticket: any) => void, onNotice?: (message: string) => void, joined?: any}} page `joined`: the answer to a join that was just made
  * @returns {import('./follower.js').Subject<import('./request.js').Answer>}
  */
-export function ticketSubject(url, token, get, { onTicket, onNotice }) {
+export function ticketSubject(platform, url, token, get, { onTicket, onNotice, joined }) {
   /** @type {string | null} */
   let etag = null; // of the last answer; the follower asks without a wait before its first long poll
   let unchangedFor = 0; // the long polls since that answer
   let mayWaitMs = 0;
+  let shown = joined;
+  let far = joined?.farBack ? new FarBack(joined, joined.farBack, platform.now()) : null;
+  let dueAt = Infinity; // of the next request, while the entry is far back
+  let isThrottled = false;
+
+  /** A node can be a little behind the one that answered before. @param {any} ticket */
+  function withoutSetback(ticket) {
+    const wouldRise = ticket.ticketNumber === shown?.ticketNumber && shown?.position > 0 && ticket.position > shown.position;
+    return wouldRise && ticket.version < shown.version ? { ...ticket, position: shown.position, usersAhead: shown.usersAhead, version: shown.version } : ticket;
+  }
 
   /** @param {any} ticket */
   function show(ticket) {
+    shown = withoutSetback(ticket);
     mayWaitMs = ticket.state === 'WAITING' && ticket.position > queueFront ? (ticket.pollAfterMs ?? 0) : 0;
-    onTicket(ticket);
+    onTicket(shown);
+  }
+
+  /** @param {FarBack} entry @param {import('./request.js').Options} how */
+  function pollProgress(entry, how) {
+    return get(url.replace(/queue$/, 'progress'), { ...how, expect: 'lanes' }).catch((error) => {
+      if (!how.signal?.aborted) entry.checkAge(platform.now());
+      throw error;
+    });
   }
 
   return {
@@ -37,16 +59,29 @@ export function ticketSubject(url, token, get, { onTicket, onNotice }) {
     pollEvery: 250,
     mayWaitMs: () => mayWaitMs,
     staysAwake: true,
+    restFor() {
+      const ms = far?.restFor(platform.now(), platform.isHidden());
+      dueAt = platform.now() + (ms ?? Infinity);
+      return ms;
+    },
     ask({ waitMs, ...how }) {
+      isThrottled = platform.isHidden() && (isThrottled || platform.now() - dueAt > timerDelayMax);
+      dueAt = Infinity;
+      if (far && !isThrottled && !far.beginsRead(platform.now())) return pollProgress(far, how);
       const waits = waitMs > 0 && unchangedFor < estimateFreshFor;
       unchangedFor += waitMs;
       return get(waits ? `${url}?waitMs=${waitMs}` : url, { ...how, token, etag: waits ? etag : null, expect: 'state' });
     },
-    onAnswer(answer) {
-      if (answer.status !== 200) return;
+    onAnswer({ status, body, ...answer }) {
+      if (status !== 200) return;
+      if (far && body.lanes) {
+        far.advance(body, platform.now());
+        return show(far.entry);
+      }
       etag = answer.etag;
       unchangedFor = 0;
-      show(answer.body);
+      far = body.farBack && !isThrottled ? new FarBack(withoutSetback(body), body.farBack, platform.now()) : null;
+      show(body);
     },
     onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : show(data)),
   };

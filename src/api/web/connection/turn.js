@@ -35,7 +35,7 @@ function untilAdmitted(transport, queue, token, { signal, onProgress }) {
         reject(new Refusal({ status: 410, code: 'QUEUE_ENTRY_ENDED', detail: `the queue entry has ended as ${entry.state}`, entry }));
     }
 
-    const subject = ticketSubject(queue, token, (path, options) => transport.request('GET', path, options), { onTicket });
+    const subject = ticketSubject(transport.platform, queue, token, (path, options) => transport.request('GET', path, options), { onTicket });
     const { platform, urls, settings } = transport;
     whileShown(following.signal, () =>
       follow(

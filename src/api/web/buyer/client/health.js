@@ -11,6 +11,9 @@ let isReached; // by the latest request
 let hasUpdates = true; // false while the view follows something without a connection
 /** @type {{ready: boolean, paymentProviderAwaySince?: string}} */
 let node = { ready: true };
+/** @type {AbortSignal | undefined} */
+let suspension;
+const isSuspended = () => suspension?.aborted === false;
 
 function draw() {
   if (isReached === undefined && hasUpdates) return;
@@ -18,7 +21,7 @@ function draw() {
   const [state, words] =
     isReached && !node.ready
       ? ['poor', t`The server is busy. This page keeps trying.`]
-      : !isReached || !hasUpdates
+      : !(isReached || isSuspended()) || !hasUpdates
         ? ['bad', t`Not connected`]
         : away
           ? ['poor', t`The payment provider has not answered since ${timeOfDay(away)}.`]
@@ -33,8 +36,17 @@ export function noteUpdates(arrive) {
   draw();
 }
 
+/**
+ * No cache can answer /readyz for a crowd in a queue. The updates of a queue entry show the connection instead.
+ * @param {AbortSignal} until
+ */
+export function suspendHealthChecks(until) {
+  suspension = until;
+  node = { ready: true };
+}
+
 async function look() {
-  if (document.visibilityState !== 'visible') return;
+  if (document.visibilityState !== 'visible' || isSuspended()) return;
   const answer = await readiness({ onSlow: () => ((isReached = false), draw()) });
   isReached = Boolean(answer);
   node = answer ?? { ready: true };

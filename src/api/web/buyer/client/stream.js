@@ -1,7 +1,8 @@
 // Follows something on the node for a view, and tells the whole page when the connection is lost.
 import { follow as followOn } from '../../connection/follower.js';
 import { browser, whileShown } from '../../connection/platform.js';
-import { absolute } from './api.js';
+import { ticketSubject } from '../../connection/ticket.js';
+import { absolute, call, ticketPath } from './api.js';
 import { noteUpdates } from './health.js';
 
 /**
@@ -26,3 +27,6 @@ export function follow(subject, signal) {
   );
   signal.addEventListener('abort', () => noteUpdates(true));
 }
+
+/** @param {string} id of the event @param {string} token @param {Parameters<typeof ticketSubject>[4]} page */
+export const queueEntry = (id, token, page) => ticketSubject(browser, ticketPath(id), token, (url, options) => call('GET', url, options), page);

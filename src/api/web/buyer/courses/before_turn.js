@@ -1,9 +1,8 @@
 // While a student waits: says what happens to their saved selection, and watches for the turn from other views.
-import { ticketSubject } from '../../connection/ticket.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import * as store from '../client/store.js';
-import { follow } from '../client/stream.js';
+import { follow, queueEntry } from '../client/stream.js';
 import { nameOf } from '../items.js';
 import { booksAtOnce } from '../purchase/catalogue.js';
 import { isBeforeOpening } from '../queue/phases.js';
@@ -67,6 +66,6 @@ export function watchTurn(id, signal) {
     if (!hasSelectionToSubmit(id)) await api.event(id, { signal }).then(syncEvent, () => {});
     if (!signal.aborted && hasSelectionToSubmit(id) && store.stepOf(id) === 'line') location.hash = `#/event/${encodeURIComponent(id)}`;
   }
-  const ticket = ticketSubject(api.ticketPath(id), store.journey(id).token, (url, options) => api.call('GET', url, options), { onTicket });
+  const ticket = queueEntry(id, store.journey(id).token, { onTicket });
   follow({ ...ticket, onEnd: () => {} }, signal);
 }

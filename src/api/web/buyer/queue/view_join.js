@@ -107,6 +107,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const prepare = sells && !event.gate ? preparation(event, signal) : null;
   let isForLists = false; // sold out: the queue entry only identifies the person for a waiting list
   let isDirect = false; // nobody waits, so the page does not speak of a queue
+  let availability; // the latest
   let wantsToBook = rest?.[0] === 'book';
   const name = el('input', {
     id: 'name',
@@ -186,7 +187,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       if (event.login) keepToken(ticket.token);
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
-      else go({ ticket, event: api.now() - readAt < eventFreshFor ? event : undefined });
+      else go({ ticket, availability, event: api.now() - readAt < eventFreshFor ? event : undefined });
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.cause === 'ACCESS_CODE';
@@ -295,6 +296,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
     wantsToBook = false;
     wasHidden = form.hidden || isEarly || document.prerendering;
+    availability = a;
     table?.show(a);
     note.show(s.message);
   };

@@ -1,10 +1,11 @@
 // The position in line, until it is one's turn.
-import { shownMinutes, ticketSubject } from '../../connection/ticket.js';
+import { shownMinutes } from '../../connection/ticket.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
 import { count, priceRange, t, timeOfDay, wait } from '../ui/format.js';
+import { suspendHealthChecks } from '../client/health.js';
 import { handOver } from './hand_over.js';
 import { hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
@@ -14,7 +15,7 @@ import { endsVisit, explain, phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
-import { follow } from '../client/stream.js';
+import { follow, queueEntry } from '../client/stream.js';
 import { wayOn } from './way_back.js';
 
 const speakEvery = 15_000;
@@ -40,17 +41,17 @@ function turnAt(estimate) {
 }
 
 /// What is left of each price, as long as somebody looks.
-function leftNow(event, signal) {
+function leftNow(event, known, signal) {
   const left = new Map(event.categories.map((c) => [c.id, el('dd', { text: '…' })]));
-  const look = async () => {
+  const look = async (recent) => {
     if (!isInView()) return;
-    const { categories } = await api.availability(event.id, { signal, tries: 1 });
+    const { categories } = await (recent ?? api.availability(event.id, { signal, tries: 1 }));
     for (const c of categories.filter(({ id }) => left.has(id))) {
       setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
       left.get(c.id).parentNode.hidden = isOffSale(c);
     }
   };
-  look().catch(() => {});
+  look(known).catch(() => {});
   every(stockEvery, () => look().catch(() => {}), signal);
   const rows = event.categories.map((c) =>
     el('div', {}, el('dt', { text: isFree(event) ? c.name : `${c.name} · ${priceRange(pricesIn(event, c), event.currency)}` }), left.get(c.id)),
@@ -130,7 +131,7 @@ export async function mount(root, context) {
       fact(t`People in line`, behind),
     ),
     opens.node,
-    event.categories.length && !hasCourses(event) ? leftNow(event, signal) : null,
+    event.categories.length && !hasCourses(event) ? leftNow(event, known?.availability, signal) : null,
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
     advice,
     event.receipts
@@ -228,7 +229,7 @@ export async function mount(root, context) {
     setText(label, lots ? t`taking part in the draw` : t`your position in line`);
     setText(ahead, lots ? t`drawn when the sale opens` : v.usersAhead === 0 ? t`nobody` : count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
-    const stopped = ['PAUSED', 'SOLD_OUT'].includes(v.phase);
+    const stopped = ['PAUSED', 'SOLD_OUT', 'CLOSED'].includes(v.phase);
     const { unknown } = v.estimatedWaitSeconds;
     const isLatecomer = unknown === 'DRAW' && !lots;
     const isLate = opensLate(event, v.phase);
@@ -358,10 +359,10 @@ export async function mount(root, context) {
   every(1_000, () => !opens.node.hidden && !isStale && opensLate(event, seen.phase) && show(seen), signal);
   every(1_000, adviseOnReload, signal);
   adviseOnReload();
-  const get = (url, options) => api.call('GET', url, options);
+  suspendHealthChecks(following.signal);
   follow(
     {
-      ...ticketSubject(api.ticketPath(id), own.token, get, { onTicket: show, onNotice: note.show }),
+      ...queueEntry(id, own.token, { onTicket: show, onNotice: note.show, joined: known?.ticket }),
       onConnection: (isConnected) => isConnected || showStale(),
       onEnd: (problem) => (endsVisit(problem) ? end('EXPIRED', null, problem) : box.show(problem)),
     },

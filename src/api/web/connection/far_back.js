@@ -1,0 +1,111 @@
+// A queue entry that is far back in a large queue, kept current from the queue's public progress. README.md says why this is safe.
+import { digest } from './work.js';
+
+/**
+ * @typedef {import('./documents.js').QueueEntry} QueueEntry
+ * @typedef {QueueEntry['estimatedWaitSeconds']} Estimate
+ * @typedef {{lane: number, refreshAfterMs: number, delayMaxMs: number, asOf: string}} Terms
+ * @typedef {{ticketNumber: number, usersAhead: number, estimatedWaitSeconds: Estimate, standby?: boolean, entrants?: number}} Marker
+ * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, asOf: string}} Progress
+ */
+
+// The node's `reaction_time` covers `pollHiddenEvery`, `staleAfter` and the requests.
+const pollEvery = 6_000;
+const pollHiddenEvery = 15_000;
+const staleAfter = 5_000;
+const readsPerMs = 10; // by a whole lane, when everybody needs to read their entry
+
+/** @type {(before: Marker, after: Marker, usersAhead: number) => Estimate} */
+function estimateBetween({ usersAhead: least, estimatedWaitSeconds: low }, { usersAhead: most, estimatedWaitSeconds: high }, usersAhead) {
+  if (low.likely === undefined || high.likely === undefined || most === least) return high;
+  const between = (/** @type {number} */ a, /** @type {number} */ b) => Math.round(a + ((b - a) * (usersAhead - least)) / (most - least));
+  return { min: between(low.min, high.min), max: between(low.max, high.max), likely: between(low.likely, high.likely) };
+}
+
+/** Lasts from one read of the entry to the next. It has no clock: `now` is that of the platform. */
+export class FarBack {
+  /** @param {QueueEntry} entry @param {Terms} terms @param {number} now */
+  constructor(entry, terms, now) {
+    /** @type {QueueEntry} */
+    this.entry = entry;
+    this.terms = terms;
+    /** @type {Marker[]} of the latest progress that is not older than the entry */
+    this.markers = [];
+    this.clockOffset = Date.parse(terms.asOf) - now;
+    this.knownAt = now; // when `entry` was last known to be current
+    this.triedAt = now; // to read the entry
+    this.readAt = now + terms.refreshAfterMs;
+  }
+
+  /**
+   * Spreads the reads of a crowd, in the order of the queue.
+   * @param {number} position
+   */
+  delay(position) {
+    return Math.min(position / readsPerMs, (this.terms.delayMaxMs * position) / Math.max(this.entry.waitingUsers, position));
+  }
+
+  /** The time until the next request. @param {number} now @param {boolean} isHidden */
+  restFor(now, isHidden) {
+    return Math.max(Math.min(isHidden ? pollHiddenEvery : pollEvery, this.readAt - now), 0);
+  }
+
+  /** Whether the next request reads the entry. If that fails, the progress is polled for a while. @param {number} now */
+  beginsRead(now) {
+    if (now < this.readAt) return false;
+    this.triedAt = now;
+    this.readAt = now + this.delay(this.entry.position);
+    return true;
+  }
+
+  /** After a poll, even a failed one: without current progress, the entry itself is read. @param {number} now */
+  checkAge(now) {
+    if (now - Math.max(this.knownAt, this.triedAt) > staleAfter + this.delay(this.entry.position)) this.readAt = now;
+  }
+
+  /** @param {Progress} progress @param {number} now */
+  advance(progress, now) {
+    const { phase, waitingUsers, message, opensAt, version, lanes, asOf } = progress;
+    if (version >= this.entry.version) {
+      this.clockOffset = Math.max(this.clockOffset, Date.parse(asOf) - now); // a monotonic clock stands still during sleep
+      this.knownAt = Math.max(this.knownAt, Date.parse(asOf) - this.clockOffset);
+      const markers = lanes[this.terms.lane] ?? [];
+      const next = markers.findIndex((marker) => marker.ticketNumber >= this.entry.ticketNumber);
+      if (next > 0) this.moveUp(markers, next);
+      else this.readAt = Math.min(this.readAt, now + this.delay(this.likelyPosition(progress.seed, markers)));
+      this.entry = { ...this.entry, phase, waitingUsers, message: message || undefined, opensAt, version };
+    }
+    this.checkAge(now);
+  }
+
+  /**
+   * Of an entry that is no longer behind the first marker. A draw gives new numbers, in the order of the lots.
+   * @param {string | undefined} seed @param {Marker[]} markers
+   */
+  likelyPosition(seed, markers) {
+    const { inDraw, position, ticketNumber, estimatedWaitSeconds } = this.entry;
+    const isRenumbered = seed && estimatedWaitSeconds.unknown === 'DRAW';
+    if (!inDraw || !seed) return isRenumbered ? position : Math.min(position, markers[0]?.usersAhead ?? position);
+    const lot = (digest(`${seed}:${ticketNumber}`)[0] >>> 0) / 2 ** 32;
+    return 1 + lot * (markers[markers.length - 1]?.usersAhead ?? position);
+  }
+
+  /** Takes the least of several upper bounds. @param {Marker[]} markers @param {number} next the first that is not ahead */
+  moveUp(markers, next) {
+    const { ticketNumber, usersAhead: shown, inDraw } = this.entry;
+    const [before, after] = markers.slice(next - 1);
+    const earlier = new Map(this.markers.map((marker) => [marker.ticketNumber, marker.usersAhead]));
+    const gone = Math.max(0, ...markers.slice(0, next).map((marker) => (earlier.get(marker.ticketNumber) ?? 0) - marker.usersAhead));
+    const bound = Math.min(shown - gone, before.usersAhead + ticketNumber - before.ticketNumber, after.usersAhead);
+    const position = after.entrants ?? bound + 1;
+    this.markers = markers;
+    this.entry = {
+      ...this.entry,
+      state: after.standby ? 'STANDBY' : 'WAITING',
+      position,
+      usersAhead: position - 1,
+      estimatedWaitSeconds: estimateBetween(before, after, bound),
+      inDraw: after.entrants ? true : inDraw && false,
+    };
+  }
+}
