@@ -42,7 +42,7 @@ TEST_CASE("presence: in a small queue, everybody must send heartbeats", "[admiss
 
 TEST_CASE("presence: somebody who was far back gets time to notice that this has ended", "[admission]") {
   watched_queue q{20'000};
-  q.pass(40s);
+  q.pass(25s);
   CHECK(q.exempt.covers(0, {1}, 300s)); // a new leader does not know the past
   q.pass(20s);
   CHECK_FALSE(q.exempt.covers(0, {1'000}, 5s));
@@ -57,7 +57,7 @@ TEST_CASE("presence: somebody who was far back gets time to notice that this has
         q.update.gone.push_back({t});
     q.update.waiting = 4'000;
   }
-  q.pass(40s);
+  q.pass(25s);
   CHECK_FALSE(views::far_back_terms_of(q.board, {10'000}));
   CHECK(q.exempt.covers(0, {10'000}, 400s));
   q.pass(10s);

@@ -116,6 +116,39 @@ test('after a draw, pages read their entries in the order of their new positions
   assert.ok(delays[0] <= 200 && delays[1] > 800 && delays[2] > 2_500 && delays[2] <= 5_000, String(delays));
 });
 
+test('the end of an outage causes no read and no stream', async () => {
+  for (let seed = 1; seed <= 20; ++seed) {
+    const { world, queue, tab } = setUp(seed);
+    const page = openPage(tab);
+    await world.pass(10_000);
+    world.fault = seed % 2 ? 'not ready' : 'refused';
+    await world.pass(40_000);
+    assert.ok(!page.isConnected);
+    while (world.connections.size) await world.pass(10);
+    world.fault = null;
+    await world.pass(10_000);
+    assert.deepEqual([page.isConnected, queue.reads, hasStream(world)], [true, 1, false]);
+  }
+});
+
+test('a page whose proxy blocks the progress uses a stream', async () => {
+  const { world, queue, tab } = setUp(1);
+  queue.cacheFor = null;
+  const page = openPage(tab);
+  await world.pass(600_000);
+  assert.deepEqual([page.isConnected, page.losses, hasStream(world)], [true, 1, true]);
+});
+
+test('when nearly everybody leaves, the delay of the read follows the new length of the queue', async () => {
+  const { world, queue, tab } = setUp(1, { size: 300_000, position: 290_000 });
+  queue.delayMaxMs = 60_000;
+  openPage(tab);
+  await world.pass(10_000);
+  queue.leave(0.998);
+  await world.pass(8_000);
+  assert.ok(hasStream(world));
+});
+
 test('a node that lags does not make the position rise', () => {
   const positions = [];
   const subject = layer.ticketSubject(new World(1).newTab(), '', '', null, { onTicket: ({ position }) => positions.push(position) });

@@ -14,6 +14,7 @@ export class LargeQueue {
   isLagging = false;
   admittedAt = null;
   reads = 0;
+  delayMaxMs = 5_000; // as with a claim window of 30 s, the shortest for people who are far back
 
   /** Only every `spacing`th queue number is in the page's lane. */
   constructor(world, { size, position, lane = 0, spacing = 1 }) {
@@ -92,9 +93,10 @@ export class LargeQueue {
     return { ...this.shared, seed: this.seed, lanes: this.lane ? [otherLane, markers] : [markers], asOf };
   }
 
-  /** For a tab's `fetch`. The claim window is the shortest that a node allows for people who are far back. */
+  /** For a tab's `fetch`. */
   fetch = async (url, init) => {
     const { world } = this;
+    if (world.fault) return world.fetch(url, init);
     const asOf = new Date(1e12 + world.time).toISOString();
     if (url.endsWith('/progress')) {
       if (init.headers['X-Queue-Token']) throw new Error('a shared cache must get no token');
@@ -103,6 +105,6 @@ export class LargeQueue {
     }
     if (this.own <= this.endOfFront) return world.fetch(url, init);
     ++this.reads;
-    return response(200, { ...((this.isLagging && this.earlier) || world.node.ticket), farBack: { lane: this.lane, refreshAfterMs: 300_000, delayMaxMs: 5_000, asOf } });
+    return response(200, { ...((this.isLagging && this.earlier) || world.node.ticket), farBack: { lane: this.lane, refreshAfterMs: 300_000, delayMaxMs: this.delayMaxMs, asOf } });
   };
 }

@@ -25,8 +25,8 @@ struct heartbeat_exemption {
 /// Of one event. Reads no clock.
 class front_history {
 public:
-  /// Within this time, a client that is no longer far back reads its queue entry.
-  static constexpr std::chrono::seconds length{45};
+  /// Within this time, a client that has reached the front reads its queue entry.
+  static constexpr std::chrono::seconds length{30};
 
   /// Call about once a second. Returns `heartbeat_exemption::fronts`.
   std::vector<ticket_number> update(steady_time now, const views::serving_board& board);

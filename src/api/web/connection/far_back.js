@@ -13,6 +13,7 @@ import { digest } from './work.js';
 const pollEvery = 6_000;
 const pollHiddenEvery = 15_000;
 const staleAfter = 5_000;
+const refreshRetryAfter = 60_000;
 const readsPerMs = 10; // by a whole lane, when everybody needs to read their entry
 
 /** @type {(before: Marker, after: Marker, usersAhead: number) => Estimate} */
@@ -34,7 +35,8 @@ export class FarBack {
     this.clockOffset = Date.parse(terms.asOf) - now;
     this.knownAt = now; // when `entry` was last known to be current
     this.triedAt = now; // to read the entry
-    this.readAt = now + terms.refreshAfterMs;
+    this.refreshAt = now + terms.refreshAfterMs;
+    this.endsAt = Infinity; // from then on, only the entry is read
   }
 
   /**
@@ -47,20 +49,20 @@ export class FarBack {
 
   /** The time until the next request. @param {number} now @param {boolean} isHidden */
   restFor(now, isHidden) {
-    return Math.max(Math.min(isHidden ? pollHiddenEvery : pollEvery, this.readAt - now), 0);
+    return Math.max(Math.min(isHidden ? pollHiddenEvery : pollEvery, this.refreshAt - now, this.endsAt - now), 0);
   }
 
-  /** Whether the next request reads the entry. If that fails, the progress is polled for a while. @param {number} now */
+  /** Whether the next request reads the entry. @param {number} now */
   beginsRead(now) {
-    if (now < this.readAt) return false;
+    if (now < this.refreshAt) return now >= this.endsAt;
     this.triedAt = now;
-    this.readAt = now + this.delay(this.entry.position);
+    this.refreshAt = now + refreshRetryAfter;
     return true;
   }
 
   /** After a poll, even a failed one: without current progress, the entry itself is read. @param {number} now */
   checkAge(now) {
-    if (now - Math.max(this.knownAt, this.triedAt) > staleAfter + this.delay(this.entry.position)) this.readAt = now;
+    if (now - Math.max(this.knownAt, this.triedAt) > staleAfter + this.delay(this.entry.position)) this.refreshAt = now;
   }
 
   /** @param {Progress} progress @param {number} now */
@@ -72,7 +74,7 @@ export class FarBack {
       const markers = lanes[this.terms.lane] ?? [];
       const next = markers.findIndex((marker) => marker.ticketNumber >= this.entry.ticketNumber);
       if (next > 0) this.moveUp(markers, next);
-      else this.readAt = Math.min(this.readAt, now + this.delay(this.likelyPosition(progress.seed, markers)));
+      else this.endsAt = Math.min(this.endsAt, now + this.delay(this.likelyPosition(progress, markers)));
       this.entry = { ...this.entry, phase, waitingUsers, message: message || undefined, opensAt, version };
     }
     this.checkAge(now);
@@ -80,14 +82,15 @@ export class FarBack {
 
   /**
    * Of an entry that is no longer behind the first marker. A draw gives new numbers, in the order of the lots.
-   * @param {string | undefined} seed @param {Marker[]} markers
+   * @param {Progress} progress @param {Marker[]} markers
    */
-  likelyPosition(seed, markers) {
+  likelyPosition({ seed, phase, waitingUsers }, markers) {
     const { inDraw, position, ticketNumber, estimatedWaitSeconds } = this.entry;
-    const isRenumbered = seed && estimatedWaitSeconds.unknown === 'DRAW';
-    if (!inDraw || !seed) return isRenumbered ? position : Math.min(position, markers[0]?.usersAhead ?? position);
-    const lot = (digest(`${seed}:${ticketNumber}`)[0] >>> 0) / 2 ** 32;
-    return 1 + lot * (markers[markers.length - 1]?.usersAhead ?? position);
+    const laneSize = markers[markers.length - 1]?.usersAhead ?? waitingUsers;
+    if (seed && inDraw) return 1 + ((digest(`${seed}:${ticketNumber}`)[0] >>> 0) / 2 ** 32) * laneSize;
+    const isBehindDraw = seed && estimatedWaitSeconds.unknown === 'DRAW';
+    if (isBehindDraw || phase === 'CLOSED' || waitingUsers === 0) return position; // a whole crowd has the same news
+    return Math.min(position, markers[0]?.usersAhead ?? waitingUsers);
   }
 
   /** Takes the least of several upper bounds. @param {Marker[]} markers @param {number} next the first that is not ahead */
@@ -105,7 +108,7 @@ export class FarBack {
       position,
       usersAhead: position - 1,
       estimatedWaitSeconds: estimateBetween(before, after, bound),
-      inDraw: after.entrants ? true : inDraw && false,
+      ...((inDraw || after.entrants) && { inDraw: Boolean(after.entrants) }),
     };
   }
 }

@@ -4,6 +4,7 @@ import { FarBack } from './far_back.js';
 const queueFront = 1_000; // as `queue_front` of the node
 const estimateFreshFor = 20_000; // an ETag does not cover the wait
 const timerDelayMax = 10_000; // a page whose timers are later than this needs a stream
+const blockedFor = 300_000; // so does one whose proxy passes on its entry, but not the progress
 
 /**
  * The wait that a page shows; 0: less than a minute. `wait_estimate::shown_minutes` rounds alike.
@@ -31,6 +32,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
   let far = joined?.farBack ? new FarBack(joined, joined.farBack, platform.now()) : null;
   let dueAt = Infinity; // of the next request, while the entry is far back
   let isThrottled = false;
+  let blockedUntil = -Infinity;
 
   /** A node can be a little behind the one that answered before. @param {any} ticket */
   function withoutSetback(ticket) {
@@ -47,9 +49,13 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
 
   /** @param {FarBack} entry @param {import('./request.js').Options} how */
   function pollProgress(entry, how) {
-    return get(url.replace(/queue$/, 'progress'), { ...how, expect: 'lanes' }).catch((error) => {
-      if (!how.signal?.aborted) entry.checkAge(platform.now());
-      throw error;
+    return get(url.replace(/queue$/, 'progress'), { ...how, expect: 'lanes' }).catch(async (error) => {
+      if (how.signal?.aborted) throw error;
+      entry.checkAge(platform.now());
+      if (!error.permanent && !entry.beginsRead(platform.now())) throw error;
+      const answer = await get(url, { ...how, token, expect: 'state' });
+      blockedUntil = platform.now() + blockedFor;
+      return answer;
     });
   }
 
@@ -80,7 +86,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
       }
       etag = answer.etag;
       unchangedFor = 0;
-      far = body.farBack && !isThrottled ? new FarBack(withoutSetback(body), body.farBack, platform.now()) : null;
+      far = body.farBack && !isThrottled && platform.now() >= blockedUntil ? new FarBack(withoutSetback(body), body.farBack, platform.now()) : null;
       show(body);
     },
     onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : show(data)),
