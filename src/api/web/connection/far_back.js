@@ -47,12 +47,18 @@ export class FarBack {
     return Math.min(position / readsPerMs, (this.terms.delayMaxMs * position) / Math.max(this.entry.waitingUsers, position));
   }
 
-  /** The time until the next request. @param {number} now @param {boolean} isHidden */
+  /**
+   * The time until the next request.
+   * @param {number} now @param {boolean} isHidden
+   */
   restFor(now, isHidden) {
     return Math.max(Math.min(isHidden ? pollHiddenEvery : pollEvery, this.refreshAt - now, this.endsAt - now), 0);
   }
 
-  /** Whether the next request reads the entry. @param {number} now */
+  /**
+   * Whether the next request reads the entry.
+   * @param {number} now
+   */
   beginsRead(now) {
     if (now < this.refreshAt) return now >= this.endsAt;
     this.triedAt = now;
@@ -60,7 +66,10 @@ export class FarBack {
     return true;
   }
 
-  /** After a poll, even a failed one: without current progress, the entry itself is read. @param {number} now */
+  /**
+   * After a poll, even a failed one: without current progress, the entry itself is read.
+   * @param {number} now
+   */
   checkAge(now) {
     if (now - Math.max(this.knownAt, this.triedAt) > staleAfter + this.delay(this.entry.position)) this.refreshAt = now;
   }
@@ -93,7 +102,10 @@ export class FarBack {
     return Math.min(position, markers[0]?.usersAhead ?? waitingUsers);
   }
 
-  /** Takes the least of several upper bounds. @param {Marker[]} markers @param {number} next the first that is not ahead */
+  /**
+   * Takes the least of several upper bounds.
+   * @param {Marker[]} markers @param {number} next the first that is not ahead
+   */
   moveUp(markers, next) {
     const { ticketNumber, usersAhead: shown, inDraw } = this.entry;
     const [before, after] = markers.slice(next - 1);

@@ -34,7 +34,10 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
   let isThrottled = false;
   let blockedUntil = -Infinity;
 
-  /** A node can be a little behind the one that answered before. @param {any} ticket */
+  /**
+   * A node can be a little behind the one that answered before.
+   * @param {any} ticket
+   */
   function withoutSetback(ticket) {
     const wouldRise = ticket.ticketNumber === shown?.ticketNumber && shown?.position > 0 && ticket.position > shown.position;
     return wouldRise && ticket.version < shown.version ? { ...ticket, position: shown.position, usersAhead: shown.usersAhead, version: shown.version } : ticket;
