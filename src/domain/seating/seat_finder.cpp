@@ -3,10 +3,49 @@
 #include "base/core/planted.hpp"
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 #include <utility>
 
 namespace sluice::domain {
+
+namespace {
+
+/// A longer segment keeps the bounding box of all its seats, which bounds the cost of taking one.
+constexpr std::uint32_t followed_seats_max = 256;
+
+/// Widens a segment's bounding box.
+template <class Segment, class Point>
+void enclose(Segment& in, Point at) {
+  in.low = {std::min(in.low.x, at.x), std::min(in.low.y, at.y)};
+  in.high = {std::max(in.high.x, at.x), std::max(in.high.y, at.y)};
+}
+
+/// Whether a run of free standard seats has `size` of them, or at least `spare` more. `free` of the cells are free.
+/// Central rows sell from the middle, so this reads from both ends, until too few free seats lie between them.
+template <class Cell>
+bool has_run(std::span<const Cell> cells, std::ptrdiff_t free, std::ptrdiff_t size, std::ptrdiff_t spare) {
+  auto is_open = [](const Cell& c) { return c.is_free && c.kind == seat_kind::standard; };
+  auto fits = [=](std::ptrdiff_t run) { return run == size || run >= size + spare; };
+  for (auto left = cells.begin(), right = cells.end(); free >= size && left != right;) {
+    auto from = left;
+    auto to = right;
+    while (left != right && is_open(*left))
+      ++left;
+    while (left != right && is_open(right[-1]))
+      --right;
+    if (fits(left - from) || fits(to - right))
+      return true;
+    free -= (left - from) + (to - right);
+    if (right - left <= 2)
+      break;
+    ++left; // past the seats that ended both runs
+    --right;
+  }
+  return false;
+}
+
+} // namespace
 
 std::int64_t seat_finder::segment::distance_to(point target) const {
   auto dx = target.x - std::clamp(target.x, low.x, high.x);
@@ -41,8 +80,7 @@ seat_finder::seat_finder(hall_layout layout)
     auto& last = segments_.back();
     last.end = i + 1;
     last.has_wheelchair = last.has_wheelchair || seat.kind == seat_kind::wheelchair;
-    last.low = {std::min(last.low.x, at.x), std::min(last.low.y, at.y)};
-    last.high = {std::max(last.high.x, at.x), std::max(last.high.y, at.y)};
+    enclose(last, at);
   }
   std::stable_sort(segments_.begin(), segments_.end(), [this](const segment& a, const segment& b) {
     return a.distance_to(focal_point_) < b.distance_to(focal_point_);
@@ -70,9 +108,26 @@ void seat_finder::set_free_at(std::uint32_t position, bool is_free) {
   if (std::exchange(c.is_free, is_free) == is_free)
     return;
   auto count = [is_free](std::uint32_t& n) { n = is_free ? n + 1 : n - 1; };
-  count(segments_[segment_of_[position]].free);
+  auto& in = segments_[segment_of_[position]];
+  count(in.free);
   if (c.kind == seat_kind::standard)
     count(free_by_category_[c.category]);
+
+  // The bounding box follows the free seats, so that a search skips a row whose nearer part is sold.
+  if (in.end - in.first > followed_seats_max)
+    return;
+  bool is_empty = !is_free || in.free == 1;
+  auto add = [&](std::uint32_t i) {
+    auto at = middle_of(i, 1);
+    if (std::exchange(is_empty, false))
+      in.low = in.high = at;
+    enclose(in, at);
+  };
+  if (is_free)
+    return add(position);
+  for (auto i = in.first; i < in.end; ++i)
+    if (cells_[i].is_free)
+      add(i);
 }
 
 void seat_finder::set_aside(std::uint32_t position) {
@@ -152,17 +207,57 @@ std::uint32_t seat_finder::allowed_standard_seats() const {
   return count;
 }
 
-std::optional<seat_finder::piece> seat_finder::best_piece(const search& s) const {
+/// A sale leaves the central rows with runs that are one seat too long for the usual party. So the first pass skips the segments in
+/// which a whole piece would leave a single seat, and the second pass is needed only if every piece does.
+/// Flattened, since `-O1` would make several calls for each seat.
+[[gnu::flatten]] std::optional<seat_finder::piece> seat_finder::best_piece(const search& s) const {
   std::optional<piece> best;
-  for (const auto& in : segments_) {
-    if (in.free < (best ? best->size : s.size_min) || (s.wheelchair > 0 && !in.has_wheelchair))
-      continue;
-    bool only_nearer_is_better = best && s.wheelchair == 0 && best->size == s.others && best->singles == 0;
-    if (!only_nearer_is_better || in.distance_to(s.target) <= best->distance)
-      search_segment(in, s, best);
-    else if (s.target.x == focal_point_.x && s.target.y == focal_point_.y)
-      break; // the remaining segments are farther still
-  }
+  auto only_nearer_is_better = [&](std::uint32_t singles_min) {
+    return best && s.wheelchair == 0 && best->size == s.others && best->singles == singles_min;
+  };
+  auto may_be_nearer = [&](const segment& in) {
+    for (auto first = in.first; first + s.others <= in.end; ++first) {
+      if (!cells_[first].is_free)
+        continue;
+      auto [x, y] = middle_of(first, s.others);
+      if ((x - s.target.x) * (x - s.target.x) + (y - s.target.y) * (y - s.target.y) <= best->distance)
+        return true;
+    }
+    return false;
+  };
+  auto size_min = [&] { return best ? best->size : s.size_min; };
+  auto may_fit = [&](const segment& in, std::uint32_t singles_min) {
+    if (s.wheelchair > 0)
+      return in.has_wheelchair;
+    auto cells = std::span{cells_}.subspan(in.first, in.end - in.first);
+    return singles_min == 0 ? has_run(cells, in.free, s.others, 2) : has_run(cells, in.free, size_min(), 1);
+  };
+  bool is_sorted = s.target.x == focal_point_.x && s.target.y == focal_point_.y;
+  std::uint32_t skipped = 0;
+  // Segments are sorted by the box of all their seats, which is too costly to compute for each.
+  auto is_rest_too_far = [&](const segment& in) {
+    if (!is_sorted || ++skipped % 64 != 1)
+      return false;
+    auto whole = in;
+    for (auto i = in.first; i < in.end; ++i)
+      enclose(whole, middle_of(i, 1));
+    return whole.distance_to(s.target) > best->distance;
+  };
+  auto pass = [&](std::uint32_t singles_min) {
+    for (const auto& in : segments_) {
+      if (in.free < size_min())
+        continue;
+      bool must_be_nearer = only_nearer_is_better(singles_min);
+      bool is_too_far = must_be_nearer && in.distance_to(s.target) > best->distance;
+      if (is_too_far && is_rest_too_far(in))
+        break;
+      if (!is_too_far && may_fit(in, singles_min) && (!must_be_nearer || may_be_nearer(in)))
+        search_segment(in, s, best);
+    }
+  };
+  pass(0);
+  if (s.wheelchair == 0 && !only_nearer_is_better(0))
+    pass(1);
   return best;
 }
 

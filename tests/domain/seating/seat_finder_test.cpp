@@ -286,4 +286,38 @@ TEST_CASE("best: the finder agrees with an exhaustive model while a hall sells",
   CHECK(outcomes.size() == 8);
 }
 
+TEST_CASE("best: the finder agrees with an exhaustive model while equal parties buy out long rows",
+          "[domain][seating][model]") {
+  for (std::uint32_t seed = 1; seed <= 40; ++seed) {
+    std::mt19937 random{seed};
+    auto below = [&](std::size_t n) { return static_cast<std::uint32_t>(random() % n); };
+    std::vector<std::string> rows(3);
+    for (auto& row : rows)
+      for (auto n = 12 + below(20); n > 0; --n)
+        row += seed % 2 == 0 && below(6) == 0 ? "ddWC"[below(4)] : 'o';
+    auto layout = lay_out(placed_hall(hall_of({drawn_block("A", rows), drawn_block("B", rows)})));
+    model hall{layout, std::vector<bool>(layout.seats.size(), true)};
+    seat_finder finder{layout};
+    for (const auto& seat : layout.seats)
+      finder.set_free(seat.ref, true);
+    seat_request request{1 + seed % 5, 0, true};
+    if (seed % 4 == 0)
+      request.categories = {true, false};
+    for (auto why = errc::ok; why == errc::ok; hall.chosen.clear()) {
+      CAPTURE(seed);
+      auto expected = hall.find(request);
+      auto found = finder.find(request);
+      REQUIRE(found.why == expected.why);
+      REQUIRE((found.seats == expected.seats));
+      why = found.why;
+      for (auto seat : found.seats)
+        finder.set_free(seat, false);
+      if (auto returned = below(4 * layout.seats.size()); returned < layout.seats.size()) {
+        hall.free[returned] = true;
+        finder.set_free(layout.seats[returned].ref, true);
+      }
+    }
+  }
+}
+
 } // namespace seat_finder_test
