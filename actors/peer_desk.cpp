@@ -199,14 +199,19 @@ void peer_desk::take(partition_id partition, const std::vector<partition::public
   how_.models->take(partition, publications);
   if (!links_->any_open())
     return;
+  // Encode all before sending any, so that they share an envelope: the first item wakes the thread that writes it.
+  std::vector<std::string> items;
+  items.reserve(publications.size());
   for (const auto& p : publications) {
     proto::PeerItem item;
     auto& out = *item.mutable_published();
     out.set_partition(partition.value);
     out.set_index(p.index);
     out.set_publication(codec::encode(unbox(p.body)));
-    links_->send_to_all(item.SerializeAsString());
+    items.push_back(item.SerializeAsString());
   }
+  for (const auto& item : items)
+    links_->send_to_all(item);
 }
 
 // ---- called by the links ---------------------------------------------------------------------------------------------

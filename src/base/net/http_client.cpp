@@ -259,12 +259,15 @@ struct async_http_client::worker {
 
   /// False: `is_request`, and too many are unfinished.
   bool post(order next, bool is_request) {
-    std::lock_guard guard{lock};
+    std::unique_lock guard{lock};
     if (is_request && in_flight >= in_flight_max)
       return false;
     in_flight += is_request ? 1 : 0;
+    bool is_first = queued.empty();
     queued.push_back(std::move(next));
-    transfers.wake();
+    guard.unlock(); // the woken thread needs the lock at once
+    if (is_first)
+      transfers.wake();
     return true;
   }
 
