@@ -64,11 +64,10 @@ std::string base32(std::span<const std::uint8_t> bytes) {
 
 std::string hex(std::span<const std::uint8_t> bytes) {
   constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  text.reserve(bytes.size() * 2);
-  for (auto byte : bytes) {
-    text += digits[byte >> 4];
-    text += digits[byte & 15];
+  std::string text(bytes.size() * 2, '0');
+  for (auto digit = text.begin(); auto byte : bytes) {
+    *digit++ = digits[byte >> 4];
+    *digit++ = digits[byte & 15];
   }
   return text;
 }

@@ -148,17 +148,21 @@ hall_state::hall_state(const event_view& event, std::shared_ptr<const plan_view>
       statuses[i] = b.seats;
     });
   const auto& seats = plan_->hall().seats;
-  codes_.reserve(seats.size());
-  for (auto seat : seats) {
+  codes_.resize(seats.size());
+  for (auto code = codes_.begin(); auto seat : seats) {
     const auto& of_block = statuses[seat.block.value - 1];
-    codes_.push_back(seat.seat < of_block.size() ? seat_code_of(of_block[seat.seat]) : blocked_code);
+    *code++ = seat.seat < of_block.size() ? seat_code_of(of_block[seat.seat]) : blocked_code;
   }
 }
 
 std::string hall_state::json() const {
   std::vector<std::uint8_t> packed((codes_.size() + 3) / 4);
-  for (std::size_t i = 0; i < codes_.size(); ++i)
-    packed[i / 4] |= static_cast<std::uint8_t>(codes_[i] << (6 - i % 4 * 2));
+  auto padded = codes_;
+  padded.resize(4 * packed.size());
+  for (auto code = padded.begin(); auto& byte : packed) {
+    byte = static_cast<std::uint8_t>(code[0] << 6 | code[1] << 4 | code[2] << 2 | code[3]);
+    code += 4;
+  }
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("plan", plan_->hall().tag).field("version", version_).field("statuses", hex(packed));
@@ -169,9 +173,15 @@ std::string hall_state::json() const {
 
 std::string hall_state::changes_since(const hall_state& before) const {
   std::vector<std::size_t> changed[std::size(seat_code_words)];
-  for (std::size_t i = 0; i < codes_.size(); ++i)
-    if (codes_[i] != before.codes_[i])
-      changed[codes_[i]].push_back(i);
+  constexpr std::size_t chunk = 64; // few seats change, so most chunks need only one comparison
+  for (std::size_t first = 0; first < codes_.size(); first += chunk) {
+    auto end = std::min(first + chunk, codes_.size());
+    if (std::equal(codes_.data() + first, codes_.data() + end, before.codes_.data() + first))
+      continue;
+    for (auto i = first; i < end; ++i)
+      if (codes_[i] != before.codes_[i])
+        changed[codes_[i]].push_back(i);
+  }
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("version", version_);
