@@ -26,6 +26,8 @@ TEST_CASE("onsale: contradictions in what people were told", "[bench]") {
   REQUIRE(contradictions(people, confirmed).empty());
 
   std::string expected;
+  std::vector<std::string> guest_seats{"G-1"};
+  confirmed.insert(confirmed.begin(), "G-1");
   SECTION("a number given twice") {
     ann.ticket = 2;
     expected = "queue numbers given twice: 1";
@@ -42,6 +44,10 @@ TEST_CASE("onsale: contradictions in what people were told", "[bench]") {
     bob.seats[1].set("A-1");
     expected = "seats sold twice: 1";
   }
+  SECTION("a seat sold to a guest too") {
+    guest_seats.emplace_back("A-1");
+    expected = "seats sold twice: 1";
+  }
   SECTION("a lost booking") {
     confirmed.pop_back();
     expected = "seats confirmed to a buyer but not in the cluster: 1";
@@ -50,7 +56,7 @@ TEST_CASE("onsale: contradictions in what people were told", "[bench]") {
     confirmed.emplace_back("A-3");
     expected = "seats confirmed in the cluster but to no buyer: 1";
   }
-  CHECK(contradictions(people, confirmed) == std::vector{expected});
+  CHECK(contradictions(people, confirmed, guest_seats) == std::vector{expected});
 }
 
 TEST_CASE("onsale: a version is outdated by the first later admission", "[bench]") {

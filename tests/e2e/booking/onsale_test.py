@@ -38,6 +38,16 @@ class Onsale(Case):
         self.assertLess(figures["bytesUntilPosition"], 50_000)
         self.assertIn("s-maxage", figures["pageCacheControl"])
 
+    def test_a_sale_behind_a_cdn_needs_no_bridge(self):
+        bench = self.start("--cdn", "--join-seconds", "0.5", "--wait-seconds", "0.5", "--sale-seconds", "2", "--think-seconds", "0.05", "--time-limit", "120")
+        report = json.loads(bench.stdout.read())
+        figures = report["figures"]
+        self.assertEqual((report["failures"], bench.wait()), ([], 0), figures)
+        self.assertEqual((figures["bridges"], figures["killed"], figures["seatsSold"]), (0, "the leader", 200))
+        self.assertLess(figures["cacheMisses"], figures["cacheHitsLeftOut"])
+        for name in ("cacheMisses", "waitingCores", *(f"peakResidentBytes of member-{n}" for n in (1, 2, 3))):
+            self.assertGreater(figures[name], 0, name)
+
     def test_no_process_outlives_a_killed_run(self):
         bench = self.start("--join-seconds", "100")
         children = wait_for(lambda: len(pids := {p for p, parent in parents().items() if parent == bench.pid}) == 7 and pids, 90,

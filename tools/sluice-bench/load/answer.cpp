@@ -2,6 +2,7 @@
 
 #include <charconv>
 #include <cstring>
+#include <string>
 
 #include <strings.h>
 
@@ -68,6 +69,15 @@ reading read_answer(std::string_view bytes, answer& a) {
     return reading::more;
   a.body = bytes.substr(head_end + 4, length);
   return reading::whole;
+}
+
+std::string_view header_field(const answer& a, std::string_view name) {
+  auto prefix = std::string{"\r\n"}.append(name).append(": ");
+  auto at = find(a.head, prefix);
+  if (at == std::string_view::npos)
+    return {};
+  auto rest = a.head.substr(at + prefix.size());
+  return rest.substr(0, rest.find('\r'));
 }
 
 std::string_view text_field(std::string_view json, std::string_view name) {

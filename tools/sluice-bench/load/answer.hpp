@@ -22,6 +22,9 @@ enum class reading : std::uint8_t { whole, more, nonsense };
 /// nonsense here. With `more`, `a.size` is how many bytes it takes, if that is known already (else 0).
 reading read_answer(std::string_view bytes, answer& a);
 
+/// The value of a header field, whose name must have the letter case that a node sends; empty if there is none.
+std::string_view header_field(const answer& a, std::string_view name);
+
 /// The text of the first string member of that name, as it stands (escapes and all); empty if there is none.
 std::string_view text_field(std::string_view json, std::string_view name);
 std::optional<std::uint64_t> number_field(std::string_view json, std::string_view name);

@@ -91,6 +91,10 @@ process_figures look_at(pid_t pid) {
   std::uint64_t size = 0;
   statm >> size >> f.resident_bytes;
   f.resident_bytes *= static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+  std::ifstream status{folder + "/status"};
+  for (std::string word; status >> word;)
+    if (word == "VmHWM:" && status >> f.resident_bytes_max)
+      f.resident_bytes_max *= 1024;
   std::error_code ec;
   for ([[maybe_unused]] const auto& fd : std::filesystem::directory_iterator{folder + "/fd", ec})
     ++f.descriptors;

@@ -26,6 +26,7 @@ std::vector<pid_t> listeners_of(const target& to);
 
 struct process_figures {
   std::uint64_t resident_bytes = 0;
+  std::uint64_t resident_bytes_max = 0; // since the process started
   std::uint64_t descriptors = 0;
   double cpu_seconds = 0;
 };

@@ -10,11 +10,41 @@
 namespace sluice::bench::onsale {
 
 std::string_view name_of(measure m) {
-  constexpr std::array<std::string_view, measure_count> names{
-      "page",          "icon",        "event",      "status",    "availability", "join",
-      "ticket",        "bundle",      "stream",     "readiness", "claim",        "planState",
-      "plan",          "planStream",  "hold",       "pay",       "reservation",  "leave",
-      "firstPosition", "frontUpdate", "backUpdate", "notice",    "reconnect",    "clientDelay"};
+  constexpr std::array<std::string_view, measure_count> names{"page",
+                                                              "icon",
+                                                              "event",
+                                                              "status",
+                                                              "availability",
+                                                              "join",
+                                                              "ticket",
+                                                              "progress",
+                                                              "bundle",
+                                                              "stream",
+                                                              "readiness",
+                                                              "claim",
+                                                              "planState",
+                                                              "plan",
+                                                              "planStream",
+                                                              "untaggedPlan",
+                                                              "holds",
+                                                              "reservations",
+                                                              "hold",
+                                                              "ownHold",
+                                                              "pay",
+                                                              "reservation",
+                                                              "tickets",
+                                                              "leave",
+                                                              "firstPosition",
+                                                              "frontUpdate",
+                                                              "backUpdate",
+                                                              "farUpdate",
+                                                              "notice",
+                                                              "farNoticeVisible",
+                                                              "farNoticeHidden",
+                                                              "turn",
+                                                              "lateTurn",
+                                                              "reconnect",
+                                                              "clientDelay"};
   return names.at(static_cast<std::size_t>(m));
 }
 
@@ -52,9 +82,10 @@ std::shared_ptr<void> shared_pages(std::size_t bytes) {
   return {pages, [bytes](void* mapped) { munmap(mapped, bytes); }};
 }
 
-std::vector<std::string> contradictions(std::span<const person_record> people, std::vector<std::string> confirmed) {
+std::vector<std::string> contradictions(std::span<const person_record> people, std::vector<std::string> confirmed,
+                                        std::vector<std::string> guest_seats) {
   std::vector<const person_record*> queue;
-  std::vector<std::string> bought;
+  auto bought = std::move(guest_seats);
   for (const auto& p : people) {
     if (p.ticket != 0)
       queue.push_back(&p);

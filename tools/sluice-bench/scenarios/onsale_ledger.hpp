@@ -29,6 +29,7 @@ enum class measure : std::uint8_t {
   availability,
   join,
   ticket,
+  progress,
   bundle,
   stream,
   readiness,
@@ -36,20 +37,33 @@ enum class measure : std::uint8_t {
   plan_state,
   plan,
   plan_stream,
+  untagged_plan,
+  holds,
+  reservations,
   hold,
+  own_hold,
   pay,
   reservation,
+  tickets,
   leave,
-  first_position, // from the arrival
-  front_update,   // from an admission that anybody saw, to the next position of a person at the front
-  back_update,    // the same for the others
-  notice,         // from the operator's request to the message's arrival
-  reconnect,      // from the loss of a stream to the first event of the next
-  client_delay,   // by how much a client process was late with an arrival, a poll or a retry
+  first_position,     // from the arrival
+  front_update,       // from an admission that anybody saw, to the next position of a person at the front
+  back_update,        // the same for the others who have a stream
+  far_update,         // the same for those who are far back
+  notice,             // from the operator's request to the message's arrival
+  far_notice_visible, // the same for a visible page that is far back
+  far_notice_hidden,  // and for a hidden one
+  turn,               // from a person's admission until the person knows of it
+  late_turn,          // the same for those who were still following the progress
+  reconnect,          // from the loss of a stream to the first event of the next
+  client_delay,       // by how much a client process was late with an arrival, a poll or a retry
   count
 };
 
 constexpr auto measure_count = static_cast<std::size_t>(measure::count);
+
+/// How often one person has made each request, without retries and without the polls that a timer repeats.
+using request_counts = std::array<std::uint8_t, static_cast<std::size_t>(measure::leave) + 1>;
 
 std::string_view name_of(measure m);
 
@@ -74,6 +88,7 @@ struct person_record {
   std::uint64_t waiting_at = 0;  // the highest version in which the person was waiting
   std::uint64_t admitted_at = 0; // the first version in which the person was admitted; 0: none
   bool has_left = false;
+  bool is_gone = false;                         // makes no further request
   std::array<fixed_text<24>, party_size> seats; // of a confirmed reservation
 };
 
@@ -90,6 +105,9 @@ struct client_record {
 
   std::array<histogram, measure_count> times;
   std::array<tally, 64> incidents;
+  std::uint64_t cache_hits = 0; // of its edge, with the requests that waited for another's miss
+  std::uint64_t cache_misses = 0;
+  std::uint64_t pool_waits = 0; // requests that found every pooled connection busy
 };
 
 /// The progress of the run; any process may write it.
@@ -100,12 +118,18 @@ struct progress {
   std::int64_t outdated_at(std::uint64_t version) const;
 
   std::atomic<bool> is_over{false};
-  std::atomic<std::uint64_t> settled{0};   // people who have opened their stream, were admitted or gave up
-  std::atomic<std::int64_t> streams{0};    // open queue streams
+  std::atomic<std::uint64_t> settled{0}; // people who have opened their stream, are far back, were admitted or gave up
+  std::atomic<std::int64_t> streams{0};  // open queue streams
   std::atomic<std::int64_t> recovering{0}; // people who have lost their stream and have no new one
   std::atomic<std::uint64_t> sold{0};
   std::atomic<std::int64_t> notice_sent{0};
-  std::atomic<std::uint64_t> notices{0};
+  std::atomic<std::uint64_t> informed{0};    // people who have the notice, or wait no longer
+  std::atomic<std::int64_t> far_back{0};     // people who follow the progress
+  std::atomic<std::uint64_t> entry_reads{0}; // answers to GET …/queue
+  std::atomic<std::uint64_t> expired{0};     // people who were told that their turn has expired
+  std::atomic<std::uint64_t> away{0};        // or that they count as away
+  std::atomic<bool> has_sample{false};
+  request_counts sample{}; // of the first buyer who joined far back and had a stream before the turn
   std::atomic<std::uint64_t> visit_requests{0}; // of the first person, until the position showed
   std::atomic<std::uint64_t> visit_bytes{0};
   std::array<std::atomic<bool>, nodes_max> is_killed{};
@@ -151,7 +175,8 @@ private:
 };
 
 /// Compares what people were told with each other, and with the seats that the cluster has confirmed. Returns one
-/// sentence for each kind of contradiction.
-std::vector<std::string> contradictions(std::span<const person_record> people, std::vector<std::string> confirmed);
+/// sentence for each kind of contradiction. `guest_seats` were confirmed to buyers outside the crowd.
+std::vector<std::string> contradictions(std::span<const person_record> people, std::vector<std::string> confirmed,
+                                        std::vector<std::string> guest_seats = {});
 
 } // namespace sluice::bench::onsale

@@ -1,7 +1,10 @@
-// onsale: the whole opening of a sale on a cluster, with one open stream per person and two nodes killed.
+// onsale: the whole opening of a sale on a cluster, during which nodes are killed.
 #include "sluice-bench/fixtures/local_cluster.hpp"
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/scenarios/onsale_crowd.hpp"
+#include "sluice-bench/scenarios/onsale_guests.hpp"
+#include "sluice-bench/scenarios/onsale_network.hpp"
+#include "sluice-bench/scenarios/onsale_report.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
 
@@ -30,22 +33,63 @@ struct settings {
   double join_seconds = 60;
   double sale_seconds = 120;
   double think_seconds = 1;
-  double limit_seconds = 900;
+  double wait_seconds = 0;
+  double limit_seconds = 0; // 0: follows from the other times
+  std::uint32_t away_seconds = 0;
   double watching = 0.1;
   double leaving = 0.05;
   bool has_tls = false;
   bool has_cdn = false;
+  bool spares_nodes = false;
+  std::filesystem::path guest_folder;
   std::size_t bridges = 0; // 0: as many as the descriptor limit needs
   std::size_t clients = 0; // likewise
 };
 
-/// The number of processes that hold the crowd's connections within the descriptor limit.
-std::size_t processes_for(const settings& s) {
+/// The number of processes that hold so many connections within the descriptor limit.
+std::size_t processes_for(double connections) {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);
   auto limit = static_cast<double>(std::min<rlim_t>(files.rlim_max, 50'000));
   auto usable = 0.95 * std::max(limit - 1'536, limit / 2); // a node keeps a reserve; the load is not quite even
-  return static_cast<std::size_t>(std::ceil(static_cast<double>(s.people) * (1.02 + s.watching) / usable));
+  return static_cast<std::size_t>(std::ceil(connections / usable));
+}
+
+/// Sets the numbers of clients and bridges that the command line has left open.
+void choose_processes(settings& s, bool has_progress) {
+  auto connections = static_cast<double>(s.people) * (1.02 + s.watching);
+  if (s.has_cdn && has_progress) { // only the first to join and the front of the queue have streams
+    auto admissions_per_second = static_cast<double>(s.seats) / party_size / s.sale_seconds;
+    connections = std::min(connections, 6'000 + admissions_per_second * (s.away_seconds > 0 ? 130 : 30));
+  }
+  auto processes = processes_for(connections);
+  if (s.clients == 0)
+    s.clients = std::max<std::size_t>(processes, s.has_cdn ? 4 : 1);
+  if (s.bridges == 0 && (!s.has_cdn || processes > 2)) // two members stay, and one bridge is killed
+    s.bridges = std::max<std::size_t>(processes, 2) - 1;
+  if (local_cluster::members + s.bridges > nodes_max)
+    throw std::runtime_error{"the limit on open files is too low for so many people; raise it (ulimit -Hn)"};
+}
+
+/// Creates the event, and returns the part of the plan that concerns it.
+crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
+  crowd_plan plan;
+  event_wish wish;
+  wish.id = plan.event = "onsale";
+  set_seats(wish, s.seats);
+  plan.seats = std::uint64_t{wish.blocks} * wish.rows * wish.seats_per_row;
+  plan.claim_window = std::chrono::seconds{wish.claim_window_seconds};
+  wish.limit_per_user = 4;
+  wish.batch_ms = 100;
+  wish.away_after_seconds = s.away_seconds;
+  // While people join, the queue moves so slowly that nearly all of them wait at once, and nine tenths of the seats stay.
+  auto minutes = std::max(s.join_seconds + s.wait_seconds, 1.0) / 60;
+  auto by_seats = static_cast<std::size_t>(static_cast<double>(plan.seats) / party_size / 10 / minutes);
+  wish.users_per_minute =
+      static_cast<std::uint32_t>(std::max<std::size_t>(60, std::min(s.people * 6 / 1'000, by_seats)));
+  make_event(cluster.admin(), wish);
+  plan.has_progress = cluster.admin().get("/api/v1/events/" + plan.event + "/progress").status != 404;
+  return plan;
 }
 
 double in_seconds(nanoseconds t) {
@@ -66,16 +110,15 @@ double machine_cpu_seconds() {
 
 class sale_run {
 public:
-  explicit sale_run(const settings& s)
-      : s_{s}, report_{"onsale", s.all.json_file}, book_{s.people, s.clients}, run_{book_.run()}, cluster_{s.all,
-                                                                                                           s.bridges,
-                                                                                                           s.has_tls},
-        node_cpu_(cluster_.size()) {}
+  sale_run(const settings& s, local_cluster& cluster, crowd_plan plan)
+      : s_{s}, report_{"onsale", s.all.json_file}, book_{s.people, s.clients}, run_{book_.run()}, cluster_{cluster},
+        plan_{std::move(plan)}, guests_{s.guest_folder}, node_cpu_(cluster_.size()), last_figures_(cluster_.size()) {}
 
   int run() {
     prepare();
-    bool is_complete = join() && broadcast() && sell();
+    bool is_complete = invite_guests() && join() && measure_waiting() && broadcast() && sell() && await_last_turns();
     report_cpu();
+    report_memory();
     run_.is_over = true;
     for (auto& client : clients_)
       if (client.wait(30s) != 0)
@@ -83,8 +126,7 @@ public:
     for (std::size_t i = 0; i < cluster_.size(); ++i)
       if (!run_.is_killed[i] && !cluster_.process(i).running())
         report_.set_failed("a node stopped by itself; --keep-folder keeps its log");
-    report_times();
-    report_incidents();
+    report_crowd(report_, book_, s_.has_cdn);
     verify();
     if (is_complete) // otherwise some responses were under way
       compare_with_cluster();
@@ -93,15 +135,6 @@ public:
 
 private:
   void prepare() {
-    event_wish wish;
-    wish.id = plan_.event = "onsale";
-    set_seats(wish, s_.seats);
-    plan_.seats = std::uint64_t{wish.blocks} * wish.rows * wish.seats_per_row;
-    wish.limit_per_user = 4;
-    wish.batch_ms = 100;
-    // While people join, the queue moves so slowly that nearly all of them wait at once.
-    wish.users_per_minute = static_cast<std::uint32_t>(std::max<std::size_t>(60, s_.people * 6 / 1'000));
-    make_event(cluster_.admin(), wish);
     cluster_.await_everywhere("/api/v1/events/" + plan_.event + "/availability");
     check_page();
     auto hall = plain_client{cluster_.address(0)}.must("GET", "/api/v1/events/" + plan_.event + "/plan/state");
@@ -117,6 +150,12 @@ private:
     report_.add("people", static_cast<double>(s_.people), "");
     report_.add("tls", s_.has_tls ? "on" : "off");
     report_.add("cdn", s_.has_cdn ? "assumed" : "none");
+    if (s_.has_cdn)
+      report_.add("cdnModel",
+                  "each client process is an edge: it leaves out cache hits, sends misses, and pools up to " +
+                      std::to_string(edge_pool_size) + " connections to each node; each stream has its own");
+    report_.add("pageRequests", plan_.has_progress ? "current" : "0.4");
+    report_.add("killed", s_.spares_nodes ? "none" : s_.bridges > 0 ? "a bridge and the leader" : "the leader");
     report_.add("bridges", static_cast<double>(s_.bridges), "");
     report_.add("clientProcesses", static_cast<double>(s_.clients), "");
   }
@@ -160,6 +199,7 @@ private:
         said_ = now;
         report_.say("  " + grouped(in_seconds(now - plan_.begin)) +
                     " s: " + grouped(static_cast<double>(run_.streams)) + " streams, " +
+                    grouped(static_cast<double>(run_.far_back)) + " far back, " +
                     grouped(static_cast<double>(run_.sold)) + " seats sold");
       }
     }
@@ -173,10 +213,16 @@ private:
     return bytes;
   }
 
+  bool invite_guests() {
+    guests_.invite(plan_, cluster_.admin_key_file());
+    said_ = plan_.begin = clock::now();
+    return await("the guests were ready", [&] { return guests_.allow("join"); });
+  }
+
   bool join() {
     auto memory_before = bridge_memory();
     for (std::size_t i = 0; i < cluster_.size(); ++i)
-      node_cpu_[i] = -look_at(cluster_.process(i).pid()).cpu_seconds;
+      node_cpu_[i] = look_at(cluster_.process(i).pid()).cpu_seconds;
     machine_cpu_ = machine_cpu_seconds();
     said_ = plan_.begin = clock::now();
     for (std::size_t i = 0; i < s_.clients; ++i)
@@ -192,9 +238,31 @@ private:
       connections += static_cast<double>(run_.connections[i]);
       on_bridges += i < local_cluster::members ? 0 : static_cast<double>(run_.connections[i]);
     }
+    report_.add("farBack", static_cast<double>(run_.far_back), "");
     report_.add("connections", connections, "");
     // Bridges store nothing, so all their growth counts as the cost of connections. The kernel's sockets are not in it.
     report_.add("bytesPerConnection", (bridge_memory() - memory_before) / std::max(on_bridges, 1.0), "B");
+    return true;
+  }
+
+  /// Counts all that the nodes do meanwhile, including the front's streams and the few purchases of the slow queue.
+  bool measure_waiting() {
+    if (s_.wait_seconds == 0)
+      return true;
+    std::vector<pid_t> nodes(cluster_.size());
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      nodes[i] = cluster_.process(i).pid();
+    auto began = clock::now();
+    auto cpu = cpu_seconds_of(nodes);
+    auto reads = run_.entry_reads.load();
+    auto sold = run_.sold.load();
+    if (!await("the wait was over", [&] { return in_seconds(clock::now() - began) >= s_.wait_seconds; }))
+      return false;
+    auto taken = in_seconds(clock::now() - began);
+    report_.add("waitingCores", (cpu_seconds_of(nodes) - cpu) / taken, "");
+    report_.add("waitingReadsPerSecond", static_cast<double>(run_.entry_reads - reads) / taken, "");
+    report_.add("waitingStreams", static_cast<double>(run_.streams), "");
+    report_.add("waitingSeatsSold", static_cast<double>(run_.sold - sold), "");
     return true;
   }
 
@@ -202,30 +270,59 @@ private:
     run_.notice_sent = nanoseconds{clock::now().time_since_epoch()}.count();
     cluster_.admin().must("POST", "/admin/v1/events/" + plan_.event + "/actions/message",
                           R"({"message":"Admissions are about to speed up."})");
-    return await("the notice had reached everybody",
-                 [&] { return static_cast<std::int64_t>(run_.notices) >= run_.streams; });
+    return await("the notice had reached everybody", [&] { return run_.informed == s_.people; });
   }
 
   bool sell() {
+    if (!await("the guests had joined", [&] { return guests_.allow("sell"); }))
+      return false;
     auto per_minute = std::ceil(static_cast<double>(plan_.seats) / party_size * 60 / s_.sale_seconds);
     auto began = clock::now();
     cluster_.admin().must("PATCH", "/admin/v1/events/" + plan_.event + "/admission",
                           R"({"usersPerMinute":)" + std::to_string(static_cast<std::uint64_t>(per_minute)) + "}");
     if (!await("a quarter was sold", [&] { return run_.sold >= plan_.seats / 4; }))
       return false;
-    kill("connectionsOfKilledBridge", cluster_.size() - 1);
+    if (s_.bridges > 0)
+      kill("connectionsOfKilledBridge", cluster_.size() - 1);
+    else
+      report_.add("connectionsOfKilledBridge", 0.0, "");
     if (!await("half was sold", [&] { return run_.sold >= plan_.seats / 2; }))
       return false;
     kill("connectionsOfKilledLeader", cluster_.leader_of(plan_.event));
-    if (!await("everything was sold", [&] { return run_.sold >= plan_.seats; }))
+    if (!await("everything was sold", [&] { return guests_.have_finished() && seats_sold() >= plan_.seats; }))
       return false;
     report_.add("saleSeconds", in_seconds(clock::now() - began), "s");
     return await("everybody had reconnected", [&] { return run_.recovering == 0; });
   }
 
+  std::uint64_t seats_sold() const { return run_.sold + guests_.seats().size(); }
+
+  /// Waits for everybody in front of the last buyer, so that a turn of which nobody learns fails the run.
+  bool await_last_turns() {
+    auto people = book_.people.all();
+    std::uint64_t last = 0;
+    for (const auto& p : people)
+      if (!p.seats[0].view().empty())
+        last = std::max(last, p.ticket);
+    auto next = people.begin();
+    return await("everybody had taken their turn", [&] {
+      next = std::find_if(next, people.end(), [&](const auto& p) { return p.ticket <= last && !p.is_gone; });
+      return next == people.end();
+    });
+  }
+
+  /// For a killed node, those just before the kill.
+  const process_figures& figures_of(std::size_t node) {
+    if (!run_.is_killed[node])
+      last_figures_[node] = look_at(cluster_.process(node).pid());
+    return last_figures_[node];
+  }
+
   void kill(const std::string& figure, std::size_t node) {
+    if (s_.spares_nodes)
+      return;
     report_.add(figure, static_cast<double>(run_.connections[node]), "");
-    node_cpu_[node] += look_at(cluster_.process(node).pid()).cpu_seconds;
+    last_figures_[node] = look_at(cluster_.process(node).pid());
     run_.is_killed[node] = true;
     cluster_.kill(node);
   }
@@ -237,8 +334,7 @@ private:
     double bridges = 0;
     double clients = 0;
     for (std::size_t i = 0; i < cluster_.size(); ++i)
-      (i < local_cluster::members ? members : bridges) +=
-          node_cpu_[i] + (run_.is_killed[i] ? 0 : look_at(cluster_.process(i).pid()).cpu_seconds);
+      (i < local_cluster::members ? members : bridges) += figures_of(i).cpu_seconds - node_cpu_[i];
     for (const auto& client : clients_)
       clients += look_at(client.pid()).cpu_seconds;
     report_.add("memberCpuSeconds", members, "s");
@@ -251,31 +347,10 @@ private:
     report_.add("otherCpuSeconds", std::max(others, 0.0), "s");
   }
 
-  void report_times() {
-    for (std::size_t m = 0; m < measure_count; ++m) {
-      histogram all;
-      for (const auto& client : book_.clients.all())
-        all.merge(client.times[m]);
-      if (all.count() > 0)
-        report_.add(std::string{name_of(static_cast<measure>(m))}, all);
-    }
-  }
-
-  void report_incidents() {
-    std::map<std::pair<bool, std::string>, std::uint64_t> all;
-    for (const auto& client : book_.clients.all())
-      for (const auto& tally : client.incidents)
-        if (tally.count > 0)
-          all[{tally.is_error, std::string{tally.what.view()}}] += tally.count;
-    std::uint64_t errors = 0;
-    for (const auto& [kind, count] : all) {
-      const auto& [is_error, what] = kind;
-      report_.add((is_error ? "error in " : "tolerated in ") + what, static_cast<double>(count), "");
-      errors += is_error ? count : 0;
-    }
-    report_.add("errors", static_cast<double>(errors), "");
-    if (errors > 0)
-      report_.set_failed(std::to_string(errors) + " errors other than 429 or 503 with Retry-After");
+  void report_memory() {
+    for (std::size_t i = 0; i < cluster_.size(); ++i)
+      report_.add("peakResidentBytes of " + cluster_.name(i), static_cast<double>(figures_of(i).resident_bytes_max),
+                  "B");
   }
 
   void verify() {
@@ -295,12 +370,13 @@ private:
           confirmed.push_back(seat.find("id")->text);
     }
     auto people = book_.people.all();
-    auto joined = std::count_if(people.begin(), people.end(), [](const auto& p) { return p.ticket != 0; });
+    auto joined =
+        guests_.joins() + std::count_if(people.begin(), people.end(), [](const auto& p) { return p.ticket != 0; });
     auto left = std::count_if(people.begin(), people.end(), [](const auto& p) { return p.has_left; });
     report_.add("joined", static_cast<double>(joined), "");
     report_.add("left", static_cast<double>(left), "");
-    report_.add("seatsSold", static_cast<double>(run_.sold), "");
-    auto found = contradictions(people, std::move(confirmed));
+    report_.add("seatsSold", static_cast<double>(seats_sold()), "");
+    auto found = contradictions(people, std::move(confirmed), guests_.seats());
     if (auto logged = proof_.find("joined")->integer; logged != joined)
       found.push_back("joins in the log: " + std::to_string(logged) + ", acknowledged: " + std::to_string(joined));
     report_.add("contradictions", static_cast<double>(found.size()), "");
@@ -312,10 +388,12 @@ private:
   report report_;
   ledger book_;
   progress& run_;
-  local_cluster cluster_;
+  local_cluster& cluster_;
   crowd_plan plan_;
+  guests guests_;
   std::vector<child_process> clients_;
-  std::vector<double> node_cpu_; // less what the node had used before the run; complete once it is killed
+  std::vector<double> node_cpu_; // before the run
+  std::vector<process_figures> last_figures_;
   std::int64_t peak_streams_ = 0;
   double machine_cpu_ = 0; // before the run
   time_point said_;
@@ -323,15 +401,19 @@ private:
 };
 
 int run_sale(settings s) {
-  if (static_cast<double>(s.people) * (1 - s.leaving) * party_size < static_cast<double>(s.seats))
+  if (s.guest_folder.empty() &&
+      static_cast<double>(s.people) * (1 - s.leaving) * party_size < static_cast<double>(s.seats))
     throw std::runtime_error{"too few people to sell out: each buys two seats. Raise --people or lower --seats"};
-  if (s.clients == 0)
-    s.clients = processes_for(s);
-  if (s.bridges == 0) // two members stay, and one bridge is killed
-    s.bridges = std::max<std::size_t>(processes_for(s), 2) - 1;
-  if (local_cluster::members + s.bridges > nodes_max)
-    throw std::runtime_error{"the limit on open files is too low for so many people; raise it (ulimit -Hn)"};
-  return sale_run{s}.run();
+  if (s.limit_seconds == 0)
+    s.limit_seconds = s.join_seconds + s.wait_seconds + s.sale_seconds + 720;
+  if (s.has_cdn)
+    s.all.node_words.insert(s.all.node_words.end(), {"--trusted-proxy", edge_addresses});
+  local_cluster cluster{s.all, s.has_tls};
+  auto plan = put_on_sale(s, cluster);
+  choose_processes(s, plan.has_progress);
+  for (std::size_t i = 0; i < s.bridges; ++i)
+    cluster.add_bridge();
+  return sale_run{s, cluster, std::move(plan)}.run();
 }
 
 } // namespace
@@ -341,8 +423,7 @@ int run_sale(settings s) {
 namespace sluice::bench {
 
 void add_onsale(CLI::App& app, chosen_run& chosen) {
-  auto* sub =
-      app.add_subcommand("onsale", "a crowd with open streams buys out a hall on a cluster that loses two nodes");
+  auto* sub = app.add_subcommand("onsale", "a crowd waits and buys out a hall on a cluster that loses nodes");
   auto s = std::make_shared<onsale::settings>();
   add_run_options(*sub, s->all);
   auto add = [&](const char* name, auto& value, double least, double most, const char* help) {
@@ -351,15 +432,22 @@ void add_onsale(CLI::App& app, chosen_run& chosen) {
   add("--people", s->people, 20, 2e6, "people who join; each buyer takes two seats");
   add("--seats", s->seats, 40, 2e5, "seats of the event, rounded up to whole rows");
   add("--join-seconds", s->join_seconds, 0, 3'600, "time within which everybody arrives");
+  add("--wait-seconds", s->wait_seconds, 0, 3'600, "time after the last join in which the cost of waiting is measured");
   add("--sale-seconds", s->sale_seconds, 0.1, 3'600, "time in which enough people are admitted to sell out");
   add("--think-seconds", s->think_seconds, 0, 60, "a buyer's pause before choosing seats, and before paying");
-  add("--watching", s->watching, 0, 1, "share of people whose page stays visible and polls on a second connection");
+  add("--away-seconds", s->away_seconds, 0, 3'600, "the event's awayAfterSeconds; 0: nobody can count as away");
+  add("--watching", s->watching, 0, 1, "share of people whose page stays visible, and thus polls more often");
   add("--leaving", s->leaving, 0, 0.9, "share of people who leave the queue during the sale");
-  add("--bridges", s->bridges, 0, 61, "bridge processes; 0: as many as the limit on open files needs");
+  add("--bridges", s->bridges, 0, 61,
+      "bridge processes; 0: as many as the limit on open files needs, with --cdn usually none");
   add("--clients", s->clients, 0, 200, "client processes; 0: as many as the limit on open files needs");
-  add("--time-limit", s->limit_seconds, 1, 3'000, "seconds from the first arrival after which the run stops and fails");
+  add("--time-limit", s->limit_seconds, 0, 20'000,
+      "seconds from the first arrival after which the run fails; 0: 720 more than joining, waiting and selling");
   sub->add_flag("--tls", s->has_tls, "use TLS to the nodes and between them");
-  sub->add_flag("--cdn", s->has_cdn, "leave out the requests that a CDN would answer: the pages and shared JSON");
+  sub->add_flag("--cdn", s->has_cdn, "act as a CDN: leave out cache hits, and pool the connections to the nodes");
+  sub->add_flag("--no-kills", s->spares_nodes, "kill no node");
+  sub->add_option("--guests", s->guest_folder, "an empty folder through which another program adds buyers of its own")
+      ->check(CLI::ExistingDirectory);
   sub->callback([s, &chosen] { chosen = [s] { return onsale::run_sale(*s); }; });
 }
 

@@ -1,0 +1,118 @@
+#include "sluice-bench/scenarios/onsale_far_back.hpp"
+
+#include "base/json/times.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include <zlib.h>
+
+namespace sluice::bench::onsale {
+
+namespace {
+
+constexpr std::chrono::seconds stale_after{5};
+constexpr std::uint64_t reads_per_ms = 10;
+constexpr std::size_t recent_documents = 32; // each node builds its own
+
+std::string gunzip(std::string packed) {
+  std::string text(std::size_t{64} * 1024, '\0');
+  z_stream z{};
+  z.next_in = reinterpret_cast<Bytef*>(packed.data());
+  z.avail_in = static_cast<uInt>(packed.size());
+  z.next_out = reinterpret_cast<Bytef*>(text.data());
+  z.avail_out = static_cast<uInt>(text.size());
+  bool is_whole = inflateInit2(&z, MAX_WBITS + 16) == Z_OK && inflate(&z, Z_FINISH) == Z_STREAM_END;
+  text.resize(z.total_out);
+  inflateEnd(&z);
+  if (!is_whole)
+    throw std::runtime_error{"the queue's progress is not gzip, or has more than 64 kB"};
+  return text;
+}
+
+queue_progress parse_progress(std::string_view json) {
+  queue_progress news;
+  news.version = number_field(json, "version").value_or(0);
+  news.waiting = number_field(json, "waitingUsers").value_or(0);
+  news.as_of = time_field(json, "asOf");
+  news.has_message = !text_field(json, "message").empty();
+  constexpr std::string_view opening = R"({"ticketNumber")";
+  for (auto at = json.find(opening); at != std::string_view::npos; at = json.find(opening, at + 1)) {
+    auto marker = json.substr(at);
+    news.markers.push_back(
+        {number_field(marker, "ticketNumber").value_or(0), number_field(marker, "usersAhead").value_or(0)});
+  }
+  return news;
+}
+
+} // namespace
+
+time_point time_field(std::string_view json, std::string_view name) {
+  auto at = json::time_from(text_field(json, name), "UTC");
+  if (!at)
+    throw std::runtime_error{"a node's answer lacks the time " + std::string{name}};
+  return clock::now() + (at->time_since_epoch() - std::chrono::system_clock::now().time_since_epoch());
+}
+
+const queue_progress& progress_reader::read(const answer& a) {
+  for (const auto& [body, news] : recent_)
+    if (body == a.body)
+      return news;
+  if (recent_.size() == recent_documents)
+    recent_.pop_back();
+  std::string body{a.body};
+  return recent_.emplace_front(body, parse_progress(header_field(a, "Content-Encoding").empty() ? body : gunzip(body)))
+      .second;
+}
+
+std::optional<far_back> far_back::of(std::string_view entry, time_point now) {
+  auto refresh_after = number_field(entry, "refreshAfterMs");
+  if (!refresh_after)
+    return std::nullopt;
+  far_back far;
+  far.waiting_ = number_field(entry, "waitingUsers").value_or(0);
+  far.delay_max_ms_ = number_field(entry, "delayMaxMs").value_or(0);
+  far.known_at_ = now;
+  far.read_at_ = now + std::chrono::milliseconds{*refresh_after};
+  return far;
+}
+
+nanoseconds far_back::delay(std::uint64_t position) const {
+  auto scaled_ms = delay_max_ms_ * position / std::max({waiting_, position, std::uint64_t{1}});
+  return std::chrono::milliseconds{std::min(position / reads_per_ms, scaled_ms)};
+}
+
+bool far_back::begins_read(const queue_place& place, time_point now) {
+  if (now < read_at_)
+    return false;
+  known_at_ = now;
+  read_at_ = now + delay(place.position);
+  return true;
+}
+
+void far_back::check_age(const queue_place& place, time_point now) {
+  if (now - known_at_ > stale_after + delay(place.position))
+    read_at_ = now;
+}
+
+void far_back::advance(queue_place& place, const queue_progress& news, time_point now) {
+  if (news.version >= place.version) {
+    known_at_ = std::max(known_at_, news.as_of);
+    const auto& markers = news.markers;
+    auto after = std::partition_point(markers.begin(), markers.end(),
+                                      [&](const auto& m) { return m.queue_number < place.queue_number; });
+    if (after == markers.begin() || after == markers.end()) {
+      auto likely = markers.empty() ? place.position : std::min(place.position, markers.front().users_ahead);
+      read_at_ = std::min(read_at_, now + delay(likely));
+    } else {
+      auto before = after - 1;
+      auto ahead = std::min(before->users_ahead + place.queue_number - before->queue_number, after->users_ahead);
+      place.position = std::min(place.position, ahead + 1);
+    }
+    place.version = news.version;
+    waiting_ = news.waiting;
+  }
+  check_age(place, now);
+}
+
+} // namespace sluice::bench::onsale
