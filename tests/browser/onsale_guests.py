@@ -1,0 +1,116 @@
+"""Real pages as guests of `sluice-bench onsale`, behind the sample's nginx. tools/sluice-bench/README.md describes the files in `--guests`."""
+import contextlib
+import json
+import pathlib
+import subprocess
+
+import webdriver
+from harness import APPROVED
+from nginx_front import Front
+from programs import PROGRAMS, Node, free_port, wait_for
+
+EVENT = "onsale"
+API = f"/api/v1/events/{EVENT}"
+KOREAN = "for (const [name, value] of [['language', 'ko-KR'], ['languages', ['ko-KR']]]) Object.defineProperty(navigator, name, { value });"
+WATCH = """
+  window.positions = [];
+  window.streamsOpenedAt = []; // the position on show
+  new MutationObserver(() => {
+    const shown = Number(document.querySelector('.view-line .place')?.textContent.replace(/\\D/g, ''));
+    if (shown && shown !== positions.at(-1)) positions.push(shown);
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+  window.EventSource = class extends EventSource {
+    constructor(url) {
+      super(url);
+      if (String(url).includes('/queue/')) streamsOpenedAt.push(positions.at(-1));
+    }
+  };"""
+
+
+class Sale:
+    """The benchmark with nginx in front of its members. What it starts ends with `exits`."""
+
+    def __init__(self, exits: contextlib.ExitStack, folder, arguments, report_file=None, output=None):
+        self.exits, self.folder = exits, folder
+        self.report_file = report_file or folder / "report.json"
+        own_folder = () if any(word.startswith("--folder") for word in arguments) else ("--folder", folder)
+        self.bench = subprocess.Popen([PROGRAMS / "sluice-bench", "onsale", "--guests", folder, "--json", self.report_file, *own_folder, *arguments],
+                                      stdout=output)
+        exits.callback(self.bench.wait)
+        exits.callback(self.bench.kill)
+        self.wait((folder / "cluster").exists, 240, "the cluster runs")
+        key_file, *ports = (folder / "cluster").read_text().splitlines()
+        self.members = [Node(folder, None) for _ in range(3)]
+        for member, port in zip(self.members, ports):
+            member.port, member.key = int(port), pathlib.Path(key_file).read_text().strip()
+        self.front = Front(folder, [(m.host, m.port) for m in self.members])
+        exits.callback(self.front.end)
+        self.front.start()
+
+    def wait(self, condition, seconds, what, every=0.1):
+        def look():
+            assert self.bench.poll() is None, f"the benchmark ended before {what}"
+            return condition()
+        return wait_for(look, seconds, what, every)
+
+    def waiting(self):
+        return self.members[0].client().get(API + "/status").json.get("waitingUsers", 0)
+
+    def allow(self, stage):
+        (self.folder / stage).touch()
+
+    def finish(self, joins, seats):
+        """Tells the benchmark what all guests did, and returns its report."""
+        part = self.folder / "result.part"
+        part.write_text("\n".join([str(joins), *seats]))
+        part.rename(self.folder / "result")
+        self.bench.wait()
+        return json.loads(self.report_file.read_text())
+
+
+class Guest:
+    """One Chromium, which begins at the form to join."""
+
+    def __init__(self, sale, name, is_korean_phone=False, script=""):
+        self.sale, self.name = sale, name
+        self.browser = webdriver.Browser(free_port(), sale.folder / name, sale.folder / f"{name}.log")
+        self.closing = sale.exits.enter_context(contextlib.ExitStack())
+        self.closing.callback(self.browser.close)
+        if is_korean_phone:
+            self.browser.size(390, 844, True)
+        self.browser.before_each_page(WATCH + KOREAN * is_korean_phone + script)
+        self.browser.open(f"http://127.0.0.1:{sale.front.port}/#/event/{EVENT}")
+        self.browser.find(".view-join .state:not(:empty)", 60)
+
+    def join(self):
+        """By one script, since thousands can join during a simulated click."""
+        self.browser.run("document.querySelector('.join button.main').click()")
+
+    def positions(self):
+        return self.browser.run("return positions")
+
+    def streams_opened_at(self):
+        return self.browser.run("return streamsOpenedAt")
+
+    def has_turn(self):
+        return bool(self.browser.all(".view-seats .seat-map[width]"))
+
+    def buy(self):
+        self.browser.click('.best option[value="2"]')
+        self.browser.click(".best input[type=checkbox]")  # accepts separate seats, as the crowd does
+        self.browser.click(".basket button.main")
+        self.browser.find(".view-checkout .seat-map[width]", 60)
+        self.browser.type("#card", APPROVED)
+        self.browser.click(".view-checkout button[type=submit]")
+        self.browser.find('.state-card[data-stage="CONFIRMED"]', 90)
+
+    def journey(self):
+        return json.loads(self.browser.run(f"return localStorage.getItem('sluice.journey.{EVENT}')") or "{}")
+
+    def seats(self):
+        """Those of its confirmed bookings."""
+        token = self.journey().get("token")
+        if not token:
+            return []
+        answer = wait_for(lambda: (a := self.sale.front.client().get("/api/v1/reservations", token)).status == 200 and a, 60, "the bookings", 0.5)
+        return [seat["id"] for r in answer.json["reservations"] if r["state"] == "CONFIRMED" for seat in r["seats"]]
