@@ -55,8 +55,8 @@ TEST_CASE("onsale: when somebody far back reads the queue entry", "[bench]") {
   }
   far.advance(place, news, now);
   CHECK(place.position == position);
-  CHECK_FALSE(far.begins_read(place, expected - 1ms));
-  CHECK(far.begins_read(place, expected));
+  CHECK_FALSE(far.begins_read(expected - 1ms));
+  CHECK(far.begins_read(expected));
 }
 
 } // namespace onsale_crowd_test

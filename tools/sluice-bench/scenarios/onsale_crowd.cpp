@@ -20,6 +20,7 @@ using namespace std::chrono_literals;
 constexpr auto request_timeout = 12s;
 constexpr auto first_event_timeout = 5s;
 constexpr auto silence_timeout = 13s;
+constexpr auto blocked_for = 300s;
 
 /// Zero if the response has no Retry-After.
 std::chrono::seconds retry_after(const answer& a) {
@@ -162,6 +163,9 @@ private:
       return go(p, p.step == measure::stream ? measure::ticket : measure::plan_state, 500ms);
     if (p.step == measure::progress)
       p.far->check_age(p.place, clock::now());
+    p.is_fallback = p.step == measure::progress && p.far->begins_read(clock::now());
+    if (p.is_fallback)
+      return go(p, measure::ticket);
     auto spread = scaled(std::min<nanoseconds>(500ms * (1 << std::min(++p.failures, 4U)), 6s), 0.75 + chance() / 2);
     wake_at(p, std::max(clock::now() + wanted_by_node + scaled(250ms, chance()), p.attempt_began + spread));
   }
@@ -222,7 +226,11 @@ private:
       ++run_.entry_reads;
       if (!take_entry(p, a.body, false))
         return;
-      set_far(p, far_back::of(a.body, clock::now()));
+      if (std::exchange(p.is_fallback, false)) {
+        record_.note(measure::progress, "taken for blocked", false);
+        p.blocked_until = clock::now() + blocked_for;
+      }
+      set_far(p, clock::now() < p.blocked_until ? std::nullopt : far_back::of(a.body, clock::now()));
       return listen(p);
     case measure::progress:
       take_progress(p, progress_.read(a));
@@ -231,6 +239,7 @@ private:
       return listen(p);
     case measure::stream:
       p.is_following = true;
+      p.has_heard_position = false;
       ++run_.streams;
       return settle(p);
     case measure::leave:
@@ -267,7 +276,7 @@ private:
   }
 
   static measure far_step(person& p, time_point now) {
-    return p.far->begins_read(p.place, now) ? measure::ticket : measure::progress;
+    return p.far->begins_read(now) ? measure::ticket : measure::progress;
   }
 
   void set_far(person& p, const std::optional<far_back>& far) {
@@ -401,7 +410,9 @@ private:
     if (event == "notice")
       record_.saw_notice(p);
     bool is_entry = event == "position" || event == "admitted" || event == "expired";
-    if (is_entry && !p.is_admitted && p.step != measure::leave && take_entry(p, data, !is_first) && wants_to_leave(p))
+    if (!is_entry || p.is_admitted || p.step == measure::leave)
+      return;
+    if (take_entry(p, data, std::exchange(p.has_heard_position, true)) && wants_to_leave(p))
       go(p, measure::leave);
   }
 

@@ -12,6 +12,7 @@ namespace sluice::bench::onsale {
 namespace {
 
 constexpr std::chrono::seconds stale_after{5};
+constexpr std::chrono::seconds refresh_retry_after{60};
 constexpr std::uint64_t reads_per_ms = 10;
 constexpr std::size_t recent_documents = 32; // each node builds its own
 
@@ -73,7 +74,7 @@ std::optional<far_back> far_back::of(std::string_view entry, time_point now) {
   far.waiting_ = number_field(entry, "waitingUsers").value_or(0);
   far.delay_max_ms_ = number_field(entry, "delayMaxMs").value_or(0);
   far.known_at_ = now;
-  far.read_at_ = now + std::chrono::milliseconds{*refresh_after};
+  far.refresh_at_ = now + std::chrono::milliseconds{*refresh_after};
   return far;
 }
 
@@ -82,17 +83,17 @@ nanoseconds far_back::delay(std::uint64_t position) const {
   return std::chrono::milliseconds{std::min(position / reads_per_ms, scaled_ms)};
 }
 
-bool far_back::begins_read(const queue_place& place, time_point now) {
-  if (now < read_at_)
-    return false;
+bool far_back::begins_read(time_point now) {
+  if (now < refresh_at_)
+    return now >= ends_at_;
   known_at_ = now;
-  read_at_ = now + delay(place.position);
+  refresh_at_ = now + refresh_retry_after;
   return true;
 }
 
 void far_back::check_age(const queue_place& place, time_point now) {
   if (now - known_at_ > stale_after + delay(place.position))
-    read_at_ = now;
+    refresh_at_ = now;
 }
 
 void far_back::advance(queue_place& place, const queue_progress& news, time_point now) {
@@ -102,8 +103,10 @@ void far_back::advance(queue_place& place, const queue_progress& news, time_poin
     auto after = std::partition_point(markers.begin(), markers.end(),
                                       [&](const auto& m) { return m.queue_number < place.queue_number; });
     if (after == markers.begin() || after == markers.end()) {
-      auto likely = markers.empty() ? place.position : std::min(place.position, markers.front().users_ahead);
-      read_at_ = std::min(read_at_, now + delay(likely));
+      auto likely = news.waiting == 0
+                        ? place.position
+                        : std::min(place.position, markers.empty() ? news.waiting : markers.front().users_ahead);
+      ends_at_ = std::min(ends_at_, now + delay(likely));
     } else {
       auto before = after - 1;
       auto ahead = std::min(before->users_ahead + place.queue_number - before->queue_number, after->users_ahead);

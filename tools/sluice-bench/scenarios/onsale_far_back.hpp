@@ -5,6 +5,7 @@
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/load/schedule.hpp"
 
+#include <algorithm>
 #include <deque>
 #include <optional>
 #include <string>
@@ -52,10 +53,10 @@ public:
   /// Empty if the JSON of the queue entry has no `farBack`.
   static std::optional<far_back> of(std::string_view entry, time_point now);
 
-  time_point read_at() const { return read_at_; }
+  time_point read_at() const { return std::min(refresh_at_, ends_at_); }
 
   /// Whether the next request reads the entry rather than the progress.
-  bool begins_read(const queue_place& place, time_point now);
+  bool begins_read(time_point now);
   /// After a poll, even a failed one: without current progress, the entry itself is read.
   void check_age(const queue_place& place, time_point now);
   /// Lowers the position to the bound that the two nearest markers give.
@@ -67,7 +68,8 @@ private:
   std::uint64_t waiting_ = 0;
   std::uint64_t delay_max_ms_ = 0;
   time_point known_at_; // when the place was last current, or a read was last tried
-  time_point read_at_;
+  time_point refresh_at_;
+  time_point ends_at_ = time_point::max(); // from then on, only the entry is read
 };
 
 } // namespace sluice::bench::onsale

@@ -16,9 +16,11 @@ struct person {
   std::uint32_t number = 0;     // in the ledger
   measure step = measure::page; // under way, or the next
   bool is_calling = false;
-  bool is_resting = false;   // waits in the queue, and has no step
-  bool is_polling = false;   // a timer repeats the step
-  bool is_following = false; // the queue stream has delivered an event, and is open
+  bool is_resting = false;         // waits in the queue, and has no step
+  bool is_polling = false;         // a timer repeats the step
+  bool is_following = false;       // the queue stream has delivered an event, and is open
+  bool has_heard_position = false; // on that stream, which may begin with a notice
+  bool is_fallback = false;        // the entry is read because a poll of the progress has just failed
   bool is_settled = false;
   bool is_informed = false; // has the operator's message, or waits no longer
   bool is_watching = false;
@@ -36,6 +38,7 @@ struct person {
   time_point step_began;
   time_point attempt_began;
   time_point news_due; // the next request of a page that is far back, or the time at which a stream counts as silent
+  time_point blocked_until; // the page takes the progress for blocked, and uses a stream
   time_point stream_lost = never;
   time_point availability_due = never;
   time_point readiness_due = never;
