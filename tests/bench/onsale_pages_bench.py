@@ -2,8 +2,8 @@
 
     tests/e2e/run onsale_pages_bench --output DIR --people 1000000 --cdn --join-seconds 600 --wait-seconds 300
 
-Further arguments go to the benchmark, except --json and --tls. The pages join as soon as they would be far back, so the hall needs seats for
-well over 5 000 buyers. The first has a phone's screen and is in Korean. Their CPU time counts as `otherCpuSeconds`."""
+Further arguments go to the benchmark, except --json and --tls. Arrivals pause while the pages join far back, and the hall needs seats for
+well over 5 500 buyers. The first has a phone's screen and is in Korean. Their CPU time counts as `otherCpuSeconds`."""
 import argparse
 import collections
 import concurrent.futures
@@ -22,19 +22,16 @@ LONGEST_RUN = 20_000   # seconds; the benchmark's own time limit ends a wait soo
 
 def play(guest, output):
     """Returns what the page showed. A page's failure does not end the benchmark, whose figures are still of use."""
-    sale, failures = guest.sale, []
+    failures = []
     try:
-        guest.join()
-        sale.wait(guest.positions, 120, "the position shows", 0.5)
-        sale.wait(lambda: len(guest.positions()) > 1 or guest.has_turn(), LONGEST_RUN, "the position changes", 2)
         guest.browser.screenshot(output / f"{guest.name}-queue.png", whole=False)
-        sale.wait(guest.has_turn, LONGEST_RUN, "the turn comes", 1)
-        guest.buy()
+        guest.buy(LONGEST_RUN)
     except Exception as error:
-        failures.append(repr(error))
+        failures.append(f"{error!r} after {guest.steps()}; the page says {guest.browser.text()[:400]!r}")
+        print(guest.name, failures[0], file=sys.stderr)
     guest.browser.screenshot(output / f"{guest.name}-end.png", whole=False)
     seen = {"name": guest.name, "language": guest.browser.run("return document.documentElement.lang"), "queueNumber": guest.journey().get("ticket"),
-            "positions": guest.positions(), "streamsOpenedAt": guest.streams_opened_at(), "seats": guest.seats(), "failures": failures}
+            "positions": guest.positions(), "streamsOpenedAt": guest.streams_opened_at(), "steps": guest.steps(), "seats": guest.seats(), "failures": failures}
     if seen["positions"] != sorted(seen["positions"], reverse=True):
         failures.append("the position rose")
     if not guest.browser.run("return performance.getEntriesByType('resource').some((e) => e.name.endsWith('/progress'))"):
@@ -60,6 +57,10 @@ def main():
         sale.allow("join")
         sale.allow("sell")
         sale.wait(lambda: sale.waiting() >= FAR_BACK_FROM, LONGEST_RUN, "enough people wait")
+        for guest in guests:
+            guest.join()
+        sale.wait(lambda: all(guest.positions() for guest in guests), 120, "the positions show", 0.3)
+        sale.allow("continue")
         pages = list(pool.map(lambda guest: play(guest, options.output), guests))
         (options.output / "pages.json").write_text(json.dumps(pages))
         report = sale.finish(sum(page["queueNumber"] is not None for page in pages), [seat for page in pages for seat in page["seats"]])
@@ -67,7 +68,7 @@ def main():
     for page in pages:
         shown = page["positions"] or [None]
         print(f"{page['name']} ({page['language']}): {len(page['positions'])} positions from {shown[0]} to {shown[-1]}, opened a stream at",
-              f"{page['streamsOpenedAt']}, bought {page['seats']}", *(f"FAILED: {why}" for why in page["failures"]))
+              f"{page['streamsOpenedAt']}, bought {page['seats']}, steps {page['steps']}", *(f"FAILED: {why}" for why in page["failures"]))
     return int(bool(report["failures"] or any(page["failures"] for page in pages)))
 
 

@@ -82,7 +82,7 @@ class FarBack(Case):
         guest = Guest(self.sale, "ada", script=RECORD)
         self.wait_far_back(guest)
         self.get_turn(guest)
-        guest.buy()
+        guest.buy(60)
         self.sale.wait(lambda: any(kind == "tickets" for kind, _ in self.requests_of(guest)), 60, "the page reads the tickets")
         report = self.sale.finish(AHEAD + 1, guest.seats())
         self.assertEqual((report["failures"], report["figures"]["seatsSold"]), ([], 80))
@@ -110,8 +110,7 @@ class FarBack(Case):
         self.sale.wait(lambda: self.streams() == CROWD + 1, 60, "everybody has a stream", 0.3)
         self.node.set_admission(EVENT, usersPerMinute=300_000)
         self.node.act(EVENT, "resume")
-        self.sale.wait(guest.has_turn, 90, "the turn comes")
-        self.sale.wait(lambda: {"planStream", "reservations"} <= {kind for kind, _ in self.requests_of(guest)}, 60, "the view is complete")
+        self.sale.wait(lambda: {"planStream", "reservations"} <= {kind for kind, _ in self.requests_of(guest)}, 90, "the page offers seats")
 
     @staticmethod
     def requests_of(guest):

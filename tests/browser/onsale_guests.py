@@ -25,6 +25,33 @@ WATCH = """
       if (String(url).includes('/queue/')) streamsOpenedAt.push(positions.at(-1));
     }
   };"""
+# Runs in the page: the driver's clicks are slow on a saturated machine, and the hall is selling out.
+BUY = """
+  const [card] = arguments;
+  const find = (css) => document.querySelector(css);
+  const fill = (field, value) => {
+    field.value = value;
+    for (const name of ['input', 'change']) field.dispatchEvent(new Event(name, { bubbles: true }));
+  };
+  const think = (ms) => new Promise((done) => setTimeout(done, ms));
+  const reach = async (step, css) => {
+    while (!find(css)) await think(200);
+    steps[step] = Math.round(performance.now() / 1000);
+  };
+  window.steps = {};
+  (async () => {
+    await reach('turn', '.view-seats');
+    await reach('hall', '.view-seats .seat-map[width]');
+    await think(1000);
+    fill(find('.best select'), '2');
+    find('.best input[name=split]').click(); // as the crowd does
+    find('.basket button.main').click();
+    await reach('checkout', '.view-checkout #card');
+    await think(1000);
+    fill(find('#card'), card);
+    find('.view-checkout button[type=submit]').click();
+    await reach('confirmed', '.state-card[data-stage=CONFIRMED]');
+  })();"""
 
 
 class Sale:
@@ -83,7 +110,6 @@ class Guest:
         self.browser.find(".view-join .state:not(:empty)", 60)
 
     def join(self):
-        """By one script, since thousands can join during a simulated click."""
         self.browser.run("document.querySelector('.join button.main').click()")
 
     def positions(self):
@@ -92,25 +118,23 @@ class Guest:
     def streams_opened_at(self):
         return self.browser.run("return streamsOpenedAt")
 
-    def has_turn(self):
-        return bool(self.browser.all(".view-seats .seat-map[width]"))
+    def buy(self, seconds):
+        """Waits for the turn, and buys the two best seats."""
+        self.browser.run(BUY, APPROVED)
+        self.sale.wait(lambda: "turn" in self.steps(), seconds, "the turn comes", 1)
+        self.sale.wait(lambda: "confirmed" in self.steps(), 120, "the booking is confirmed", 1)
 
-    def buy(self):
-        self.browser.click('.best option[value="2"]')
-        self.browser.click(".best input[type=checkbox]")  # accepts separate seats, as the crowd does
-        self.browser.click(".basket button.main")
-        self.browser.find(".view-checkout .seat-map[width]", 60)
-        self.browser.type("#card", APPROVED)
-        self.browser.click(".view-checkout button[type=submit]")
-        self.browser.find('.state-card[data-stage="CONFIRMED"]', 90)
+    def steps(self):
+        """The second after the page's load in which it reached each step of the purchase."""
+        return self.browser.run("return window.steps ?? {}")
 
     def journey(self):
         return json.loads(self.browser.run(f"return localStorage.getItem('sluice.journey.{EVENT}')") or "{}")
 
     def seats(self):
-        """Those of its confirmed bookings."""
+        """Those of its confirmed bookings, while the cluster runs."""
         token = self.journey().get("token")
-        if not token:
+        if not token or self.sale.bench.poll() is not None:
             return []
         answer = wait_for(lambda: (a := self.sale.front.client().get("/api/v1/reservations", token)).status == 200 and a, 60, "the bookings", 0.5)
         return [seat["id"] for r in answer.json["reservations"] if r["state"] == "CONFIRMED" for seat in r["seats"]]

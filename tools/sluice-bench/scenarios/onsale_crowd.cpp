@@ -87,8 +87,19 @@ private:
     return false;
   }
 
+  void arrive(person& p, time_point now) {
+    nanoseconds pause{p.number < ahead_of_guests ? 0 : run_.guest_pause.load()};
+    if (pause < 0ns)
+      return wake_at(p, now + 100ms);
+    p.has_arrived = true;
+    p.arrived += pause;
+    p.arrived > now ? wake_at(p, p.arrived) : attempt(p);
+  }
+
   void wake(person& p, time_point now) {
-    if (p.is_calling) {
+    if (!p.has_arrived) {
+      arrive(p, now);
+    } else if (p.is_calling) {
       record_.note(p.step, "timed out", true);
       retry(p);
     } else if (!p.is_resting) {

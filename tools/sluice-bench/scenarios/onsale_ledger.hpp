@@ -16,9 +16,10 @@
 
 namespace sluice::bench::onsale {
 
-constexpr std::size_t nodes_max = 64;       // of a cluster
-constexpr std::size_t party_size = 2;       // seats per buyer
-constexpr std::uint64_t front_size = 1'000; // positions that are reported as "front"
+constexpr std::size_t nodes_max = 64;          // of a cluster
+constexpr std::size_t party_size = 2;          // seats per buyer
+constexpr std::uint64_t front_size = 1'000;    // positions that are reported as "front"
+constexpr std::size_t ahead_of_guests = 5'500; // so many that guests are far back
 
 /// What is timed. Those up to `leave` are requests, timed from the first attempt to the final response.
 enum class measure : std::uint8_t {
@@ -128,6 +129,8 @@ struct progress {
   std::atomic<std::uint64_t> entry_reads{0}; // answers to GET …/queue
   std::atomic<std::uint64_t> expired{0};     // people who were told that their turn has expired
   std::atomic<std::uint64_t> away{0};        // or that they count as away
+  std::atomic<std::int64_t> guest_pause{
+      0}; // nanoseconds by which those behind the guests arrive later; negative: not known yet
   std::atomic<bool> has_sample{false};
   request_counts sample{}; // of the first buyer who joined far back and had a stream before the turn
   std::atomic<std::uint64_t> visit_requests{0}; // of the first person, until the position showed

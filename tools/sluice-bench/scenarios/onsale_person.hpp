@@ -15,6 +15,7 @@ struct person {
   person_index index = 0;
   std::uint32_t number = 0;     // in the ledger
   measure step = measure::page; // under way, or the next
+  bool has_arrived = false;
   bool is_calling = false;
   bool is_resting = false;         // waits in the queue, and has no step
   bool is_polling = false;         // a timer repeats the step

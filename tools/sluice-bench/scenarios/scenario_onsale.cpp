@@ -219,7 +219,21 @@ private:
     return await("the guests were ready", [&] { return guests_.allow("join"); });
   }
 
+  /// Arrivals stop until the guests have joined, and then go on at the same rate. A browser on a busy machine can take
+  /// longer to join than all the people who get seats.
+  bool pause_for_guests() {
+    if (!await("the guests had joined", [&] { return guests_.allow("continue"); }))
+      return false;
+    auto began = s_.join_seconds * ahead_of_guests / static_cast<double>(s_.people);
+    auto pause = std::max(in_seconds(clock::now() - plan_.begin) - began, 0.0);
+    run_.guest_pause = options::in_nanoseconds(pause).count();
+    report_.add("guestPauseSeconds", pause, "s");
+    return true;
+  }
+
   bool join() {
+    bool pauses = !s_.guest_folder.empty() && s_.people > ahead_of_guests;
+    run_.guest_pause = pauses ? -1 : 0;
     auto memory_before = bridge_memory();
     for (std::size_t i = 0; i < cluster_.size(); ++i)
       node_cpu_[i] = look_at(cluster_.process(i).pid()).cpu_seconds;
@@ -227,6 +241,8 @@ private:
     said_ = plan_.begin = clock::now();
     for (std::size_t i = 0; i < s_.clients; ++i)
       clients_.push_back(child_process::forked([&] { run_crowd(plan_, book_, i); }));
+    if (pauses && !pause_for_guests())
+      return false;
     if (!await("everybody had joined", [&] { return run_.settled == s_.people; }))
       return false;
     report_.add("joinSeconds", in_seconds(clock::now() - plan_.begin), "s");
@@ -274,7 +290,7 @@ private:
   }
 
   bool sell() {
-    if (!await("the guests had joined", [&] { return guests_.allow("sell"); }))
+    if (!await("the guests allowed the sale", [&] { return guests_.allow("sell"); }))
       return false;
     auto per_minute = std::ceil(static_cast<double>(plan_.seats) / party_size * 60 / s_.sale_seconds);
     auto began = clock::now();
