@@ -384,9 +384,10 @@ void bridge::fail(const call_ptr& c, const domain::refusal& why) {
 }
 
 void bridge::fail_with_token(const call_ptr& c, const domain::refusal& why) {
-  if (why.why == errc::not_admitted && c->who.expires + auth::clock_grace <= clock().wall())
-    return fail(c, errc::token_expired, "the token has expired", R"(,"final":true)"); // the session has decided
-  fail(c, why);
+  if (why.why != errc::not_admitted || clock().wall() < c->who.expires + auth::clock_grace)
+    return fail(c, why);
+  constexpr bool is_final = true; // the session has decided
+  answer(c, net::problem(errc::token_expired, "the token has expired", c->request_id, c->req.path, {}, {}, is_final));
 }
 
 net::response bridge::stale_problem(const call& c) const {

@@ -262,7 +262,7 @@ int retry_seconds(errc why) {
 } // namespace
 
 response problem(errc why, std::string_view detail, std::string_view request_id, std::string_view instance,
-                 std::string_view extra, std::optional<std::chrono::milliseconds> retry) {
+                 std::string_view extra, std::optional<std::chrono::milliseconds> retry, bool is_final) {
   response r;
   r.status = status_of(why);
   r.content_type = "application/problem+json";
@@ -273,8 +273,7 @@ response problem(errc why, std::string_view detail, std::string_view request_id,
   if (!instance.empty())
     w.field("instance", instance);
   w.field("code", code).field("requestId", request_id);
-  if (!extra.starts_with(R"(,"final":)")) // the caller may know more than the code says
-    w.field("final", is_final_refusal(why));
+  w.field("final", is_final || is_final_refusal(why));
   if (!retry && (r.status == 503 || r.status == 429))
     retry = std::chrono::seconds{retry_seconds(why)};
   if (retry)

@@ -44,7 +44,9 @@ unsigned status_of(errc e);
 
 /// An error as problem+json (RFC 9457). `extra` holds more JSON members, each starting with a comma, or is empty.
 /// `retry`: when to come back, where the code alone does not say it.
+/// `is_final`: the refusal is final even if others with this code are not.
 response problem(errc why, std::string_view detail, std::string_view request_id, std::string_view instance,
-                 std::string_view extra = {}, std::optional<std::chrono::milliseconds> retry = {});
+                 std::string_view extra = {}, std::optional<std::chrono::milliseconds> retry = {},
+                 bool is_final = false);
 
 } // namespace sluice::net
