@@ -30,7 +30,7 @@ std::string retry_field(std::chrono::milliseconds spread) {
 
 std::string server_sent_event(std::string_view event, std::string_view id, std::string_view json, bool) {
   std::string bytes;
-  bytes.reserve(event.size() + id.size() + json.size() + 24);
+  bytes.reserve(event.size() + id.size() + json.size() + 40); // with room for the framing of a chunk
   bytes += "event: ";
   bytes += event;
   if (!id.empty())
@@ -87,16 +87,14 @@ const push_framing push_framing::web_socket{web_socket_head,
                                             close_for_retry,
                                             true};
 
-void append_chunk(std::string& out, std::string_view bytes, bool last) {
-  std::array<char, 16> size{};
-  out.reserve(out.size() + bytes.size() + size.size());
-  if (!bytes.empty())
-    out.append(size.data(), std::to_chars(size.data(), size.data() + size.size(), bytes.size(), 16).ptr)
-        .append("\r\n")
-        .append(bytes)
-        .append("\r\n");
+void frame_as_chunk(std::string& bytes, bool last) {
+  if (!bytes.empty()) {
+    std::array<char, 16> digits{};
+    auto* end = std::to_chars(digits.data(), digits.data() + digits.size(), bytes.size(), 16).ptr;
+    bytes.insert(0, std::string{digits.data(), end} + "\r\n").append("\r\n");
+  }
   if (last)
-    out += "0\r\n\r\n";
+    bytes += "0\r\n\r\n";
 }
 
 } // namespace sluice::http

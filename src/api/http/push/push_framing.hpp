@@ -19,7 +19,7 @@ struct push_framing {
   static const push_framing web_socket;
 };
 
-/// Appends the bytes in the chunked transfer coding, and after the `last` ones the end of the response.
-void append_chunk(std::string& out, std::string_view bytes, bool last);
+/// Puts the bytes into the chunked transfer coding, and ends the response after the `last` ones.
+void frame_as_chunk(std::string& bytes, bool last);
 
 } // namespace sluice::http

@@ -114,7 +114,7 @@ void push_stream::write(std::string bytes) {
     // Little arrives here, since the hub skips busy streams: mostly bookings.
     next_ += bytes;
     if (next_.size() > behind_max)
-      close(); // the client reconnects and gets the full state again
+      disconnect(); // the client reconnects and gets the full state again
     return;
   }
   next_ = next_.empty() ? std::move(bytes) : std::move(next_) + bytes;
@@ -124,10 +124,10 @@ void push_stream::write(std::string bytes) {
 }
 
 void push_stream::take_next() {
+  auto bytes = std::exchange(next_, {});
   if (is_chunked)
-    append_chunk(out_, std::exchange(next_, {}), last_);
-  else
-    out_ += std::exchange(next_, {});
+    frame_as_chunk(bytes, last_);
+  out_ = out_.empty() ? std::move(bytes) : std::move(out_) + bytes;
   done_ = 0;
   is_complete_ = last_;
 }
@@ -140,14 +140,14 @@ void push_stream::write_on() {
       writing_ = true;
       socket_.async_wait_writable([self = shared_from_this()](const boost::system::error_code& failed) {
         if (failed || self->over_)
-          return self->close();
+          return self->disconnect();
         self->taken_ = self->steady_now();
         self->write_on();
       });
       return;
     }
     if (ec)
-      return close();
+      return disconnect();
     done_ += size;
     if (done_ < out_.size())
       continue;
@@ -158,7 +158,7 @@ void push_stream::write_on() {
     take_next();
   }
   if (last_)
-    close();
+    disconnect();
 }
 
 void push_stream::watch() {
@@ -166,10 +166,10 @@ void push_stream::watch() {
   socket_.async_read_some(
       asio::buffer(ignored_), [self = shared_from_this()](const boost::system::error_code& ec, std::size_t size) {
         if (ec || self->over_)
-          return self->close();
+          return self->disconnect();
         auto on_control = [&](net::web_socket::frame kind, const std::string& payload) { self->heard(kind, payload); };
         if (self->framing_->is_answered && !self->frames_.take({self->ignored_.data(), size}, on_control))
-          return self->close();
+          return self->disconnect();
         if (!self->over_)
           self->watch();
       });
@@ -188,14 +188,17 @@ void push_stream::heard(net::web_socket::frame kind, std::string_view payload) {
 }
 
 void push_stream::close() {
-  if (over_)
-    return;
-  over_ = true;
-  if (is_chunked && !is_complete_ && out_.empty()) { // the client has all events, so the stream is not broken
-    append_chunk(out_, {}, true);
-    boost::system::error_code ignored;
-    socket_.write_some(asio::buffer(out_.data(), out_.size()), ignored);
+  if (is_chunked && !writing_) { // the client has all events, so the stream is not broken
+    last_ = true;
+    next_.clear();
+    write({});
   }
+  disconnect();
+}
+
+void push_stream::disconnect() {
+  if (std::exchange(over_, true))
+    return;
   socket_.shutdown_send();
   socket_.close();
 }

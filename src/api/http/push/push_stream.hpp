@@ -48,6 +48,7 @@ public:
   /// Ends the stream once its event has been stale on this node for `patience`, so that the client reconnects to another
   /// node. True: it is stale, and the stream has nothing to send.
   bool end_if_stale(steady_time now);
+  /// Ends the response, unless a write is pending, and closes the connection.
   void close();
 
 protected:
@@ -86,6 +87,7 @@ private:
   void write(std::string bytes);
   void take_next();
   void write_on();
+  void disconnect();
   void watch();
   void heard(net::web_socket::frame kind, std::string_view payload);
 
