@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <mutex>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -45,10 +46,13 @@ public:
     heard_.clear();
   }
 
-  void heard(ticket_number t, clock::time_point now) {
+  void heard(ticket_number t, clock::time_point now) { heard_all({&t, 1}, now); }
+
+  void heard_all(std::span<const ticket_number> tickets, clock::time_point now) {
     std::lock_guard lock{lock_};
-    if (t.value < heard_.size())
-      heard_[t.value] = seconds(now);
+    for (auto t : tickets)
+      if (t.value < heard_.size())
+        heard_[t.value] = seconds(now);
   }
 
   /// For each ticket from `first` to `last` a byte: how long its owner has been silent.

@@ -175,6 +175,9 @@ public:
   /// The ticket its owner has since lots were drawn; itself where none were.
   ticket_number current(ticket_number t) const;
 
+  /// For callers that note many visitors at once. Null: the event does not watch who is present.
+  life_signs* watched_signs() { return watches_presence_.load(std::memory_order_relaxed) ? &signs_ : nullptr; }
+
   /// Who used the site behind the event's gate, through this node.
   site_use& visits_used() { return visits_used_; }
 

@@ -108,10 +108,13 @@ void write_wait(json::json_writer& w, const wait_estimate& wait) {
 }
 
 std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket) {
-  return event.with_board([&](const serving_board& board) -> std::optional<ticket_view> {
-    auto standing = board.standing_of(ticket, event.clock().steady(), event.clock().wall());
-    return standing ? std::optional{view_of(board, ticket, *standing)} : std::nullopt;
-  });
+  return event.with_board(
+      [&](const serving_board& board) { return look_up(board, ticket, event.clock().steady(), event.clock().wall()); });
+}
+
+std::optional<ticket_view> look_up(const serving_board& board, ticket_number ticket, steady_time now, wall_time wall) {
+  auto standing = board.standing_of(ticket, now, wall);
+  return standing ? std::optional{view_of(board, ticket, *standing)} : std::nullopt;
 }
 
 std::string_view state_word(const ticket_view& v) {

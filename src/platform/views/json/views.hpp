@@ -29,6 +29,8 @@ struct ticket_view {
   std::optional<std::vector<std::string>> groups = std::nullopt; // that a join gave, where the event has buyer groups
 };
 
+/// For callers that look up many places within one `event_view::with_board`.
+std::optional<ticket_view> look_up(const serving_board& board, ticket_number ticket, steady_time now, wall_time wall);
 /// The place according to the serving board; empty when only the leader can tell.
 std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket);
 /// The place according to the leader's answer, with the position from the serving board.
