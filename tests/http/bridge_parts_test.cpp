@@ -117,7 +117,7 @@ TEST_CASE("cors: only the origins that an event lists may call it", "[http][cors
     net::request r;
     r.path = path;
     r.origin = origin;
-    return http::cors_preflight(models, r).has_value();
+    return http::cors_preflight(models, http::origin_index{models}, r).has_value();
   };
   CHECK(allows("/api/v1/events/show/queue"));
   CHECK(allows("/api/v1/reservations"));
@@ -158,6 +158,18 @@ TEST_CASE("long polls: a waiter without a client is dropped", "[http][waiting]")
     polls.tick(start + 10s);
     CHECK(runs == 1);
   }
+}
+
+TEST_CASE("origin index: it follows the events' files", "[http][cors]") {
+  test_node node;
+  http::origin_index origins{node.services().models};
+  CHECK_FALSE(origins.lists("https://shop.example"));
+  node.put_event("show", {}, R"("origins":["https://shop.example"])");
+  CHECK(origins.lists("https://shop.example"));
+  CHECK_FALSE(origins.lists("https://shop.example", "club"));
+  node.put_event("show", {}, R"("origins":["https://other.example"])");
+  CHECK_FALSE(origins.lists("https://shop.example"));
+  CHECK(origins.lists("https://other.example"));
 }
 
 } // namespace bridge_parts_test

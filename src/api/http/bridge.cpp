@@ -82,7 +82,7 @@ void bridge::handle(net::request& r, net::exchange reply) {
   auto c = std::make_shared<call>(std::move(r), std::move(reply));
   c->request_id = is_valid_name(c->req.request_id) ? c->req.request_id : next_request_id();
   if (c->req.method == net::method::options && !c->req.origin.empty())
-    if (auto allowed = cors_preflight(services_.models, c->req))
+    if (auto allowed = cors_preflight(services_.models, origins_, c->req))
       return answer(c, std::move(*allowed));
   auto match = router_.find(c->req.method, c->req.path);
   if (match.found == nullptr) {
@@ -154,7 +154,7 @@ void bridge::run_handler(const call_ptr& c, const route& r) {
 net::response bridge::refuse(errc why, const net::request& r) {
   std::string id = is_valid_name(r.request_id) ? r.request_id : hex(crypto::random_bytes<8>());
   auto refusal = net::problem(why, {}, id, r.path);
-  refusal.fields += cors_fields(services_.models, nullptr, r);
+  refusal.fields += cors_fields(origins_, nullptr, r);
   return refusal;
 }
 
@@ -405,7 +405,7 @@ std::string bridge::fields_for_origin(const call_ptr& c) const {
   if (!plan && !c->req.origin.empty() && c->who.event)
     if (auto event = services_.models.find(c->who.event))
       plan = event->plan();
-  return cors_fields(services_.models, plan.get(), c->req);
+  return cors_fields(origins_, plan.get(), c->req);
 }
 
 } // namespace sluice::http

@@ -7,6 +7,7 @@
 #include "api/http/bridge_services.hpp"
 #include "api/http/call.hpp"
 #include "api/http/long_polls.hpp"
+#include "api/http/origin_index.hpp"
 #include "api/http/request_recorder.hpp"
 #include "api/http/requests/request_parsing.hpp"
 #include "api/http/router.hpp"
@@ -48,6 +49,8 @@ public:
   abuse_filter& filter() { return filter_; }
 
   long_polls& polls() { return polls_; }
+
+  const origin_index& origins() const { return origins_; }
 
   const request_recorder& recorder() const { return recorder_; }
 
@@ -128,6 +131,7 @@ private:
   asio::io_context& context_;
   bridge_services& services_;
   router router_;
+  origin_index origins_{services_.models};
   request_recorder recorder_{all_routes()};
   rpc::requester requester_;
   authenticator auth_;

@@ -1,6 +1,5 @@
 #include "api/http/cors.hpp"
 
-#include "api/http/login/buyer_login.hpp"
 #include "api/http/router.hpp"
 
 #include <algorithm>
@@ -13,13 +12,9 @@ bool is_open_to_origins(std::string_view path) {
   return path.starts_with("/api/v1/") || path == "/readyz" || path == "/.well-known/jwks.json";
 }
 
-bool uses_login(const domain::event_definition& event, std::string_view login) {
-  return login.empty() ? has_mail_logins(event) : event.provider.login == login;
-}
-
-bool origin_may_call(const views::read_models& models, const views::plan_view* event, const net::request& r) {
+bool origin_may_call(const origin_index& origins, const views::plan_view* event, const net::request& r) {
   return is_open_to_origins(r.path) &&
-         (event != nullptr ? lists_origin(event->definition(), r.origin) : is_from_listed_origin(models, r));
+         (event != nullptr ? lists_origin(event->definition(), r.origin) : is_from_listed_origin(origins, r));
 }
 
 /// The credentials are the cookies of a gate and of a login.
@@ -33,21 +28,13 @@ bool lists_origin(const domain::event_definition& event, std::string_view origin
   return std::ranges::find(event.origins, origin) != event.origins.end();
 }
 
-bool is_listed_origin(const views::read_models& models, std::string_view origin,
-                      std::optional<std::string_view> login) {
-  return !origin.empty() && std::ranges::any_of(models.all(), [&](const auto& event) {
-    auto plan = event->summary();
-    return plan && lists_origin(plan->definition(), origin) && (!login || uses_login(plan->definition(), *login));
-  });
-}
-
-bool is_from_listed_origin(const views::read_models& models, const net::request& r) {
+bool is_from_listed_origin(const origin_index& origins, const net::request& r) {
   bool is_own = r.fetch_site.empty() ? r.origin.ends_with("://" + r.host) : r.fetch_site == "same-origin";
-  return !is_own && is_listed_origin(models, r.origin);
+  return !is_own && origins.lists(r.origin);
 }
 
-std::string cors_fields(const views::read_models& models, const views::plan_view* event, const net::request& r) {
-  if (origin_may_call(models, event, r))
+std::string cors_fields(const origin_index& origins, const views::plan_view* event, const net::request& r) {
+  if (origin_may_call(origins, event, r))
     return permission_for(r.origin) +
            "Access-Control-Expose-Headers: Age, Content-Disposition, Date, ETag, Location, "
            "Preference-Applied, RateLimit, RateLimit-Policy, Retry-After, X-Request-ID, X-Stale\r\n";
@@ -55,12 +42,13 @@ std::string cors_fields(const views::read_models& models, const views::plan_view
   return may_vary ? "Vary: Origin\r\n" : "";
 }
 
-std::optional<net::response> cors_preflight(const views::read_models& models, const net::request& r) {
+std::optional<net::response> cors_preflight(const views::read_models& models, const origin_index& origins,
+                                            const net::request& r) {
   std::vector<std::string_view> segments;
   split_path(r.path, segments);
   auto event = segments.size() > 3 && segments[2] == "events" ? models.find(segments[3]) : nullptr;
   auto plan = event ? event->summary() : nullptr;
-  if (!origin_may_call(models, plan.get(), r))
+  if (!origin_may_call(origins, plan.get(), r))
     return std::nullopt;
   net::response allowed;
   allowed.status = 204;

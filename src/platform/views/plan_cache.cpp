@@ -35,6 +35,12 @@ void plan_cache::set(std::shared_ptr<const plan_view> plan) {
   in_use_ = plan;
   kept_.swap(plan);
   packed_.reset();
+  ++change_count();
+}
+
+std::atomic<std::uint64_t>& plan_cache::change_count() {
+  static std::atomic<std::uint64_t> count{0};
+  return count;
 }
 
 std::shared_ptr<const plan_view> plan_cache::decoded() const {

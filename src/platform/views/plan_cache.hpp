@@ -1,7 +1,9 @@
 // An event's plan, which is kept compressed while nobody uses it.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -32,7 +34,12 @@ public:
   /// Keeps only the summary and the compressed plan. The first call after `set` takes about a microsecond per seat.
   void release();
 
+  /// Rises after each `set` of any cache in the process, for indexes over all plans.
+  static std::uint64_t changes() { return change_count().load(); }
+
 private:
+  static std::atomic<std::uint64_t>& change_count();
+
   struct packed {
     std::shared_ptr<const plan_view> summary;
     std::string compressed;

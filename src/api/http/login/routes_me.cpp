@@ -36,9 +36,8 @@ std::string login_json(const std::optional<auth::login>& who) {
 
 /// A page on another origin reaches only the logins of the events that list it.
 bool is_login_hidden(bridge& b, const net::request& r) {
-  const auto& models = b.services().models;
-  auto who = is_from_listed_origin(models, r) ? cookie_login(b, r) : std::nullopt;
-  return who && !is_listed_origin(models, r.origin, who->provider);
+  auto who = is_from_listed_origin(b.origins(), r) ? cookie_login(b, r) : std::nullopt;
+  return who && !b.origins().lists(r.origin, who->provider);
 }
 
 void show_me(bridge& b, const call_ptr& c) {

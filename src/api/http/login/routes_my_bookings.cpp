@@ -116,7 +116,7 @@ private:
   call_ptr c_;
   std::optional<auth::login> login_;
   std::vector<given_token> tokens_;
-  bool is_for_other_origin_ = is_from_listed_origin(b_.services().models, c_->req);
+  bool is_for_other_origin_ = is_from_listed_origin(b_.origins(), c_->req);
   bool is_link_revoked_ = false; // a customer with its address was signed out
 };
 

@@ -1,5 +1,4 @@
 // Signing in with an OpenID Connect provider, for buyers and for staff. None of these routes writes to the log.
-#include "api/http/cors.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/provider_logout.hpp"
 #include "api/http/login/revocation.hpp"
@@ -99,7 +98,7 @@ private:
   bool may_return_to(std::string_view to) const {
     auto path = to.starts_with("http") ? to.find('/', std::string_view{"https://"}.size()) : 0;
     return path != std::string_view::npos && net::is_own_path(to.substr(path)) &&
-           (path == 0 || (!is_staff_ && is_listed_origin(b_.services().models, to.substr(0, path), provider_.name)));
+           (path == 0 || (!is_staff_ && b_.origins().lists(to.substr(0, path), provider_.name)));
   }
 
   void start_again() { redirect(provider_.url(is_staff_) + "/start?moved=1&to=" + percent_encoded(return_to_)); }
