@@ -40,8 +40,8 @@ void long_polls::tick(steady_time now) {
       continue;
     }
     auto done = std::move(it->second.done);
+    waiting_users_.remove(it->second.user);
     it = waiters_.erase(it);
-    --waiter_count_;
     if (late)
       done(nullptr);
   }
@@ -50,12 +50,12 @@ void long_polls::tick(steady_time now) {
 void long_polls::await_reservation(const call& c, const reservation_id& id, awaited what, steady_time until,
                                    on_reservation done) {
   waiters_.emplace(id, reservation_waiter{c.reply, c.event, c.who.user, what, until, std::move(done)});
-  ++waiter_count_;
+  waiting_users_.add(c.who.user);
   wake_();
 }
 
 void long_polls::changed(const std::shared_ptr<const domain::reservation_update>& update) {
-  if (waiter_count_.load(std::memory_order_acquire) == 0)
+  if (!waiting_users_.may_have(update->user))
     return;
   asio::post(context_, [this, update] {
     const auto& r = update->reservation;
@@ -68,9 +68,9 @@ void long_polls::changed(const std::shared_ptr<const domain::reservation_update>
         continue;
       }
       woken.push_back(std::move(it->second.done));
+      waiting_users_.remove(it->second.user);
       it = waiters_.erase(it);
     }
-    waiter_count_ -= woken.size();
     for (auto& done : woken)
       done(&r);
   });

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "api/http/call.hpp"
+#include "api/http/listener_filter.hpp"
 
 #include <boost/asio/io_context.hpp>
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <list>
@@ -61,8 +61,8 @@ private:
   std::function<void()> wake_ = [] {};
   std::list<poller> pollers_;
   std::multimap<reservation_id, reservation_waiter> waiters_;
-  std::atomic<std::size_t> waiter_count_{0}; // size of waiters_, for actor threads
-  steady_time swept_{};                      // when waiters without a client were last dropped
+  listener_filter waiting_users_{4'096};
+  steady_time swept_{}; // when waiters without a client were last dropped
 };
 
 } // namespace sluice::http
