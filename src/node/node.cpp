@@ -231,7 +231,7 @@ void node::components::start() {
   if (!settings.bridge)
     indexes.start(pools.reads);
   peers.start();
-  server.start(routes);
+  server.start();
   resources.watch_certificates();
   jobs.start();
 }

@@ -1,5 +1,6 @@
 // Streams, and clients that do not read them.
 #include "api/http/push/push_stream.hpp"
+#include "support/test_node.hpp"
 
 #include <boost/asio/buffer.hpp>
 
@@ -15,7 +16,6 @@ namespace push_stream_test {
 using namespace sluice;
 using namespace sluice::http;
 using namespace sluice::net;
-using namespace sluice::views;
 using namespace std::chrono_literals;
 
 namespace {
@@ -32,9 +32,10 @@ public:
 /// One stream over a real socket, and its client's end.
 struct conversation {
   asio::io_context context{1};
-  edge shared;
-  read_models models;
-  push_hub hub{shared, models};
+  test::test_node node;
+  bridge_services& parts = node.services();
+  bridge_services services{parts.shared, parts.routes, parts.models, parts.node, machine_clock()};
+  bridge owner{context, services};
   tcp_socket client{context};
   std::shared_ptr<talker> stream;
 
@@ -46,7 +47,8 @@ struct conversation {
     client.connect(door.local_endpoint());
     tcp_socket accepted{context};
     door.accept(accepted);
-    stream = std::make_shared<talker>(hub, client_socket{std::move(accepted), std::shared_ptr<ssl_ctx_st>{}});
+    stream =
+        std::make_shared<talker>(owner.pushes(), client_socket{std::move(accepted), std::shared_ptr<ssl_ctx_st>{}});
     stream->is_chunked = true;
     stream->begin("X-Request-ID: test\r\n");
   }

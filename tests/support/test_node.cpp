@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <stdexcept>
 
 #include <sys/socket.h>
@@ -156,22 +157,12 @@ std::optional<http_response> pending_request::response() {
 
 // ---- the node --------------------------------------------------------------------------------------------------------
 
-/// Takes the place of the I/O thread and of the push hub's thread.
-class test_node::host final : public net::connection_owner {
+namespace {
+
+/// Takes the place of an I/O thread.
+class io_loop final : public net::connection_owner {
 public:
-  explicit host(std::uint32_t level) {
-    edge.limits.trusted_proxies = {*net::address_range::from("127.0.0.1"), *net::address_range::from("10.0.0.0/8")};
-    machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
-    pushes.connect(machines, services.in_flight);
-    domain::node_entry first;
-    first.id = {1};
-    first.name = services.node.name;
-    first.feature_level = machines.level = level;
-    machines.execute(entity_ref::of_catalogue(),
-                     codec::encode(domain::found_cluster{"cluster", "keys", crypto::sha256_hex(admin_key), first}));
-    auto keys = std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate()));
-    services.set_secrets({"cluster", 1, keys, {std::string(32, 'k')}});
-  }
+  explicit io_loop(http::bridge_services& services) : bridge{context, services} {}
 
   /// Returns the client's end. Unlike TCP, a Unix socket has delivered its bytes when the write returns.
   int connect() {
@@ -185,35 +176,9 @@ public:
     return ends[1];
   }
 
-  void run_until_idle() {
-    for (std::size_t handlers = 1; handlers > 0;) {
-      context.restart();
-      pushes.context().restart();
-      handlers = context.poll();
-      handlers += pushes.context().poll();
-    }
-  }
+  const net::server_limits& limits() const override { return bridge.limits(); }
 
-  void step(milliseconds time) {
-    auto hub_ticks = clock.passed / http::push_hub::tick_every;
-    clock.passed += time;
-    models.news().advance(time);
-    if (machines.has_leader)
-      models.news().heard({0});
-    machines.tick();
-    bridge.tick(clock.steady());
-    if (clock.passed % std::chrono::seconds{1} < time)
-      models.release_idle();
-    if (are_pushes_overloaded)
-      pushes.pace().add_busy(time);
-    if (clock.passed / http::push_hub::tick_every != hub_ticks)
-      pushes.tick();
-    run_until_idle();
-  }
-
-  const net::server_limits& limits() const override { return edge.limits; }
-
-  steady_time now() const override { return clock.steady(); }
+  steady_time now() const override { return bridge.clock().steady(); }
 
   bool is_draining() const override { return false; }
 
@@ -229,6 +194,60 @@ public:
 
   void answered(unsigned) override {}
 
+  http::asio::io_context context{1};
+  http::bridge bridge;
+  std::vector<std::shared_ptr<net::connection>> connections;
+};
+
+} // namespace
+
+class test_node::host {
+public:
+  explicit host(std::uint32_t level) {
+    edge.limits.trusted_proxies = {*net::address_range::from("127.0.0.1"), *net::address_range::from("10.0.0.0/8")};
+    machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
+    loops.emplace_back(services);
+    domain::node_entry first;
+    first.id = {1};
+    first.name = services.node.name;
+    first.feature_level = machines.level = level;
+    machines.execute(entity_ref::of_catalogue(),
+                     codec::encode(domain::found_cluster{"cluster", "keys", crypto::sha256_hex(admin_key), first}));
+    auto keys = std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate()));
+    services.set_secrets({"cluster", 1, keys, {std::string(32, 'k')}});
+  }
+
+  void run_until_idle() {
+    for (std::size_t handlers = 1; handlers > 0;) {
+      handlers = 0;
+      for (auto& loop : loops) {
+        loop.context.restart();
+        handlers += loop.context.poll();
+      }
+    }
+  }
+
+  void step(milliseconds time) {
+    auto hub_ticks = clock.passed / http::push_hub::tick_every;
+    clock.passed += time;
+    models.news().advance(time);
+    if (machines.has_leader)
+      models.news().heard({0});
+    machines.tick();
+    for (auto& loop : loops)
+      loop.bridge.tick(clock.steady());
+    if (clock.passed % std::chrono::seconds{1} < time)
+      models.release_idle();
+    for (auto& loop : loops) {
+      auto& pushes = loop.bridge.pushes();
+      if (are_pushes_overloaded)
+        pushes.pace().add_busy(time);
+      if (clock.passed / http::push_hub::tick_every != hub_ticks)
+        pushes.tick();
+    }
+    run_until_idle();
+  }
+
   bool are_pushes_overloaded = false;
   manual_clock clock;
   fake_services fakes;
@@ -237,11 +256,9 @@ public:
   views::read_models models{clock};
   leader_connection from_leader{models};
   machine_host machines{clock, from_leader};
-  http::push_hub pushes{edge, models, clock};
-  http::bridge_services services{edge, machines, models, pushes, fakes.for_routes(), clock};
-  http::asio::io_context context{1};
-  http::bridge bridge{context, services};
-  std::vector<std::shared_ptr<net::connection>> connections;
+  http::bridge_services services{edge, machines, models, fakes.for_routes(), clock};
+  std::deque<io_loop> loops;
+  std::size_t accepting = 0; // index in `loops`
 };
 
 test_node::test_node() : test_node{domain::feature_level()} {}
@@ -249,6 +266,13 @@ test_node::test_node() : test_node{domain::feature_level()} {}
 test_node::test_node(std::uint32_t feature_level) : host_{std::make_unique<host>(feature_level)} {}
 
 test_node::~test_node() = default;
+
+http::bridge& test_node::use_thread(std::size_t index) {
+  while (host_->loops.size() <= index)
+    host_->loops.emplace_back(host_->services);
+  host_->accepting = index;
+  return host_->loops[index].bridge;
+}
 
 void test_node::overload_pushes() {
   host_->are_pushes_overloaded = true;
@@ -273,7 +297,7 @@ std::unique_ptr<pending_request> test_node::begin(std::string_view method, const
   for (const auto& [name, value] : fields)
     bytes.append(name).append(": ").append(value).append("\r\n");
   bytes += "\r\n" + body;
-  auto socket = host_->connect();
+  auto socket = host_->loops[host_->accepting].connect();
   auto pending = std::make_unique<pending_request>(socket);
   if (::send(socket, bytes.data(), bytes.size(), MSG_DONTWAIT) != std::ssize(bytes))
     throw std::runtime_error{"the request does not fit into the socket's buffer"};

@@ -14,6 +14,7 @@
 #include <vector>
 
 namespace sluice::http {
+class bridge;
 struct bridge_services;
 } // namespace sluice::http
 
@@ -92,7 +93,9 @@ public:
   bool within(std::chrono::milliseconds longest, const std::function<bool()>& holds);
   /// Wall time, as milliseconds since 1970.
   std::int64_t now() const;
-  /// From now on, the push hub counts all time as spent on its streams.
+  /// From now on, requests reach this I/O thread: an event loop with its own bridge, which the test's thread runs.
+  http::bridge& use_thread(std::size_t index);
+  /// From now on, each push hub counts all time as spent on its streams.
   void overload_pushes();
   /// From now on, the wall clock of the bridge and the state machines is off by so much.
   void set_clock_error(std::chrono::milliseconds error);

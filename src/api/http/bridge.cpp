@@ -3,6 +3,7 @@
 #include "actors/request_scope.hpp"
 #include "api/http/cors.hpp"
 #include "api/http/login/address_check.hpp"
+#include "api/http/push/push_hub.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
@@ -44,7 +45,7 @@ bridge::bridge(asio::io_context& context, bridge_services& services)
       requester_{context, services.routes, {limits().in_flight_max, limits().answer_timeout}, services.in_flight},
       auth_{services}, filter_{context, services,
                                [this](const call_ptr& c, net::response r) { answer(c, std::move(r)); }},
-      polls_{context} {
+      polls_{context}, pushes_{std::make_unique<push_hub>(*this)} {
   crypto::fill_random(&request_prefix_, sizeof(request_prefix_));
   services_.models.add_listener(polls_);
 }
@@ -52,6 +53,7 @@ bridge::bridge(asio::io_context& context, bridge_services& services)
 bridge::bridge(net::io_thread& thread, bridge_services& services) : bridge{thread.context(), services} {
   requester_.on_work([&thread] { thread.start_ticks(); });
   polls_.on_work([&thread] { thread.start_ticks(); });
+  pushes_->use_timer();
 }
 
 bridge::~bridge() = default;

@@ -15,12 +15,15 @@
 #include "platform/rpc/requester.hpp"
 
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 namespace sluice::http {
+
+class push_hub;
 
 class bridge final : public net::request_handler {
 public:
@@ -49,6 +52,8 @@ public:
   abuse_filter& filter() { return filter_; }
 
   long_polls& polls() { return polls_; }
+
+  push_hub& pushes() { return *pushes_; }
 
   const origin_index& origins() const { return origins_; }
 
@@ -137,6 +142,7 @@ private:
   authenticator auth_;
   abuse_filter filter_;
   long_polls polls_;
+  std::unique_ptr<push_hub> pushes_;
   std::shared_ptr<const auth::credentials> secrets_;
   std::uint64_t secrets_seen_ = 0;                   // of secrets_changes
   std::map<std::string, steady_time> uses_reported_; // by the key's name

@@ -20,14 +20,11 @@
 
 namespace sluice::http {
 
-class push_hub;
-
 /// Shared by all bridges of a node. Thread-safe.
 struct bridge_services {
   net::edge& shared;
   actors::router& routes;
   views::read_models& models;
-  push_hub& pushes;
   node_services node;
   const clock_source& clock;
   std::shared_ptr<auth::verified_tokens> verified = std::make_shared<auth::verified_tokens>();
@@ -57,9 +54,9 @@ private:
   std::shared_ptr<std::atomic<std::size_t>> webhooks_ = std::make_shared<std::atomic<std::size_t>>(0);
 
 public:
-  bridge_services(net::edge& e, actors::router& r, views::read_models& m, push_hub& p, node_services n,
+  bridge_services(net::edge& e, actors::router& r, views::read_models& m, node_services n,
                   const clock_source& c = machine_clock())
-      : shared{e}, routes{r}, models{m}, pushes{p}, node{std::move(n)}, clock{c} {}
+      : shared{e}, routes{r}, models{m}, node{std::move(n)}, clock{c} {}
 };
 
 } // namespace sluice::http

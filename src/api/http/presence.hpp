@@ -19,10 +19,16 @@ class lasting_presence {
 public:
   void note(rpc::requester& partitions, views::event_view& event, const auth::claims& who,
             std::chrono::steady_clock::time_point now) {
+    if (is_due(now))
+      note_presence(partitions, event, who);
+  }
+
+  /// True once a second.
+  bool is_due(std::chrono::steady_clock::time_point now) {
     if (now - noted_ < std::chrono::seconds{1})
-      return;
+      return false;
     noted_ = now;
-    note_presence(partitions, event, who);
+    return true;
   }
 
 private:

@@ -67,21 +67,6 @@ client_socket::client_socket(tcp_socket socket, const std::shared_ptr<ssl_ctx_st
   SSL_set_accept_state(ssl_.get()); // the first read or write performs the handshake
 }
 
-client_socket::client_socket(tcp_socket socket, std::shared_ptr<ssl_st> ssl)
-    : socket_{std::move(socket)}, ssl_{std::move(ssl)} {
-  boost::system::error_code ignored;
-  socket_.non_blocking(true, ignored);
-}
-
-client_socket client_socket::moved_to(asio::io_context& context, asio::ip::tcp protocol, int handle,
-                                      std::shared_ptr<ssl_st> ssl) {
-  return {tcp_socket{context, protocol, handle}, std::move(ssl)}; // TLS keeps using the same descriptor
-}
-
-std::pair<int, std::shared_ptr<ssl_st>> client_socket::release(boost::system::error_code& ec) {
-  return {socket_.release(ec), std::move(ssl_)};
-}
-
 boost::system::error_code client_socket::why(int result) {
   switch (SSL_get_error(ssl_.get(), result)) {
   case SSL_ERROR_WANT_READ:

@@ -1,5 +1,5 @@
 // A client's socket, with or without TLS. OpenSSL reads and writes the file descriptor itself: no bytes are copied
-// through Asio's buffers, and a push stream can move the socket to another thread.
+// through Asio's buffers.
 #pragma once
 
 #include <boost/asio/basic_stream_socket.hpp>
@@ -88,15 +88,7 @@ public:
 
   tcp_socket::executor_type get_executor() { return socket_.get_executor(); }
 
-  /// Moves the connection to another io_context: `release`, on the old one's thread, gives the descriptor and TLS state
-  /// that `moved_to` takes on the new one's. No operation may be pending.
-  static client_socket moved_to(asio::io_context& context, asio::ip::tcp protocol, int handle,
-                                std::shared_ptr<ssl_st> ssl);
-  std::pair<int, std::shared_ptr<ssl_st>> release(boost::system::error_code& ec);
-
 private:
-  client_socket(tcp_socket socket, std::shared_ptr<ssl_st> ssl);
-
   std::size_t read_some(asio::mutable_buffer into, boost::system::error_code& ec);
   boost::system::error_code why(int result);
 

@@ -38,11 +38,10 @@ struct edge_figures {
   std::atomic<std::uint64_t> spare{0}; // connections beyond the limit, which may only ask how the node is
   std::atomic<std::uint64_t> accept_errors{0};
   std::atomic<std::uint64_t> streams{0};
-  std::atomic<std::chrono::milliseconds> position_interval{}; // of queue streams far from the front
-  std::array<std::atomic<std::uint64_t>, 6> answers{};        // by first digit of the status
-  last_occurrence limit_reached;                              // a connection arrived at `connections_max`
-  last_occurrence out_of_descriptors;                         // accepting one failed for lack of a file descriptor
-  last_occurrence handshake_dropped;                          // a client waited in vain for its TLS handshake
+  std::array<std::atomic<std::uint64_t>, 6> answers{}; // by first digit of the status
+  last_occurrence limit_reached;                       // a connection arrived at `connections_max`
+  last_occurrence out_of_descriptors;                  // accepting one failed for lack of a file descriptor
+  last_occurrence handshake_dropped;                   // a client waited in vain for its TLS handshake
 };
 
 /// Counts the connections of each client address. Thread-safe.

@@ -1,10 +1,13 @@
 #include "node/services/http_server.hpp"
 
 #include "actors/cluster_router.hpp"
+#include "api/http/push/push_hub.hpp"
 #include "base/logging/logging.hpp"
 #include "base/net/descriptor_limit.hpp"
 #include "node/services/payment_service.hpp"
 #include "services/control/folder_lock.hpp"
+
+#include <boost/asio/post.hpp>
 
 #include <algorithm>
 #include <thread>
@@ -89,8 +92,7 @@ diagnosis::connection_observation http_server::observe_connections() const {
 
 void http_server::attach(actors::router& routes, views::read_models& models, http::node_services services) {
   edge_.crowded_partitions = std::vector<std::atomic<bool>>(routes.assigned().partitions());
-  pushes_ = std::make_unique<http::push_hub>(edge_, models);
-  services_ = std::make_unique<http::bridge_services>(edge_, routes, models, *pushes_, std::move(services));
+  services_ = std::make_unique<http::bridge_services>(edge_, routes, models, std::move(services));
   key_sets_ = std::make_unique<key_set_client>(outbound_of(settings_), services_->user_keys);
   if (auto challenges = settings_.challenges; !challenges.name.empty()) {
     challenges.warn = [](const std::string& what) { logging::warn("{}", what); };
@@ -102,17 +104,17 @@ void http_server::attach(actors::router& routes, views::read_models& models, htt
   }
 }
 
-void http_server::start(actors::router& routes) {
-  pushes_->start(routes, services_->in_flight);
+void http_server::start() {
   for (std::size_t i = 0; i < threads_.size(); ++i)
     threads_[i]->start("http-" + std::to_string(i));
 }
 
 void http_server::stop() {
   drain();
+  for (auto& bridge : bridges_)
+    boost::asio::post(bridge->context(), [&pushes = bridge->pushes()] { pushes.stop(); });
   for (auto& thread : threads_)
     thread->stop();
-  pushes_->stop();
   for (auto& thread : threads_)
     thread->join();
 }
@@ -136,8 +138,11 @@ void http_server::write_metrics(metrics::scrape& out) const {
                 {{"status", std::to_string(i) + "xx"}});
   out.gauge("sluice_http_connections", "open connections", edge_.figures.connections);
   out.gauge("sluice_http_streams", "open event streams", edge_.figures.streams);
+  milliseconds position_interval{};
+  for (const auto& bridge : bridges_)
+    position_interval = std::max(position_interval, bridge->pushes().position_interval());
   out.gauge("sluice_http_position_interval_seconds", "time between two positions on a stream far from the front",
-            std::chrono::duration<double>{edge_.figures.position_interval.load()}.count());
+            std::chrono::duration<double>{position_interval}.count());
   out.counter("sluice_http_connections_total", "connections accepted", edge_.figures.connections_total);
   out.counter("sluice_http_connections_refused_total", "connections refused", edge_.figures.connections_refused);
   out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for lack of file descriptors",

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "api/http/bridge.hpp"
-#include "api/http/push/push_hub.hpp"
 #include "base/core/metrics.hpp"
 #include "base/net/io_thread.hpp"
 #include "node/config/config.hpp"
@@ -22,7 +21,7 @@ public:
 
   /// Creates the bridges. Call it before the read models receive their first publication.
   void attach(actors::router& routes, views::read_models& models, http::node_services services);
-  void start(actors::router& routes);
+  void start();
   /// Lets open requests finish for up to 2 s, then closes all connections.
   void stop();
 
@@ -52,8 +51,7 @@ private:
   const config& settings_;
   net::edge edge_;
   std::unique_ptr<http::bridge_services> services_;
-  std::vector<std::unique_ptr<net::io_thread>> threads_; // outlive the next two, which may hold their connections
-  std::unique_ptr<http::push_hub> pushes_;
+  std::vector<std::unique_ptr<net::io_thread>> threads_; // outlive the bridges, which may hold their connections
   std::vector<std::unique_ptr<http::bridge>> bridges_;
   std::unique_ptr<key_set_client> key_sets_; // its thread posts to the bridges
 };

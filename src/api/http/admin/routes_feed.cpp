@@ -65,8 +65,8 @@ void answer_stream(bridge& b, const call_ptr& c, delivery::feed_request request)
   first.limit = 1;
   b.services().node.feed->read(
       std::move(first), or_fail<delivery::feed_batch>(b, c, [&b, c, request](const delivery::feed_batch&) {
-        b.services().pushes.add(b, c, [&services = b.services(), c, request](net::client_socket s) {
-          return std::make_shared<feed_stream>(services.pushes, std::move(s), services, c, request);
+        b.pushes().add(c, [&](net::client_socket s) {
+          return std::make_shared<feed_stream>(b.pushes(), std::move(s), b.services(), c, request);
         });
       }));
 }

@@ -199,7 +199,7 @@ void reservation_stream(bridge& b, const call_ptr& c) {
   b.partitions().ask(session_of(c), domain::ask_reservation{*id}, [&b, c, id](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
-    b.services().pushes.add_reservation_stream(b, c, *id);
+    b.pushes().add_reservation_stream(c, *id);
   });
 }
 

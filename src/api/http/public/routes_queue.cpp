@@ -46,7 +46,7 @@ void own_ticket(bridge& b, const call_ptr& c) {
 }
 
 void own_ticket_stream(bridge& b, const call_ptr& c) {
-  b.services().pushes.add_ticket_stream(b, c);
+  b.pushes().add_ticket_stream(c);
 }
 
 void own_ticket_socket(bridge& b, const call_ptr& c) {
@@ -54,7 +54,7 @@ void own_ticket_socket(bridge& b, const call_ptr& c) {
       c->req.websocket_key.empty())
     return b.fail(c, errc::bad_request,
                   "this route requires WebSocket version 13; server-sent events are at …/queue/stream");
-  b.services().pushes.add_ticket_socket(b, c);
+  b.pushes().add_ticket_socket(c);
 }
 
 void heartbeat(bridge& b, const call_ptr& c) {
@@ -160,7 +160,7 @@ void progress(bridge& b, const call_ptr& c) {
 }
 
 void status_stream(bridge& b, const call_ptr& c) {
-  b.services().pushes.add_status_stream(b, c);
+  b.pushes().add_status_stream(c);
 }
 
 } // namespace

@@ -134,7 +134,7 @@ void show_block(bridge& b, const call_ptr& c) {
 }
 
 void seats_stream(bridge& b, const call_ptr& c) {
-  b.services().pushes.add_seats_stream(b, c);
+  b.pushes().add_seats_stream(c);
 }
 
 /// With the current tag in the URL, the response never changes and may be cached for long.
@@ -154,7 +154,7 @@ void show_plan_state(bridge& b, const call_ptr& c) {
 }
 
 void stream_plan_state(bridge& b, const call_ptr& c) {
-  b.services().pushes.add_plan_stream(b, c);
+  b.pushes().add_plan_stream(c);
 }
 
 /// The events that sold out, by the time from their opening until everything was paid for.

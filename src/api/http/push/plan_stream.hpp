@@ -1,5 +1,5 @@
-// The state of all seats as a stream. The hall is compared and each change is encoded once, for all clients of an event.
-// Everything here runs on the push hub's thread.
+// The state of all seats as a stream. The hall is compared and each change is encoded once, for all clients of an event
+// on one I/O thread.
 #pragma once
 
 #include "api/http/push/push_stream.hpp"

@@ -1,4 +1,4 @@
-// How often queue streams send a new position. Each update costs a packet, so a push thread with too many streams, or
+// How often queue streams send a new position. Each update costs a packet, so an I/O thread with too many streams, or
 // too little CPU time, sends fewer to those far from the front.
 #pragma once
 
@@ -18,8 +18,8 @@ constexpr std::uint32_t queue_front = 1'000;
 /// The time between two checks of a stream behind the front, which bounds the delay of an admission or a notice.
 constexpr milliseconds back_check_every{500};
 
-/// Chooses the interval behind the front so that the thread is busy for a third of the time. Waiting for a core counts as
-/// busy, so positions also yield to purchases on a machine that is short of CPU time. Reads no clock.
+/// Chooses the interval behind the front so that passes over streams take a third of the time. Waiting for a core or
+/// behind requests counts too, so positions yield to purchases when CPU time is short. Reads no clock.
 class position_pace {
 public:
   static constexpr milliseconds interval_min{1'000};

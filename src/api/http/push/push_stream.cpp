@@ -26,7 +26,7 @@ bool awaits_provider(const domain::reservation_reply& r) {
 // ---- the stream ------------------------------------------------------------------------------------------------------
 
 rpc::requester& push_stream::partitions() {
-  return *hub_.requester_;
+  return hub_.bridge_.partitions();
 }
 
 steady_time push_stream::steady_now() const {
@@ -206,35 +206,66 @@ void push_stream::disconnect() {
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
 ticket_stream::ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer} {}
-
-void ticket_stream::look(std::chrono::steady_clock::time_point now) {
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer} {
   who_.ticket = event_->current(who_.ticket);
+}
+
+void ticket_stream::prepare(board_batch& batch, steady_time now) {
   // Whoever reads is there: a client that takes nothing any more loses its connection, see push_hub.
-  presence_.note(partitions(), *event_, who_, now);
-  bool pays = std::any_of(told_.begin(), told_.end(), [](const auto& b) { return awaits_provider(b.second); });
-  if (pays && watch_.is_due(now, true))
-    tell_bookings();
-  auto changes = event_->board_changes();
+  if (presence_.is_due(now))
+    batch.note_presence(*event_, who_);
+  read_at_ = event_->board_changes();
   // The wait also changes while the queue stands still.
   constexpr std::chrono::seconds estimate_every{10};
   bool is_estimate_old = state_ == domain::ticket_state::waiting && now >= estimated_ + estimate_every;
-  if (asking_ || (changes == seen_ && !is_estimate_old))
-    return;
-  if (!event_->plan())
-    return close(); // the event was removed
+  if (!asking_ && (read_at_ != seen_ || is_estimate_old))
+    batch.read(*event_, *this);
+}
+
+/// If a position is not due yet, `seen_` stays behind, so that a later look sends it.
+void ticket_stream::read_board(const views::serving_board& board, steady_time now, wall_time wall) {
   estimated_ = now;
-  if (auto v = views::look_up(*event_, who_.ticket)) {
-    is_at_back_ = v->state == domain::ticket_state::waiting && v->users_ahead >= queue_front;
-    if (now < due_at(*v))
-      return; // `seen_` stays behind, so a later look sends it
-    seen_ = changes;
-    return say(*v, now);
-  }
-  if (now < ask_again_)
+  const auto& figures = board.figures();
+  bool is_sale_unchanged = !known_.empty() && figures.text == text_ && figures.phase == circumstances_.phase;
+  if (is_sale_unchanged && is_visit_unchanged(board)) {
+    seen_ = read_at_;
     return;
-  seen_ = changes;
+  }
+  // Between two positions, only the end of the wait is news. That check needs no estimate.
+  if (is_sale_unchanged && state_ == domain::ticket_state::waiting && now < said_ + position_pace::interval_min &&
+      board.users_ahead(who_.ticket))
+    return;
+  auto v = views::look_up(board, who_.ticket, now, wall);
+  needs_leader_ = !v;
+  if (!v)
+    return;
+  is_at_back_ = v->state == domain::ticket_state::waiting && v->users_ahead >= queue_front;
+  if (now >= due_at(*v))
+    due_ = std::make_unique<views::ticket_view>(std::move(*v));
+}
+
+bool ticket_stream::is_visit_unchanged(const views::serving_board& board) const {
+  return state_ == domain::ticket_state::active && board.is_inside(who_.ticket) &&
+         board.opens_at() == circumstances_.opens_at;
+}
+
+void ticket_stream::look(std::chrono::steady_clock::time_point now) {
+  bool pays = std::any_of(told_.begin(), told_.end(), [](const auto& b) { return awaits_provider(b.second); });
+  if (pays && watch_.is_due(now, true))
+    tell_bookings();
+  if (auto v = std::exchange(due_, nullptr)) {
+    seen_ = read_at_;
+    say(*v, now);
+  }
+  if (std::exchange(needs_leader_, false) && now >= ask_again_)
+    ask_leader(now);
+}
+
+void ticket_stream::ask_leader(steady_time now) {
   is_at_back_ = false;
+  if (auto drawn = event_->current(who_.ticket); std::exchange(who_.ticket, drawn) != drawn)
+    return; // a raffle has replaced the number, and the next look finds the new one on the board
+  seen_ = read_at_;
   asking_ = true;
   ask_again_ = now + std::chrono::milliseconds{500};
   auto self = std::static_pointer_cast<ticket_stream>(shared_from_this());
@@ -329,24 +360,6 @@ void ticket_stream::tell_bookings() {
                        for (auto r = told->reservations.rbegin(); r != told->reservations.rend(); ++r)
                          self->tell_booking(*r);
                    });
-}
-
-// ---- the shared board ------------------------------------------------------------------------------------------------
-
-status_stream::status_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event} {}
-
-void status_stream::look(std::chrono::steady_clock::time_point now) {
-  auto changes = event_->board_changes() + event_->stock_changes();
-  if (changes == seen_ || now - said_ < std::chrono::milliseconds{500})
-    return;
-  auto plan = event_->plan();
-  if (!plan)
-    return close();
-  seen_ = changes;
-  said_ = now;
-  auto version = event_->with_board([](const views::serving_board& b) { return b.version(); });
-  send("status", std::to_string(version), views::status_json(*event_, *plan));
 }
 
 // ---- one reservation ---------------------------------------------------------------------------------------------------

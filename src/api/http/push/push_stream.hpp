@@ -1,7 +1,8 @@
-// The kinds of streams in the push hub: which events each one sends, and when. All on the hub's thread.
+// The kinds of streams in the push hub: which events each one sends, and when. All on the hub's I/O thread.
 #pragma once
 
 #include "api/http/presence.hpp"
+#include "api/http/push/board_batch.hpp"
 #include "api/http/push/push_framing.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "base/net/web_socket.hpp"
@@ -23,6 +24,10 @@ public:
 
   /// Writes the response header and watches for the client to disconnect. `accept`: see push_hub::add.
   void begin(std::string_view fields, std::string_view accept = {});
+
+  /// Called before each `look`, to request what that needs from the serving board.
+  virtual void prepare(board_batch&, steady_time) {}
+
   /// Sends an event if the client's picture has changed. Called about ten times a second.
   virtual void look(std::chrono::steady_clock::time_point now) = 0;
 
@@ -126,9 +131,10 @@ private:
 };
 
 /// The visitor's place in line: `position`, `admitted`, `expired`, `notice`; and the visitor's reservations: `booking`.
-class ticket_stream final : public push_stream {
+class ticket_stream final : public push_stream, private board_reader {
 public:
   ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c);
+  void prepare(board_batch& batch, steady_time now) override;
   void look(std::chrono::steady_clock::time_point now) override;
   steady_time rests_until(steady_time now) const override;
   void changed(const domain::reservation_update& update) override;
@@ -151,6 +157,13 @@ private:
     return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby};
   }
 
+  void read_board(const views::serving_board& board, steady_time now, wall_time wall) override;
+
+  void on_event_removed() override { close(); }
+
+  /// Whether the board shows that the client's admission is still as it was sent.
+  bool is_visit_unchanged(const views::serving_board& board) const;
+  void ask_leader(steady_time now);
   milliseconds patience() const override;
   /// When this view is due, if the client has another.
   std::chrono::steady_clock::time_point due_at(const views::ticket_view& v) const;
@@ -164,8 +177,11 @@ private:
   std::string text_;
   domain::ticket_state state_{};
   circumstances circumstances_;
-  bool is_at_back_ = false; // see position_pace.hpp
-  std::uint64_t seen_ = 0;
+  bool is_at_back_ = false;                 // see position_pace.hpp
+  std::uint64_t seen_ = 0;                  // the board's changes that the client has
+  std::uint64_t read_at_ = 0;               // the board's changes before the last `read_board`
+  std::unique_ptr<views::ticket_view> due_; // from `read_board` to `look`
+  bool needs_leader_ = false;               // likewise
   std::chrono::steady_clock::time_point said_{};
   std::chrono::steady_clock::time_point estimated_{};
   lasting_presence presence_;
@@ -173,17 +189,6 @@ private:
   bool asking_ = false;
   std::map<reservation_id, domain::reservation_reply> told_; // as last sent
   settlement_watch watch_;
-};
-
-/// The event's public status: `status`.
-class status_stream final : public push_stream {
-public:
-  status_stream(push_hub& hub, net::client_socket socket, const call_ptr& c);
-  void look(std::chrono::steady_clock::time_point now) override;
-
-private:
-  std::uint64_t seen_ = ~0ull;
-  std::chrono::steady_clock::time_point said_{};
 };
 
 /// One reservation: `booking`, until it failed, was cancelled or was refunded.

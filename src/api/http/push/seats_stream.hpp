@@ -1,5 +1,5 @@
 // The seats that changed, by id, as a stream. The hall is compared and each change is encoded once, for all clients of an
-// event. Everything here runs on the push hub's thread.
+// event on one I/O thread.
 #pragma once
 
 #include "api/http/push/push_stream.hpp"
