@@ -149,6 +149,18 @@ test('when nearly everybody leaves, the delay of the read follows the new length
   assert.ok(hasStream(world));
 });
 
+test('a page gives up its stream when the node says that it is far back again', async () => {
+  const { world, queue, tab } = setUp(1);
+  queue.perSecond = 1_000;
+  const page = openPage(tab);
+  await world.pass(2_000);
+  assert.ok(hasStream(world));
+  queue.perSecond = 2;
+  world.node.change(JSON.parse(await (await queue.fetch('queue')).text()));
+  await world.pass(60_000);
+  assert.deepEqual([hasStream(world), page.ticket.position - world.node.ticket.position < 30], [false, true]);
+});
+
 test('a node that lags does not make the position rise', () => {
   const positions = [];
   const subject = layer.ticketSubject(new World(1).newTab(), '', '', null, { onTicket: ({ position }) => positions.push(position) });

@@ -7,29 +7,13 @@
 
 namespace sluice::http {
 
-namespace {
-
-void append_far_back(std::string& entry, bridge& b, const views::event_view& event, const views::ticket_view& v) {
-  if (v.state != domain::ticket_state::waiting || v.waiting < views::large_queue)
-    return;
-  auto terms = event.with_board([&](const auto& board) { return views::far_back_terms_of(board, v.ticket); });
-  if (!terms || b.services().models.catalogue()->feature_level < views::far_back_level)
-    return;
-  entry.back() = ','; // reopens the object
-  json::json_writer w{entry};
-  views::write_far_back(w, *terms, event.clock().wall());
-  w.end_object();
-}
-
-} // namespace
-
 void answer_ticket(bridge& b, const call_ptr& c, const views::ticket_view& v, unsigned status, std::string_view token,
                    bool waited, std::string_view receipt) {
   net::response r;
   r.status = status;
   r.body.reserve(512);
   views::write_ticket(r.body, v, token, receipt);
-  append_far_back(r.body, b, *c->event, v);
+  views::append_far_back(r.body, b.services().models, *c->event, v);
   if (token.empty())
     r.field("ETag", views::etag_of(v));
   if (waited)

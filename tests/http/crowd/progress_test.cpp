@@ -47,6 +47,20 @@ TEST_CASE("progress: it is public, and has markers once the queue is large", "[h
   CHECK(node.get(progress).status == 503);
 }
 
+TEST_CASE("progress: a stream tells its client that it is far back, but not at once", "[http][queue]") {
+  test_node node;
+  node.put_event("show", R"("maxActiveUsers":1)");
+  fill(node);
+  customer last{node, "show", "last"};
+  last.join();
+  auto stream = node.begin("GET", last.base + "/queue/stream", {}, last.token);
+  CHECK_THAT(stream->response().value().body, Catch::Contains("position") && !Catch::Contains("farBack"));
+  node.pass(20s, 1s);
+  node.admin("POST", "/events/show/actions/message", R"({"message":"Soon"})");
+  node.pass(1s);
+  CHECK_THAT(stream->response().value().body, Catch::Contains(R"("farBack":{"lane":0,)"));
+}
+
 TEST_CASE("progress: nobody is far back while a node of version 0.4 may lead", "[http][queue]") {
   test_node node{6};
   node.put_event("show", R"("maxActiveUsers":1)");

@@ -237,7 +237,7 @@ private:
       ++run_.entry_reads;
       if (!take_entry(p, a.body, false))
         return;
-      if (std::exchange(p.is_fallback, false)) {
+      if (std::exchange(p.is_fallback, false) && !p.has_seen_progress) {
         record_.note(measure::progress, "taken for blocked", false);
         p.blocked_until = clock::now() + blocked_for;
       }
@@ -314,6 +314,7 @@ private:
   }
 
   void take_progress(person& p, const queue_progress& news) {
+    p.has_seen_progress = true;
     auto before = p.place;
     p.far->advance(p.place, news, clock::now());
     if (p.place.position != before.position)
@@ -423,8 +424,15 @@ private:
     bool is_entry = event == "position" || event == "admitted" || event == "expired";
     if (!is_entry || p.is_admitted || p.step == measure::leave)
       return;
-    if (take_entry(p, data, std::exchange(p.has_heard_position, true)) && wants_to_leave(p))
-      go(p, measure::leave);
+    if (!take_entry(p, data, std::exchange(p.has_heard_position, true)))
+      return;
+    if (wants_to_leave(p))
+      return go(p, measure::leave);
+    if (auto far = far_back::of(data, clock::now()); far && p.is_resting && clock::now() >= p.blocked_until) {
+      close_stream(p);
+      set_far(p, far);
+      listen(p);
+    }
   }
 
   void call_lost(person_index who, loss cause) override {

@@ -22,6 +22,7 @@ struct person {
   bool is_following = false;       // the queue stream has delivered an event, and is open
   bool has_heard_position = false; // on that stream, which may begin with a notice
   bool is_fallback = false;        // the entry is read because a poll of the progress has just failed
+  bool has_seen_progress = false;
   bool is_settled = false;
   bool is_informed = false; // has the operator's message, or waits no longer
   bool is_watching = false;

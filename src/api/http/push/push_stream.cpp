@@ -1,6 +1,7 @@
 #include "api/http/push/push_stream.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "platform/views/json/progress_view.hpp"
 
 #include <boost/asio/buffer.hpp>
 
@@ -35,6 +36,10 @@ steady_time push_stream::steady_now() const {
 
 const position_pace& push_stream::pace() const {
   return hub_.pace_;
+}
+
+const views::read_models& push_stream::models() const {
+  return hub_.models_;
 }
 
 net::edge& push_stream::edge() {
@@ -312,6 +317,11 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   std::string json;
   json.reserve(320);
   views::write_ticket(json, v, {});
+  // The queue may have grown or slowed down. Checked rarely, since it takes locks and a client would change back and forth.
+  if (is_at_back_ && now - far_back_checked_ >= std::chrono::seconds{20}) {
+    far_back_checked_ = now;
+    views::append_far_back(json, models(), *event_, v);
+  }
   auto id = std::to_string(v.version);
   spread_reconnect(milliseconds{is_at_back_ ? views::poll_after_ms(v) : 0});
   if (v.text != text_) {

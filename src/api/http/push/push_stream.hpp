@@ -87,6 +87,7 @@ protected:
   steady_time steady_now() const;
   const position_pace& pace() const;
   net::edge& edge();
+  const views::read_models& models() const;
 
 private:
   void write(std::string bytes);
@@ -184,6 +185,7 @@ private:
   bool needs_leader_ = false;               // likewise
   std::chrono::steady_clock::time_point said_{};
   std::chrono::steady_clock::time_point estimated_{};
+  steady_time far_back_checked_ = steady_now();
   lasting_presence presence_;
   std::chrono::steady_clock::time_point ask_again_{};
   bool asking_ = false;

@@ -25,7 +25,7 @@ const restFor = 4_000;
  *   and no side effect. With `waitMs`, the node may hold the answer until the state changes
  * @property {number} pollEvery the least time between polls
  * @property {() => number} [mayWaitMs] how long the page can do without news at present
- * @property {() => number | undefined} [restFor] after an answer: the time until the next `ask`, if no stream is needed until then
+ * @property {() => number | undefined} [restFor] after news: the time until the next `ask`, if no stream is needed until then
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -145,7 +145,8 @@ export function follow(platform, subject) {
         isFirst = false;
         subject.onEvent(name, JSON.parse(text), wasFirst);
       }
-      if (!share.mayHold()) lose(0);
+      if (!signal.aborted && subject.restFor?.() !== undefined) listen();
+      else if (!share.mayHold()) lose(0);
     }
 
     // A node's streams break at once, so their clients return over some seconds, the urgent ones first. A reload breaks the

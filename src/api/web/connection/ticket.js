@@ -32,6 +32,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
   let far = joined?.farBack ? new FarBack(joined, joined.farBack, platform.now()) : null;
   let dueAt = Infinity; // of the next request, while the entry is far back
   let isThrottled = false;
+  let hasSeenProgress = false;
   let blockedUntil = -Infinity;
 
   /**
@@ -45,9 +46,16 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
 
   /** @param {any} ticket */
   function show(ticket) {
-    shown = withoutSetback(ticket);
+    shown = ticket;
     mayWaitMs = ticket.state === 'WAITING' && ticket.position > queueFront ? (ticket.pollAfterMs ?? 0) : 0;
-    onTicket(shown);
+    onTicket(ticket);
+  }
+
+  /** @param {any} told by the node */
+  function take(told) {
+    const ticket = withoutSetback(told);
+    far = ticket.farBack && !isThrottled && platform.now() >= blockedUntil ? new FarBack(ticket, ticket.farBack, platform.now()) : null;
+    show(ticket);
   }
 
   /** @param {FarBack} entry @param {import('./request.js').Options} how */
@@ -57,7 +65,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
       entry.checkAge(platform.now());
       if (!error.permanent && !entry.beginsRead(platform.now())) throw error;
       const answer = await get(url, { ...how, token, expect: 'state' });
-      blockedUntil = platform.now() + blockedFor;
+      if (!hasSeenProgress) blockedUntil = platform.now() + blockedFor;
       return answer;
     });
   }
@@ -84,14 +92,14 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     onAnswer({ status, body, ...answer }) {
       if (status !== 200) return;
       if (far && body.lanes) {
+        hasSeenProgress = true;
         far.advance(body, platform.now());
         return show(far.entry);
       }
       etag = answer.etag;
       unchangedFor = 0;
-      far = body.farBack && !isThrottled && platform.now() >= blockedUntil ? new FarBack(withoutSetback(body), body.farBack, platform.now()) : null;
-      show(body);
+      take(body);
     },
-    onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : show(data)),
+    onEvent: (name, data) => (name === 'notice' ? onNotice?.(data.message) : take(data)),
   };
 }
