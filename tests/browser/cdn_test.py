@@ -134,7 +134,8 @@ class FarBack(Case):
         of_page.update(files - of_page.keys())  # the browser loads them itself
         of_person = numbers_in(figures["farBackRequests"])
         for counts in (of_page, of_person):
-            counts["reservation"] = min(counts.get("reservation", 0), 1)  # a slow payment is read until it ends
+            for kind in ("ownHold", "reservation"):  # only read after a slow hold or payment
+                counts.pop(kind, None)
         self.assertEqual(dict(of_page), of_person, requests)
 
 

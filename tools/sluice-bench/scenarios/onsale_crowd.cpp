@@ -359,7 +359,7 @@ private:
   }
 
   void next_purchase_step(person& p) {
-    auto steps = purchase_steps();
+    auto steps = purchase_steps(plan_);
     if (p.purchase_steps_begun == steps.size()) {
       record_.got_tickets(p);
       return finish(p);

@@ -2,16 +2,21 @@
 
 namespace sluice::bench::onsale {
 
-std::span<const measure> purchase_steps() {
+std::span<const measure> purchase_steps(const crowd_plan& sale) {
   using enum measure;
   static constexpr std::array steps{claim,
                                     // The choice of seats.
                                     event, plan_state, holds, plan, reservations, plan_stream, hold,
-                                    // The checkout.
-                                    event, untagged_plan, readiness, own_hold, pay,
-                                    // The receipt.
-                                    reservation, event, untagged_plan, tickets};
-  return steps;
+                                    // The checkout and the receipt.
+                                    event, readiness, pay, event, tickets};
+  static constexpr std::array steps_of_0_4{claim, event, plan_state, holds, plan, reservations, plan_stream, hold,
+                                           // The checkout.
+                                           event, untagged_plan, readiness, own_hold, pay,
+                                           // The receipt.
+                                           reservation, event, untagged_plan, tickets};
+  if (sale.has_progress)
+    return steps;
+  return steps_of_0_4;
 }
 
 bool is_stream(measure step) {

@@ -25,13 +25,14 @@ const slowAfter = 6_000;
 
 /// `actions(reservation, kept, eventCancelled)`: what can be done next, as buttons. `findHold(reservation)`: the hold of a failed
 /// payment, if it lasts; throws why it does not. `stored`: {order, event} as they were, for doors without a connection.
-export async function showReservation(root, { id, token, signal, title, actions, onState, findHold, stored }) {
+/// `current`: the reservation, if it has just been read.
+export async function showReservation(root, { id, token, signal, title, actions, onState, findHold, stored, current }) {
   const orStored = (ask, known) =>
     ask({ signal, tries: known ? 1 : undefined }).catch((problem) => {
       if (known && problem.passing) return known;
       throw problem;
     });
-  let r = await orStored((o) => api.reservation(id, token, o), stored?.order).catch((problem) => {
+  let r = await orStored(async (o) => current ?? api.reservation(id, token, o), stored?.order).catch((problem) => {
     // Tokens end with a restore or two renewals of the keys. The booking's link does not.
     const key = problem.status === 401 && store.storedTickets(id)?.booked?.bookingKey;
     if (!key) throw problem;

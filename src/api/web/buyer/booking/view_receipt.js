@@ -12,7 +12,7 @@ import * as store from '../client/store.js';
 
 const shownFor = 600_000;
 
-export async function mount(root, { id, signal, go, title, step }) {
+export async function mount(root, { id, signal, go, title, step, known }) {
   const own = store.journey(id);
   const isCourses = () => store.wordingAt(id) === 'courses';
   // On a later day, a student comes for the next phase, not for the last confirmation.
@@ -46,6 +46,7 @@ export async function mount(root, { id, signal, go, title, step }) {
   };
   await showReservation(root, {
     id: own.reservation,
+    current: known?.confirmed,
     token: own.token,
     signal,
     title,

@@ -243,7 +243,7 @@ export async function mount(root, context) {
     const { paying } = store.journey(id);
     if (paying) store.setCard(paying.key, null);
     store.update(id, { reservation: reservation.reservationId, outcome: reservation.state, hold: undefined, paying: undefined, isOwnOrder: Boolean(paying) && hasCourses(event) });
-    go();
+    go({ confirmed: reservation.state === 'CONFIRMED' ? reservation : undefined });
   }
 
   async function extend() {
@@ -355,5 +355,6 @@ export async function mount(root, context) {
     left.until(held.expiresAt);
     return send(own.paying);
   }
-  await look();
+  if (context.known?.holdEndsAt && !changed) left.until(context.known.holdEndsAt);
+  else await look();
 }

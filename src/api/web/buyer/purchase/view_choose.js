@@ -18,9 +18,11 @@ import * as store from '../client/store.js';
 import { booksAtOnce } from './catalogue.js';
 import { visitChooser } from './visit_chooser.js';
 
+const holdFreshFor = 2_000; // after a slower answer, the checkout reads the hold's time again
+
 /**
  * @param {HTMLElement} root
- * @param {{id: string, signal: AbortSignal, go: () => void, title: (text: string) => void}} context
+ * @param {{id: string, signal: AbortSignal, go: (known?: object) => void, title: (text: string) => void}} context
  */
 export async function mount(root, { id, signal, go, title }) {
   const event = await api.event(id, { signal });
@@ -60,6 +62,7 @@ export async function mount(root, { id, signal, go, title }) {
     sending = true;
     busy(action, true);
     let { holding } = store.journey(id);
+    const freshUntil = holding ? 0 : api.now() + holdFreshFor; // a repeated request gets its first answer
     try {
       if (JSON.stringify(holding?.body) !== JSON.stringify(body)) {
         if (hasCourses(event) && !(await chooser.checkTerms())) {
@@ -74,7 +77,7 @@ export async function mount(root, { id, signal, go, title }) {
       const paying = booksAtOnce(event) && held.amount === 0 ? { key: newKey(), hold: held.holdId } : undefined;
       store.update(id, { hold: held, holding: undefined, paying, expected: holding.body.best ? undefined : chooser.choice.amount() });
       say(t`Your order is held.`, true);
-      go();
+      go({ holdEndsAt: api.now() < freshUntil ? api.now() + held.expiresInSeconds * 1000 : undefined });
     } catch (problem) {
       if (signal.aborted) return;
       sending = false;

@@ -5,7 +5,7 @@ import { kinds, looks, seatPath } from './seat_shape.js';
 import { boxOf, dotsPath, grown, overlap, pointText, seatSize } from './geometry.js';
 import { outlinePath } from './place_layer.js';
 import { Scenery } from './scenery.js';
-import { loadPlan } from './stock.js';
+import { loadedPlan, loadPlan } from './stock.js';
 
 const wholeHallSeatsMax = 2_000; // a larger hall's picture shows only the buyer's places
 
@@ -42,7 +42,8 @@ export function legend(categories, usedKinds) {
  */
 export async function seatPictures(order, event, signal) {
   if (!order.seats?.length) return [];
-  const plan = await loadPlan(event.id, { signal });
+  const loaded = loadedPlan(event.id);
+  const plan = loaded && order.seats.every(({ id }) => loaded.byId.has(id)) ? loaded : await loadPlan(event.id, { signal });
   const own = order.seats.flatMap(({ id }) => plan.byId.get(id) ?? []);
   const places = [...new Set(own.map((seat) => plan.placeOf(seat)))];
   if (!places.length) return [];

@@ -13,6 +13,7 @@ const offSale = statuses.indexOf('BLOCKED');
 
 /** @type {Plan | null} the last one that was loaded; the views of a purchase share it */
 let lastPlan = null;
+let lastEvent = ''; // of that plan
 
 /**
  * During an upgrade, a request can reach a node that lacks the route. That counts as no answer, since the next node may have it.
@@ -35,8 +36,12 @@ async function read(path, how) {
 export async function loadPlan(event, how, tag) {
   if (lastPlan && lastPlan.tag === tag) return lastPlan;
   const written = await read(`${api.at(event)}/plan${tag ? `?tag=${tag}` : ''}`, { ...how, expect: 'blocks' });
+  lastEvent = event;
   return (lastPlan = lastPlan && lastPlan.tag === written.tag ? lastPlan : new Plan(written));
 }
+
+/** @param {string} event its id */
+export const loadedPlan = (event) => (event === lastEvent ? lastPlan : null);
 
 export class Stock {
   /**
