@@ -275,10 +275,11 @@ void replica::deliver(entity& e, const partition::delivery& d) {
   if (auto& sales = node_.all_checkers().sales; sales.is_active() && d.step == 1)
     sales.model.commands_for(e.ref, d.as_of, d.messages.size());
   auto done = e.shell->deliver(d);
-  if (!is_untrue()) {
+  if (!is_untrue())
     check_cancellation_work(run_, node_.all_checkers().asked, d);
+  if (!is_untrue() ||
+      core_->leading()) // a leader's refusals reach clients, perhaps before any follower has executed them
     keyed_.executed(d, done, node_.all_checkers().refusals);
-  }
   touched_.insert(e.ref);
   handle(std::move(done));
 }
