@@ -307,8 +307,6 @@ private:
     std::deque<sent_round> rounds; // those heartbeats began within the last election timeout
     log_index term_start = 0;      // our no-op
     host_time heartbeat_at{};
-    log_index last_at_heartbeat = 0;
-    bool is_busy = false; // several entries were appended between the last two heartbeats
     std::uint64_t last_load_id = 0;
     std::optional<membership> target;
     bool members_due = false; // something a membership change may wait for has happened

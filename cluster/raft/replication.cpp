@@ -8,7 +8,6 @@ namespace sluice::raft {
 namespace {
 
 constexpr std::size_t entry_overhead = 32; // of an entry on the wire, so that empty ones are bounded as well
-constexpr log_index busy_entries_min = 3;  // between two heartbeats
 
 } // namespace
 
@@ -102,9 +101,8 @@ void core::impl::feed(progress& p) {
   case flow::replicate:
     while (p.next <= log_.last_index() && window_open(p) && send_entries(p))
       ;
-    // A busy leader sends the commit index with its next entry or heartbeat, which halves the messages for an entry.
-    if (!as_leader_.is_busy && p.state == flow::replicate && p.flights.empty() && p.load_id == 0 &&
-        p.commit_sent < std::min(commit_, p.match))
+    // Under load the commit index rides on entries; an idle follower is told at once instead of with the heartbeat.
+    if (p.state == flow::replicate && p.flights.empty() && p.load_id == 0 && p.commit_sent < std::min(commit_, p.match))
       send_empty(p);
     break;
   case flow::snapshot:
@@ -185,9 +183,6 @@ void core::impl::heartbeat() {
   if (role_ != role::leader)
     return;
   as_leader_.heartbeat_at = next_beat();
-  as_leader_.is_busy =
-      log_.last_index() >= std::max(as_leader_.last_at_heartbeat, as_leader_.term_start) + busy_entries_min;
-  as_leader_.last_at_heartbeat = log_.last_index();
   as_leader_.members_due = true;
   begin_round();
   share_sightings();

@@ -247,26 +247,6 @@ TEST_CASE("raft: an idle follower learns of a commit at once", "[cluster][raft]"
   CHECK(sent_to<append_request>(r.out, 3).empty()); // its request is still under way and will be answered
 }
 
-TEST_CASE("raft: a busy leader sends a commit with its next entry or heartbeat", "[cluster][raft]") {
-  auto r = leader_of_three();
-  auto term = r.status().term;
-  auto commit_one = [&] {
-    auto last = r.status().last_index;
-    CHECK(sent_to<append_request>(r.propose_text("x"), 2).at(0).commit == last);
-    r.sync();
-    r.hear(2, ack(term, last, last + 1));
-    REQUIRE(r.status().commit_index == last + 1);
-    return sent_to<append_request>(r.out, 2);
-  };
-  for (int i = 0; i < 3; ++i)
-    CHECK(commit_one().size() == 1);
-  r.wait(50ms);
-  CHECK(commit_one().empty());
-  CHECK(commit_one().empty());
-  CHECK(sent_to<append_request>(r.wait(50ms), 2).at(0).commit == 6);
-  CHECK(commit_one().size() == 1); // two entries between heartbeats are too few
-}
-
 TEST_CASE("raft: what the old process of a follower had on its disk may be gone with it", "[cluster][raft]") {
   auto r = leader_of_three();
   auto term = r.status().term;
