@@ -28,7 +28,8 @@ class Onsale(Case):
         return bench
 
     def test_a_sale_over_tls_survives_two_kills(self):
-        bench = self.start("--tls", "--join-seconds", "0.5", "--sale-seconds", "2", "--think-seconds", "0.05", "--time-limit", "120")
+        # Everybody is admitted after three times --sale-seconds. People must still wait at the first kill, even if purchases are slow.
+        bench = self.start("--tls", "--join-seconds", "0.5", "--sale-seconds", "10", "--think-seconds", "0.05", "--time-limit", "120")
         report = json.loads(bench.stdout.read())
         figures = report["figures"]
         self.assertEqual((report["failures"], bench.wait()), ([], 0), figures)
