@@ -165,6 +165,8 @@ constexpr std::uint32_t revocation_level = 7;
 constexpr std::uint32_t mail_relay_level = 7;
 /// A capacity can fall below the bookings; waiting lists and holders are notified of an area's new times and credits.
 constexpr std::uint32_t correction_level = 7;
+/// Every node serves a queue's progress, and no leader marks those who follow it as away.
+constexpr std::uint32_t far_back_level = 7;
 
 /// The level that a program needs to execute this command.
 template <class Command>

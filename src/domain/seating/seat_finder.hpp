@@ -52,10 +52,10 @@ private:
     std::uint32_t end = 0;
     std::uint32_t free = 0;
     bool has_wheelchair = false;
-    point low; // corners of its bounding box
+    point low; // corners of a box around its free seats
     point high;
 
-    /// Squared; no seat of the segment is nearer.
+    /// Squared; no free seat of the segment is nearer.
     std::int64_t distance_to(point target) const;
   };
 

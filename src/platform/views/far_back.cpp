@@ -30,7 +30,7 @@ std::optional<std::uint32_t> front_size(const serving_board& board) {
   constexpr std::uint64_t short_visit_seconds = 10;
   auto by_rate = settings.users_per_minute * lead_seconds / 60;
   auto by_cap = settings.max_active_users * (1 + lead_seconds / short_visit_seconds);
-  return static_cast<std::uint32_t>(std::max<std::uint64_t>(std::min(by_rate, by_cap), 1'000));
+  return static_cast<std::uint32_t>(std::max<std::uint64_t>(std::min(by_rate, by_cap), queue_front));
 }
 
 bool is_far_back(const serving_board& board, std::uint32_t lane, ticket_number t) {

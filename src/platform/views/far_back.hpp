@@ -9,8 +9,8 @@
 
 namespace sluice::views {
 
-/// From this feature level on, every node serves the progress, and no leader marks those who follow it as away.
-constexpr std::uint32_t far_back_level = 7;
+/// With fewer people ahead, nobody is far back, and streams send each change without delay.
+constexpr std::uint32_t queue_front = 1'000;
 
 /// In a shorter queue, nobody is far back.
 constexpr std::uint32_t large_queue = 5'000;

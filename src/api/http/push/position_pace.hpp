@@ -5,6 +5,7 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/time/clock_source.hpp"
 #include "base/core/time/time.hpp"
+#include "platform/views/far_back.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -12,8 +13,7 @@
 
 namespace sluice::http {
 
-/// With fewer people ahead, a position is sent every second and an admission at the hub's next tick.
-constexpr std::uint32_t queue_front = 1'000;
+using views::queue_front;
 
 /// The time between two checks of a stream behind the front, which bounds the delay of an admission or a notice.
 constexpr milliseconds back_check_every{500};

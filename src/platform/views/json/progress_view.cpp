@@ -1,6 +1,7 @@
 #include "platform/views/json/progress_view.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/feature_level.hpp"
 
 namespace sluice::views {
 
@@ -22,7 +23,7 @@ void append_far_back(std::string& entry, const read_models& models, const event_
   if (v.state != domain::ticket_state::waiting || v.waiting < large_queue)
     return;
   auto terms = event.with_board([&](const auto& board) { return far_back_terms_of(board, v.ticket); });
-  if (!terms || models.catalogue()->feature_level < far_back_level)
+  if (!terms || models.catalogue()->feature_level < domain::far_back_level)
     return;
   entry.back() = ','; // reopens the object
   json::json_writer w{entry};
