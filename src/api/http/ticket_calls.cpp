@@ -12,8 +12,10 @@ void answer_ticket(bridge& b, const call_ptr& c, const views::ticket_view& v, un
   net::response r;
   r.status = status;
   r.body.reserve(512);
-  views::write_ticket(r.body, v, token, receipt);
-  views::append_far_back(r.body, b.services().models, *c->event, v);
+  json::json_writer w{r.body};
+  views::write_entry_fields(w.begin_object(), v, token, receipt);
+  views::write_far_back(w, b.services().models, *c->event, v);
+  w.end_object();
   if (token.empty())
     r.field("ETag", views::etag_of(v));
   if (waited)

@@ -169,9 +169,8 @@ void answer_claimed(bridge& b, const call_ptr& c, const join_outcome& o, const d
                     const domain::reply* held) {
   net::response r;
   r.body.reserve(1'280);
-  views::write_ticket(r.body, o.told, o.token, o.receipt);
-  r.body.back() = ','; // reopens the object
   json::json_writer w{r.body};
+  views::write_entry_fields(w.begin_object(), o.told, o.token, o.receipt);
   w.field("admissionToken", b.admit(*c, b.auth().admission_claims(*c, visit)));
   write_intent_outcome(w, *c->plan, held);
   w.end_object();

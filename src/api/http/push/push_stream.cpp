@@ -316,12 +316,14 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   said_ = now;
   std::string json;
   json.reserve(320);
-  views::write_ticket(json, v, {});
+  json::json_writer w{json};
+  views::write_entry_fields(w.begin_object(), v);
   // The queue may have grown or slowed down. Checked rarely, since it takes locks and a client would change back and forth.
   if (is_at_back_ && now - far_back_checked_ >= std::chrono::seconds{20}) {
     far_back_checked_ = now;
-    views::append_far_back(json, models(), *event_, v);
+    views::write_far_back(w, models(), *event_, v);
   }
+  w.end_object();
   auto id = std::to_string(v.version);
   spread_reconnect(milliseconds{is_at_back_ ? views::poll_after_ms(v) : 0});
   if (v.text != text_) {

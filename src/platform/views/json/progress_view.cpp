@@ -19,17 +19,14 @@ void write_marker(json::json_writer& w, const progress_marker& marker) {
 
 } // namespace
 
-void append_far_back(std::string& entry, const read_models& models, const event_view& event, const ticket_view& v) {
+void write_far_back(json::json_writer& w, const read_models& models, const event_view& event, const ticket_view& v) {
   if (v.state != domain::ticket_state::waiting || v.waiting < large_queue)
     return;
   auto terms = event.with_board([&](const auto& board) { return far_back_terms_of(board, v.ticket); });
   if (!terms || models.catalogue()->feature_level < domain::far_back_level)
     return;
-  entry.back() = ','; // reopens the object
-  json::json_writer w{entry};
   w.key("farBack").begin_object().field("lane", terms->lane).field("refreshAfterMs", terms->refresh_after.count());
   w.field("delayMaxMs", terms->delay_max.count()).field("asOf", json::to_text(event.clock().wall())).end_object();
-  w.end_object();
 }
 
 std::string progress_json(const event_view& event) {

@@ -8,8 +8,8 @@
 
 namespace sluice::views {
 
-/// Adds `farBack` to the output of `write_ticket`, if the entry is far back.
-void append_far_back(std::string& entry, const read_models& models, const event_view& event, const ticket_view& v);
+/// Writes the field `farBack` of a queue entry, if the entry is far back.
+void write_far_back(json::json_writer& w, const read_models& models, const event_view& event, const ticket_view& v);
 
 /// The same for every visitor.
 std::string progress_json(const event_view& event);

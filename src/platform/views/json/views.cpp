@@ -172,10 +172,9 @@ std::string etag_of(const ticket_view& v) {
   return tag;
 }
 
-void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt) {
+void write_entry_fields(json::json_writer& w, const ticket_view& v, std::string_view token, std::string_view receipt) {
   bool waits = v.state == domain::ticket_state::waiting;
-  json::json_writer w{out};
-  w.begin_object().field("state", state_word(v)).field("ticketNumber", v.ticket.value);
+  w.field("state", state_word(v)).field("ticketNumber", v.ticket.value);
   w.field("position", waits ? v.users_ahead + 1 : 0).field("usersAhead", v.users_ahead);
   w.field("waitingUsers", v.waiting);
   write_wait(w, waits ? v.wait : wait_estimate{});
@@ -199,7 +198,7 @@ void write_ticket(std::string& out, const ticket_view& v, std::string_view token
     w.field("token", token);
   if (!receipt.empty())
     w.field("receipt", receipt).field("logIndex", v.joined_in);
-  w.field("version", v.version).end_object();
+  w.field("version", v.version);
 }
 
 // ---- events ----------------------------------------------------------------------------------------------------------

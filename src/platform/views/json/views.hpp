@@ -43,7 +43,8 @@ void write_wait(json::json_writer& w, const wait_estimate& wait);
 std::string_view state_word(const ticket_view& v);
 
 /// `token` and `receipt` are what a join returns; empty in other answers.
-void write_ticket(std::string& out, const ticket_view& v, std::string_view token, std::string_view receipt = {});
+void write_entry_fields(json::json_writer& w, const ticket_view& v, std::string_view token = {},
+                        std::string_view receipt = {});
 /// When the client should poll again: sooner near the front, and varied by ticket so that clients do not poll in step.
 std::uint32_t poll_after_ms(const ticket_view& v);
 /// Changes with the ticket's state, the users ahead, the phase, the operator's message, the opening time and the reason why
