@@ -20,7 +20,7 @@ struct watched_queue {
   void pass(std::chrono::seconds time) {
     for (auto until = now + time; now < until; now += 1s) {
       board.apply(++version, update, {}, now);
-      exempt.fronts = history.update(now, board);
+      exempt = history.update(now, board);
     }
   }
 
@@ -66,9 +66,11 @@ TEST_CASE("presence: somebody who was far back gets time to notice that this has
 
 TEST_CASE("presence: far back, a missed read counts, unless a lost node may have answered it", "[admission]") {
   watched_queue q{20'000};
-  q.pass(60s);
+  q.pass(6min); // hidden pages read their entries only since `awayAfterSeconds` was set
+  CHECK(q.exempt.covers(0, {10'000}, 10min));
+  q.pass(2min);
   CHECK_FALSE(q.exempt.covers(0, {10'000}, 10min));
-  q.exempt.lacks_node = true;
+  q.exempt.may_lack_requests = true;
   CHECK(q.exempt.covers(0, {10'000}, 10min));
 }
 

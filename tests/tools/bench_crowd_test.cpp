@@ -55,8 +55,9 @@ TEST_CASE("onsale: when somebody far back reads the queue entry", "[bench]") {
   }
   far.advance(place, news, now);
   CHECK(place.position == position);
-  CHECK_FALSE(far.begins_read(expected - 1ms));
-  CHECK(far.begins_read(expected));
+  CHECK_FALSE(far.begins_read(expected - 1ms, false));
+  CHECK(far_back{far}.begins_read(expected, true) == (expected < t0 + 300s));
+  CHECK(far.begins_read(expected, false));
 }
 
 } // namespace onsale_crowd_test

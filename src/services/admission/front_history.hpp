@@ -15,10 +15,11 @@ struct heartbeat_exemption {
   static constexpr auto silence_max = views::far_back_refresh_max + std::chrono::seconds{90};
 
   std::vector<ticket_number> fronts; // by lane, the highest queue number whose owner is expected to send heartbeats
-  bool lacks_node = false; // within `silence_max`, a node became unreachable, and with it the requests that it has seen
+  /// Within `silence_max`, a node became unreachable with the requests that it had seen, or clients needed to send none.
+  bool may_lack_requests = false;
 
   bool covers(std::uint32_t lane, ticket_number t, std::chrono::seconds silence) const {
-    return lane < fronts.size() && t > fronts[lane] && (lacks_node || silence < silence_max);
+    return lane < fronts.size() && t > fronts[lane] && (may_lack_requests || silence < silence_max);
   }
 };
 
@@ -28,11 +29,13 @@ public:
   /// Within this time, a client that has reached the front reads its queue entry.
   static constexpr std::chrono::seconds length{30};
 
-  /// Call about once a second. Returns `heartbeat_exemption::fronts`.
-  std::vector<ticket_number> update(steady_time now, const views::serving_board& board);
+  /// Call about once a second while the event has `away_after_seconds`.
+  heartbeat_exemption update(steady_time now, const views::serving_board& board);
 
   /// Updates were missed, for example while another node was the leader.
-  bool is_outdated(steady_time now) const { return now - updated_ > std::chrono::seconds{10}; }
+  bool is_outdated(steady_time now) const {
+    return samples_.empty() || now - samples_.back().at > std::chrono::seconds{10};
+  }
 
 private:
   struct sample {
@@ -41,7 +44,7 @@ private:
   };
 
   std::deque<sample> samples_;
-  steady_time updated_{};
+  steady_time began_{};
 };
 
 } // namespace sluice::admission

@@ -21,12 +21,11 @@ void presence_watch::step(time_point now, const std::vector<std::shared_ptr<view
   for (const auto& event : led) {
     if (event->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
       continue;
-    auto front = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
-    if (auto due = due_soon(*event); due && !are_visitors_reconnecting)
+    auto exempt = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
+    exempt.may_lack_requests |= lacks_node;
+    if (auto due = are_visitors_reconnecting ? std::nullopt : due_soon(*event))
       poll_.ask(event->number(), due->first, due->second, others,
-                [this, event, exempt = heartbeat_exemption{front, lacks_node}](const silences& heard) {
-                  mark_silent(*event, heard, exempt);
-                });
+                [this, event, exempt](const silences& heard) { mark_silent(*event, heard, exempt); });
   }
 }
 

@@ -174,7 +174,7 @@ private:
       return go(p, p.step == measure::stream ? measure::ticket : measure::plan_state, 500ms);
     if (p.step == measure::progress)
       p.far->check_age(p.place, clock::now());
-    p.is_fallback = p.step == measure::progress && p.far->begins_read(clock::now());
+    p.is_fallback = p.step == measure::progress && far_step(p, clock::now()) == measure::ticket;
     if (p.is_fallback)
       return go(p, measure::ticket);
     auto spread = scaled(std::min<nanoseconds>(500ms * (1 << std::min(++p.failures, 4U)), 6s), 0.75 + chance() / 2);
@@ -287,7 +287,7 @@ private:
   }
 
   static measure far_step(person& p, time_point now) {
-    return p.far->begins_read(now) ? measure::ticket : measure::progress;
+    return p.far->begins_read(now, !p.is_watching) ? measure::ticket : measure::progress;
   }
 
   void set_far(person& p, const std::optional<far_back>& far) {

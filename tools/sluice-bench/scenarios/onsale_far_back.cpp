@@ -37,6 +37,7 @@ queue_progress parse_progress(std::string_view json) {
   news.waiting = number_field(json, "waitingUsers").value_or(0);
   news.as_of = time_field(json, "asOf");
   news.has_message = !text_field(json, "message").empty();
+  news.tracks_presence = json.find(R"("tracksPresence":true)") != std::string_view::npos;
   constexpr std::string_view opening = R"({"ticketNumber")";
   for (auto at = json.find(opening); at != std::string_view::npos; at = json.find(opening, at + 1)) {
     auto marker = json.substr(at);
@@ -74,7 +75,8 @@ std::optional<far_back> far_back::of(std::string_view entry, time_point now) {
   far.waiting_ = number_field(entry, "waitingUsers").value_or(0);
   far.delay_max_ms_ = number_field(entry, "delayMaxMs").value_or(0);
   far.known_at_ = now;
-  far.refresh_at_ = now + std::chrono::milliseconds{*refresh_after};
+  far.refresh_after_ = std::chrono::milliseconds{*refresh_after};
+  far.refresh_at_ = now + far.refresh_after_;
   return far;
 }
 
@@ -83,7 +85,9 @@ nanoseconds far_back::delay(std::uint64_t position) const {
   return std::chrono::milliseconds{std::min(position / reads_per_ms, scaled_ms)};
 }
 
-bool far_back::begins_read(time_point now) {
+bool far_back::begins_read(time_point now, bool is_hidden) {
+  if (now >= refresh_at_ && is_hidden && is_refresh_optional_)
+    refresh_at_ = now + refresh_after_;
   if (now < refresh_at_)
     return now >= ends_at_;
   known_at_ = now;
@@ -92,13 +96,16 @@ bool far_back::begins_read(time_point now) {
 }
 
 void far_back::check_age(const queue_place& place, time_point now) {
-  if (now - known_at_ > stale_after + delay(place.position))
-    refresh_at_ = now;
+  if (now - known_at_ <= stale_after + delay(place.position))
+    return;
+  refresh_at_ = now;
+  is_refresh_optional_ = false;
 }
 
 void far_back::advance(queue_place& place, const queue_progress& news, time_point now) {
   if (news.version >= place.version) {
     known_at_ = std::max(known_at_, news.as_of);
+    is_refresh_optional_ = !news.tracks_presence;
     const auto& markers = news.markers;
     auto after = std::partition_point(markers.begin(), markers.end(),
                                       [&](const auto& m) { return m.queue_number < place.queue_number; });

@@ -35,6 +35,7 @@ struct queue_progress {
   std::uint64_t waiting = 0;
   time_point as_of;
   bool has_message = false;
+  bool tracks_presence = false;
 };
 
 /// Decompresses and parses each document once, however many people receive it.
@@ -56,7 +57,7 @@ public:
   time_point read_at() const { return std::min(refresh_at_, ends_at_); }
 
   /// Whether the next request reads the entry rather than the progress.
-  bool begins_read(time_point now);
+  bool begins_read(time_point now, bool is_hidden);
   /// After a poll, even a failed one: without current progress, the entry itself is read.
   void check_age(const queue_place& place, time_point now);
   /// Lowers the position to the bound that the two nearest markers give.
@@ -67,6 +68,8 @@ private:
 
   std::uint64_t waiting_ = 0;
   std::uint64_t delay_max_ms_ = 0;
+  std::chrono::milliseconds refresh_after_{};
+  bool is_refresh_optional_ = false;
   time_point known_at_; // when the place was last current, or a read was last tried
   time_point refresh_at_;
   time_point ends_at_ = time_point::max(); // from then on, only the entry is read

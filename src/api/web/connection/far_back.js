@@ -1,4 +1,4 @@
-// A queue entry that is far back in a large queue, kept current from the queue's public progress. README.md says why this is safe.
+// A queue entry that is far back in a large queue, kept current from the queue's public progress. The markers are upper bounds, so an old copy is safe.
 import { digest } from './work.js';
 
 /**
@@ -6,7 +6,7 @@ import { digest } from './work.js';
  * @typedef {QueueEntry['estimatedWaitSeconds']} Estimate
  * @typedef {{lane: number, refreshAfterMs: number, delayMaxMs: number, asOf: string}} Terms
  * @typedef {{ticketNumber: number, usersAhead: number, estimatedWaitSeconds: Estimate, standby?: boolean, entrants?: number}} Marker
- * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, asOf: string}} Progress
+ * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, tracksPresence?: boolean, asOf: string}} Progress
  */
 
 // The node's `reaction_time` covers `pollHiddenEvery`, `staleAfter` and the requests.
@@ -36,6 +36,8 @@ export class FarBack {
     this.knownAt = now; // when `entry` was last known to be current
     this.triedAt = now; // to read the entry
     this.refreshAt = now + terms.refreshAfterMs;
+    this.isRefreshOptional = false; // it only makes the position exact
+    this.hasSkippedRefresh = false;
     this.endsAt = Infinity; // from then on, only the entry is read
   }
 
@@ -57,10 +59,16 @@ export class FarBack {
 
   /**
    * Whether the next request reads the entry.
-   * @param {number} now
+   * @param {number} now @param {boolean} isHidden
    */
-  beginsRead(now) {
-    if (now < this.refreshAt) return now >= this.endsAt;
+  beginsRead(now, isHidden) {
+    // The schedule goes on, so that a crowd's reads are spread out if the node begins to need them.
+    if (now >= this.refreshAt && isHidden && this.isRefreshOptional) {
+      this.refreshAt = now + this.terms.refreshAfterMs;
+      this.hasSkippedRefresh = true;
+    }
+    if (now < this.refreshAt && (isHidden || !this.hasSkippedRefresh)) return now >= this.endsAt;
+    this.hasSkippedRefresh = false;
     this.triedAt = now;
     this.refreshAt = now + refreshRetryAfter;
     return true;
@@ -71,7 +79,9 @@ export class FarBack {
    * @param {number} now
    */
   checkAge(now) {
-    if (now - Math.max(this.knownAt, this.triedAt) > staleAfter + this.delay(this.entry.position)) this.refreshAt = now;
+    if (now - Math.max(this.knownAt, this.triedAt) <= staleAfter + this.delay(this.entry.position)) return;
+    this.refreshAt = now;
+    this.isRefreshOptional = false;
   }
 
   /** @param {Progress} progress @param {number} now */
@@ -80,6 +90,7 @@ export class FarBack {
     if (version >= this.entry.version) {
       this.clockOffset = Math.max(this.clockOffset, Date.parse(asOf) - now); // a monotonic clock stands still during sleep
       this.knownAt = Math.max(this.knownAt, Date.parse(asOf) - this.clockOffset);
+      this.isRefreshOptional = !progress.tracksPresence;
       const markers = lanes[this.terms.lane] ?? [];
       const next = markers.findIndex((marker) => marker.ticketNumber >= this.entry.ticketNumber);
       if (next > 0) this.moveUp(markers, next);

@@ -26,6 +26,7 @@ const restFor = 4_000;
  * @property {number} pollEvery the least time between polls
  * @property {() => number} [mayWaitMs] how long the page can do without news at present
  * @property {() => number | undefined} [restFor] after news: the time until the next `ask`, if no stream is needed until then
+ * @property {(lateMs: number) => void} [onRested] that time has passed, and the browser ran the timer so much later
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -110,10 +111,16 @@ export function follow(platform, subject) {
 
   function listen() {
     const rest = subject.restFor?.();
-    if (rest !== undefined) waiting(rest, asking);
+    if (rest !== undefined) resting(rest);
     else if (!share.mayHold()) waiting(restFor, asking);
     else if (platform.now() - streamsFailedAt < pollFor) waiting(subject.pollEvery, () => asking(pollWait));
     else waiting(0, streaming); // the page's reaction to the answer, such as a claim, gets the connection that has just worked
+  }
+
+  /** @param {number} ms */
+  function resting(ms) {
+    const dueAt = platform.now() + ms;
+    waiting(ms, () => (subject.onRested?.(platform.now() - dueAt), asking()));
   }
 
   function streaming() {

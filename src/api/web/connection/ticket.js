@@ -30,7 +30,6 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
   let mayWaitMs = 0;
   let shown = joined;
   let far = joined?.farBack ? new FarBack(joined, joined.farBack, platform.now()) : null;
-  let dueAt = Infinity; // of the next request, while the entry is far back
   let isThrottled = false;
   let hasSeenProgress = false;
   let blockedUntil = -Infinity;
@@ -63,7 +62,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     return get(url.replace(/queue$/, 'progress'), { ...how, expect: 'lanes' }).catch(async (error) => {
       if (how.signal?.aborted) throw error;
       entry.checkAge(platform.now());
-      if (!error.permanent && !entry.beginsRead(platform.now())) throw error;
+      if (!error.permanent && !entry.beginsRead(platform.now(), platform.isHidden())) throw error;
       const answer = await get(url, { ...how, token, expect: 'state' });
       if (!hasSeenProgress) blockedUntil = platform.now() + blockedFor;
       return answer;
@@ -76,15 +75,11 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     pollEvery: 250,
     mayWaitMs: () => mayWaitMs,
     staysAwake: true,
-    restFor() {
-      const ms = far?.restFor(platform.now(), platform.isHidden());
-      dueAt = platform.now() + (ms ?? Infinity);
-      return ms;
-    },
+    restFor: () => far?.restFor(platform.now(), platform.isHidden()),
+    onRested: (lateMs) => (isThrottled = lateMs > timerDelayMax),
     ask({ waitMs, ...how }) {
-      isThrottled = platform.isHidden() && (isThrottled || platform.now() - dueAt > timerDelayMax);
-      dueAt = Infinity;
-      if (far && !isThrottled && !far.beginsRead(platform.now())) return pollProgress(far, how);
+      isThrottled &&= platform.isHidden();
+      if (far && !isThrottled && !far.beginsRead(platform.now(), platform.isHidden())) return pollProgress(far, how);
       const waits = waitMs > 0 && unchangedFor < estimateFreshFor;
       unchangedFor += waitMs;
       return get(waits ? `${url}?waitMs=${waitMs}` : url, { ...how, token, etag: waits ? etag : null, expect: 'state' });

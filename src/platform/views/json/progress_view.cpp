@@ -40,6 +40,8 @@ std::string progress_json(const event_view& event) {
     w.field("message", figures.text);
     if (auto opens = board.opens_at())
       w.field("opensAt", json::to_text(*opens));
+    if (figures.admission.away_after_seconds > 0)
+      w.field("tracksPresence", true);
     if (!figures.raffle.seed.empty())
       w.field("seed", figures.raffle.seed);
     w.key("lanes").begin_array();
