@@ -224,6 +224,7 @@ export async function mount(root, context) {
     const stored = store.journey(id);
     const most = Math.max(stored.ahead ?? 0, v.usersAhead);
     if (most !== stored.ahead) store.update(id, { ahead: most });
+    if (isPassing && v.estimatedWaitSeconds.min * 1000 > passingFor) showQueue();
     const lots = drawsLots(event, v);
     setText(place, count(v.position));
     setText(label, lots ? t`taking part in the draw` : t`your position in line`);
