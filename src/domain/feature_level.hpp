@@ -167,6 +167,8 @@ constexpr std::uint32_t mail_relay_level = 7;
 constexpr std::uint32_t correction_level = 7;
 /// Every node serves a queue's progress, and no leader marks those who follow it as away.
 constexpr std::uint32_t far_back_level = 7;
+/// An event can have a description and a picture.
+constexpr std::uint32_t assets_level = 7;
 
 /// The level that a program needs to execute this command.
 template <class Command>

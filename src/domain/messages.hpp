@@ -44,6 +44,7 @@ struct understood_by<entity_kind::session> {
 template <>
 struct understood_by<entity_kind::catalogue> {
   using message = catalogue_message;
+  using query = catalogue_query;
 };
 
 template <>

@@ -229,10 +229,21 @@ struct owner_reply {
   friend bool operator==(const owner_reply&, const owner_reply&) = default;
 };
 
-using reply =
-    large_variant<std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply,
-                               reservations_reply, event_reply, registered_reply, joined_reply, consumers_reply,
-                               owner_reply, tickets_reply, scan_reply, contact_reply, owners_reply, waiting_list_reply,
-                               erasure_reply, retention_reply, obstacles_reply, erasure_listed, change_preview>>;
+/// Answers `ask_asset`.
+struct asset_reply {
+  std::string content;
+
+  static constexpr std::uint32_t wire_number = 241;
+
+  static void fields(auto& m, auto& f) { f(1, m.content); }
+
+  friend bool operator==(const asset_reply&, const asset_reply&) = default;
+};
+
+using reply = large_variant<
+    std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
+                 event_reply, registered_reply, joined_reply, consumers_reply, owner_reply, tickets_reply, scan_reply,
+                 contact_reply, owners_reply, waiting_list_reply, erasure_reply, retention_reply, obstacles_reply,
+                 erasure_listed, change_preview, asset_reply>>;
 
 } // namespace sluice::domain

@@ -208,7 +208,7 @@ class Walk(Running):
         left -= self.specification.seen
         # Streams, the page and Prometheus text are no JSON; they are read by other tests.
         text = (r"/stream$|/ws$|/pages/|/metrics$|GET /$|GET /docs$|GET /door$|GET /admin(/|/runbook)?$|/calendar$|openapi.json|/logo$"
-                r"|/start$|/callback$|/order/log$|embed.js| /plain|/pdf$|/sales-receipt$")
+                r"|/start$|/callback$|/order/log$|embed.js| /plain|/pdf$|/sales-receipt$|/assets/")
         left = {name for name in left if not re.search(text, name)}
         self.assertEqual(left, set(), "operations nobody walked by")
 

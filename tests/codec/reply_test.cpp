@@ -54,6 +54,7 @@ std::vector<reply> one_of_each() {
           joined_reply{{12}, 13, 5},
           consumers_reply{{consumer{}}},
           owner_reply{"alice"},
+          asset_reply{"A comedy."},
           change_preview{.charge = 7, .currency = "EUR", .needs = {{.price = true}, "rule", 3}},
           tickets_reply{{{a_reservation(reservation_state::confirmed), {issued_ticket{}}, {"a@example.com", false}}}},
           scan_reply{errc::already_checked_in, true},

@@ -15,7 +15,7 @@ bool is_alternative_of(const any_message& m) {
 
 bool is_query(const any_message& m) {
   return is_alternative_of<domain::event_query>(m) || is_alternative_of<domain::session_query>(m) ||
-         is_alternative_of<domain::consumers_query>(m);
+         is_alternative_of<domain::consumers_query>(m) || is_alternative_of<domain::catalogue_query>(m);
 }
 
 bool is_told(entity_kind kind, const any_message& m) {

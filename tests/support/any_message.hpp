@@ -20,7 +20,7 @@ using message_types = boost::mp11::mp_unique<boost::mp11::mp_append<
     boost::mp11::mp_list<>, domain::event_message::variant, domain::event_query, domain::seat_block_message::variant,
     domain::area_message::variant, domain::session_message::variant, domain::session_query::variant,
     domain::catalogue_message::variant, domain::ranking_message, domain::consumers_message::variant,
-    domain::consumers_query>>;
+    domain::consumers_query, domain::catalogue_query>>;
 
 constexpr std::size_t message_type_count = boost::mp11::mp_size<message_types>::value;
 

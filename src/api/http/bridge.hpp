@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/http/abuse_filter.hpp"
+#include "api/http/asset_loader.hpp"
 #include "api/http/authenticator.hpp"
 #include "api/http/bridge_services.hpp"
 #include "api/http/call.hpp"
@@ -119,6 +120,8 @@ public:
   /// The CORS header lines for the call's event.
   std::string fields_for_origin(const call_ptr& c) const;
 
+  asset_loader& assets() { return assets_; }
+
 private:
   /// For buyers and operators: their new connections do not wait behind those of the queue.
   void prefer_client(const call& c) { services_.shared.prefer(c.req.peer, c.began); }
@@ -139,6 +142,7 @@ private:
   origin_index origins_{services_.models};
   request_recorder recorder_{all_routes()};
   rpc::requester requester_;
+  asset_loader assets_{requester_, services_.responses};
   authenticator auth_;
   abuse_filter filter_;
   long_polls polls_;

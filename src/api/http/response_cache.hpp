@@ -53,6 +53,9 @@ public:
   /// Builds without the lock, so a thread never waits for another's build, and may repeat it instead.
   std::shared_ptr<const shared_body> get(const resource& wanted);
 
+  /// Null if it would have to be built.
+  std::shared_ptr<const shared_body> find(const resource& wanted, const std::string& revision);
+
 private:
   struct entry {
     std::string key;
@@ -63,7 +66,6 @@ private:
     std::size_t bytes() const;
   };
 
-  std::shared_ptr<const shared_body> find(const resource& wanted, const std::string& revision);
   void store(entry added);
   /// With `lock_` held.
   void erase(std::list<entry>::iterator at);

@@ -10,6 +10,7 @@ std::vector<route> queue_routes();
 std::vector<route> order_routes();
 std::vector<route> gate_routes();
 std::vector<route> stock_routes();
+std::vector<route> asset_routes();
 std::vector<route> hold_routes();
 std::vector<route> payment_routes();
 std::vector<route> purchase_routes();

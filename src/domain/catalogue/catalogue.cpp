@@ -180,11 +180,12 @@ void catalogue::on(const moment&, const register_event& c, effects& out) {
   changed_ = true;
 }
 
-void catalogue::on(const moment&, const event_summary& n, effects& out) {
+void catalogue::on(const moment& at, const event_summary& n, effects& out) {
   auto known = state_.events.find(n.slug);
   if (known == state_.events.end() || known->second.number != n.event)
     return; // of an event whose slug was given away since
   changed_ = true;
+  state_.assets.set_uses(n.slug, n.assets, at.now.wall);
   if (n.removed) {
     state_.events.erase(known);
     if (!n.by.starts_with(lost_in_recovery))
@@ -208,6 +209,23 @@ void catalogue::on(const moment&, const event_summary& n, effects& out) {
   entry.starts_at = n.starts_at;
   entry.time_zone = n.time_zone;
   entry.series = n.series.id;
+}
+
+void catalogue::on(const moment& at, const keep_asset& c, effects& out) {
+  if (state_.assets.keep(c, at.now.wall))
+    out.emplace_back(answer{done{}});
+  else if (c.content.empty())
+    out.emplace_back(answer{refusal{errc::not_found, {}, {}}});
+  else
+    out.emplace_back(answer{refusal{errc::too_many_events,
+                                    "there is no room for more pictures and descriptions; delete events that are over",
+                                    {}}});
+}
+
+reply catalogue::ask(const entry_time&, const catalogue_query& q) const {
+  if (const auto* content = state_.assets.find(std::get<ask_asset>(q).digest))
+    return asset_reply{*content};
+  return refusal{errc::not_found, "the picture or description was lost; apply the event's file again", {}};
 }
 
 void catalogue::on(const moment& at, const ban_client& c, effects& out) {

@@ -48,7 +48,8 @@ struct catalogue_state {
   // The rest since feature level 6.
   sign_out_list sign_outs;
   ticket_secret_ring ticket_secrets;
-  revocation_list revocations; // since feature level 7
+  revocation_list revocations; // these two since feature level 7
+  asset_store assets;
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -60,7 +61,7 @@ struct catalogue_state {
     f.fixed(16, m.sale_seed)(17, m.restored_at)(18, m.lost_events);
     f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
     f.unless(sign_out_list{}, 240, m.sign_outs).unless(ticket_secret_ring{}, 241, m.ticket_secrets);
-    f.unless(revocation_list{}, 242, m.revocations);
+    f.unless(revocation_list{}, 242, m.revocations).unless(asset_store{}, 243, m.assets);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -70,6 +71,7 @@ struct catalogue_state {
 class catalogue {
 public:
   using message = catalogue_message;
+  using query = catalogue_query;
 
   static constexpr std::size_t events_max = 10'000;
   static constexpr std::size_t keys_max = 1'000;
@@ -93,12 +95,17 @@ public:
 
   void publish_all(const entry_time& now, effects& out);
 
+  reply ask(const entry_time& now, const catalogue_query& q) const;
+
+  std::set<std::uint32_t> take_changed_assets() { return state_.assets.take_changed(); }
+
   const catalogue_state& state() const { return state_; }
 
 private:
   void on(const moment& at, const found_cluster& c, effects& out);
   void on(const moment& at, const register_event& c, effects& out);
   void on(const moment& at, const event_summary& n, effects& out);
+  void on(const moment& at, const keep_asset& c, effects& out);
   void on(const moment& at, const note_deed& c, effects& out);
   void on(const moment& at, const ban_client& c, effects& out);
   void on(const moment& at, const lift_ban& c, effects& out);

@@ -4,6 +4,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/catalogue/assets.hpp"
 #include "domain/catalogue/key_messages.hpp"
 #include "domain/catalogue/revocations.hpp"
 #include "domain/catalogue/sign_outs.hpp"
@@ -318,12 +319,13 @@ struct event_summary {
   series_link series = {};
   std::optional<wall_time> retention_due = std::nullopt; // of a removed event
   std::string issuer = {};                               // likewise; since `issuer_level`
+  std::vector<std::string> assets = {};                  // their digests
 
   static constexpr std::uint32_t wire_number = 42;
 
   static void fields(auto& m, auto& f) {
     f(1, m.event)(2, m.slug)(3, m.name)(4, m.venue)(5, m.starts_at)(6, m.time_zone)(7, m.removed)(8, m.by);
-    f.unless(series_link{}, 80, m.series)(225, m.retention_due)(226, m.issuer);
+    f.unless(series_link{}, 80, m.series)(225, m.retention_due)(226, m.issuer)(227, m.assets);
   }
 
   friend bool operator==(const event_summary&, const event_summary&) = default;
@@ -333,6 +335,6 @@ using catalogue_message =
     large_variant<std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node,
                                found_cluster, set_replication, activate_feature, renew_keys, ban_client, lift_ban,
                                note_deed, register_event, event_summary, request_erasure, settle_erasure, begin_purge,
-                               note_purged, note_key_use, sign_out, change_ticket_secrets, revoke_access>>;
+                               note_purged, note_key_use, sign_out, change_ticket_secrets, revoke_access, keep_asset>>;
 
 } // namespace sluice::domain

@@ -21,6 +21,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -348,6 +349,14 @@ struct organiser_look {
 
 constexpr std::size_t logo_bytes_max = 64 * 1024;
 
+/// Refers to a text in the catalogue; see catalogue/assets.hpp.
+struct asset_ref {
+  std::string digest;                         // empty: there is none
+  std::shared_ptr<const std::string> content; // only on the way from or to an event file
+
+  friend bool operator==(const asset_ref& a, const asset_ref& b) { return a.digest == b.digest; }
+};
+
 /// Who sells, and how buyers reach them. Since `billing_level`.
 struct organiser_details {
   std::string email;
@@ -448,6 +457,11 @@ struct event_definition {
   /// In order of time. `sale_opens_at` is then that of the first and `sale_closes_at` that of the last; `raffle` and
   /// `pre_queue_seconds` are only their defaults.
   std::vector<sale_phase> phases;
+  // Since `assets_level`.
+  asset_ref description; // plain text
+  asset_ref picture;     // a data: URI
+
+  std::vector<std::string> asset_digests() const;
 
   /// The organiser's site or identity provider says who a user is.
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
@@ -600,6 +614,7 @@ void event_definition::fields(auto& m, auto& f) {
   f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
   f(240, m.shapes).unless(organiser_details{}, 241, m.seller).unless(tax_rule{}, 242, m.tax)(243, m.tax_name);
   f.unless(booking_fee{}, 244, m.fee)(245, m.credit_decimals)(246, m.phases);
+  f(247, m.description.digest)(248, m.picture.digest);
 }
 
 /// By lane, that of everybody without a code first.

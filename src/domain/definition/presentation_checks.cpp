@@ -118,6 +118,12 @@ std::string shapes_text(const std::vector<plan_shape>& shapes) {
 
 } // namespace
 
+std::vector<std::string> event_definition::asset_digests() const {
+  std::vector digests{description.digest, picture.digest};
+  std::erase(digests, "");
+  return digests;
+}
+
 void check_presentation(const event_definition& d, definition_checker& c) {
   check_organiser(d.organiser, c);
   check_seller(d.seller, c);
@@ -147,6 +153,8 @@ void flatten_presentation(const event_definition& d, std::map<std::string, std::
     if (!value.empty())
       flat[pointer].append(flat[pointer].empty() ? "" : "; ").append(value);
   };
+  put("/description", d.description.digest.empty() ? "" : "a text, " + d.description.digest.substr(0, 8));
+  put("/picture", d.picture.digest.empty() ? "" : "an image, " + d.picture.digest.substr(0, 8));
   const auto& o = d.seller;
   for (auto [name, value] : {std::pair{"email", &o.email},
                              {"phone", &o.phone},

@@ -67,9 +67,10 @@ void event::apply_definition(event_context& ctx, const define_event& c, const ta
   const auto& d = definition();
   auto conflicts = taken ? describe_conflicts(ctx.placed()) : std::string{};
   auto detail = c.force && !conflicts.empty() ? "by force: " + conflicts : conflicts;
-  ctx.out().emplace_back(
-      note{entity_ref::of_catalogue(),
-           event_summary{number_, d.id, d.name, d.venue, d.starts_at, d.time_zone, false, {}, d.series}});
+  ctx.out().emplace_back(note{
+      entity_ref::of_catalogue(),
+      event_summary{
+          number_, d.id, d.name, d.venue, d.starts_at, d.time_zone, false, {}, d.series, {}, {}, d.asset_digests()}});
   if (before && before->definition.local_date != d.local_date && sales_.sold() > 0)
     ranking_.mark_changed();
   ctx.record(event_changed{"defined", d.admission.users_per_minute, d.admission.max_active_users, c.by,

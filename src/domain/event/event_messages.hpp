@@ -64,7 +64,7 @@ struct define_event {
          expected_revision ? counter_level : 1u, definition.retention_seconds == 0 ? 1u : erasure_level,
          needs_catalogue_level(definition) ? catalogue_level : 1u, allows_cuts || is_live_edit ? correction_level : 1u,
          needs_registration_level(definition) ? registration_level : 1u,
-         level_of<event_definition>(definition, event_table),
+         definition.asset_digests().empty() ? 1u : assets_level, level_of<event_definition>(definition, event_table),
          level_of<admission_settings>(definition.admission, admission_table)});
   }
 };

@@ -1,4 +1,4 @@
-// The catalogue's checkpoint: one piece.
+// The catalogue's checkpoint: piece 0 has its state, and each further one the content of an asset.
 #pragma once
 
 #include "base/core/entity.hpp"

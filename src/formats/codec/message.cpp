@@ -23,6 +23,7 @@ template std::optional<domain::area_message> decode(std::string_view);
 template std::optional<domain::session_message> decode(std::string_view);
 template std::optional<domain::session_query> decode(std::string_view);
 template std::optional<domain::catalogue_message> decode(std::string_view);
+template std::optional<domain::catalogue_query> decode(std::string_view);
 template std::optional<domain::ranking_message> decode(std::string_view);
 template std::optional<domain::consumers_message> decode(std::string_view);
 template std::optional<domain::consumers_query> decode(std::string_view);
@@ -50,6 +51,8 @@ bool is_message_for(entity_kind kind, std::string_view bytes) {
 bool is_query_for(entity_kind kind, std::string_view bytes) {
   if (kind == entity_kind::event)
     return decode<domain::event_query>(bytes).has_value();
+  if (kind == entity_kind::catalogue)
+    return decode<domain::catalogue_query>(bytes).has_value();
   if (kind == entity_kind::consumers)
     return decode<domain::consumers_query>(bytes).has_value();
   return kind == entity_kind::session && decode<domain::session_query>(bytes).has_value();

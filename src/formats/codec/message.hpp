@@ -21,9 +21,10 @@ concept is_in = (domain::is_one_of<Body, Messages> || ...);
 
 /// Tells are not among them: they stay within an entry, and have no bytes.
 template <class Body>
-concept is_message = is_numbered<Body> &&
-    is_in<Body, domain::event_message, domain::event_query, domain::session_message, domain::session_query,
-          domain::catalogue_message, domain::ranking_message, domain::consumers_message, domain::consumers_query>;
+concept is_message =
+    is_numbered<Body> && is_in<Body, domain::event_message, domain::event_query, domain::session_message,
+                               domain::session_query, domain::catalogue_message, domain::catalogue_query,
+                               domain::ranking_message, domain::consumers_message, domain::consumers_query>;
 
 template <is_message Body>
 std::string encode(const Body& body) {

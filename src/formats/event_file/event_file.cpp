@@ -6,6 +6,7 @@
 #include "base/json/times.hpp"
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
+#include "formats/event_file/event_file_assets.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_rules.hpp"
@@ -109,6 +110,7 @@ public:
     read_text(r, "id", d_.id, true);
     read_text(r, "name", d_.name, true);
     read_text(r, "venue", d_.venue);
+    read_assets(r, d_);
     read_text(r, "identityKey", d_.identity_key);
     d_.identity_key = tidy_pem(d_.identity_key);
     if (const auto* provider = r.take("identityProvider", kind::object))

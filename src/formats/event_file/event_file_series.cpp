@@ -71,10 +71,13 @@ public:
 
   void expand(const std::function<void(series_date)>& take) {
     std::size_t seats = 0;
+    std::map<std::string, domain::asset_ref> pictures; // the dates share their memory
     for (const auto& date : dates_) {
       series_date made{file_of_date(date), {}, {}};
       std::vector<json::document_error> errors;
       made.definition = read_event_file(made.file, errors, file_of::people, &made.doubts);
+      auto& picture = made.definition.picture;
+      picture = pictures.emplace(picture.digest, picture).first->second;
       for (const auto& section : made.definition.sections)
         for (const auto& block : section.blocks)
           seats += block.seat_count();

@@ -2,6 +2,7 @@
 #include "base/json/times.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file.hpp"
+#include "formats/event_file/event_file_assets.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
@@ -126,6 +127,7 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
     w.end_array();
   }
   write_billing(w, d);
+  write_assets(w, d);
   w.end_object();
   return text;
 }

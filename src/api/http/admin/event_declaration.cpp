@@ -1,6 +1,7 @@
 #include "api/http/admin/event_declaration.hpp"
 
 #include "api/http/admin/admin_calls.hpp"
+#include "api/http/admin/event_assets.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/json/times.hpp"
@@ -385,13 +386,18 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
 
 void define_declared(bridge& b, const call_ptr& c, const std::shared_ptr<const declared_event>& declared,
                      const on_defined& then) {
-  register_and_define(b, c, declared, 40, [&b, declared, then](const domain::reply& reply) {
+  auto on_reply = [&b, declared, then](const domain::reply& reply) {
     if (const auto* defined = std::get_if<domain::event_reply>(&reply))
       return when_spread(b, declared->definition.id, *defined, [then, reply] { then(reply); });
     auto why = std::get<domain::refusal>(reply);
     if (why.why == errc::event_in_sale && declared->needs_confirmation)
       why.detail += confirmation_advice;
     then(why);
+  };
+  const auto& d = declared->definition;
+  store_assets(b, {d.description, d.picture}, [&b, c, declared, on_reply](const domain::reply& reply) {
+    std::holds_alternative<domain::refusal>(reply) ? on_reply(reply)
+                                                   : register_and_define(b, c, declared, 40, on_reply);
   });
 }
 

@@ -1,5 +1,6 @@
 // Admin routes that define, control and delete events.
 #include "api/http/admin/admin_calls.hpp"
+#include "api/http/admin/event_assets.hpp"
 #include "api/http/admin/event_consequences.hpp"
 #include "api/http/admin/event_declaration.hpp"
 #include "base/core/text/letters.hpp"
@@ -83,7 +84,9 @@ void put_event(bridge& b, const call_ptr& c) {
 
 void get_event_file(bridge& b, const call_ptr& c) {
   auto codes = is_viewer(c) ? event_file::access_codes::hidden : event_file::access_codes::shown;
-  b.answer_json(c, 200, event_file::write_event_file(c->plan->definition(), codes));
+  with_assets(b, c, [&b, c, codes](const auto& definition) {
+    b.answer_json(c, 200, event_file::write_event_file(definition, codes));
+  });
 }
 
 void delete_event(bridge& b, const call_ptr& c) {

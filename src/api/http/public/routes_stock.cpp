@@ -13,8 +13,6 @@
 #include "api/http/public/shared_answers.hpp"
 #include "base/core/text/text_id.hpp"
 
-#include <absl/strings/escaping.h>
-
 #include <algorithm>
 #include <charconv>
 
@@ -228,32 +226,6 @@ void date_ranking(bridge& b, const call_ptr& c) {
   b.fail(c, errc::not_found, "nothing was sold for that date");
 }
 
-/// Empty if it cannot be decoded.
-std::string decoded_logo(std::string base64) {
-  base64.erase(base64.find_last_not_of('=') + 1); // any padding is accepted
-  std::string bytes;
-  return absl::Base64Unescape(base64, &bytes) || absl::WebSafeBase64Unescape(base64, &bytes) ? bytes : std::string{};
-}
-
-/// The organiser's logo. It may be an SVG, which could have scripts: nothing runs where it is opened by itself.
-void logo(bridge& b, const call_ptr& c) {
-  std::string_view uri = c->plan->definition().organiser.logo; // data:image/png;base64,...
-  auto comma = uri.find(',');
-  if (comma == std::string_view::npos)
-    return b.fail(c, errc::not_found, "the event has no logo");
-  auto image =
-      cached_body(b, *c, "logo", no_revision, [&] { return decoded_logo(std::string{uri.substr(comma + 1)}); });
-  if (image->bytes().empty())
-    return b.fail(c, errc::not_found, "the event's logo cannot be read");
-  net::response r;
-  r.content_type = uri.substr(5, uri.find(';') - 5);
-  r.body = image->bytes();
-  r.cacheable = true;
-  r.field("Cache-Control", "public, max-age=86400").field("X-Content-Type-Options", "nosniff");
-  r.field("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");
-  b.answer(c, std::move(r));
-}
-
 } // namespace
 
 std::vector<route> stock_routes() {
@@ -263,7 +235,6 @@ std::vector<route> stock_routes() {
       {get, "/api/v1/events", kind::none, {}, list_events},
       {get, "/api/v1/events/{event}", kind::none, {}, show_event, an_event},
       {get, "/api/v1/events/{event}/catalogue/{tag}", kind::none, {}, show_catalogue, an_event},
-      {get, "/api/v1/events/{event}/logo", kind::none, {}, logo, an_event},
       {get, "/api/v1/events/{event}/availability", kind::none, {}, availability, a_current_event},
       {get, "/api/v1/events/{event}/blocks/{block}", kind::none, {}, show_block, a_current_event},
       {get, "/api/v1/events/{event}/seats/stream", kind::none, {}, seats_stream, a_current_event},

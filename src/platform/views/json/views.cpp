@@ -400,6 +400,9 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
     w.field("saleStopped", stopped);
   if (d.wording != domain::wording_style::tickets)
     w.field("wording", domain::wording_words[static_cast<std::size_t>(d.wording)]);
+  for (auto [name, asset] : {std::pair{"descriptionUrl", &d.description}, {"pictureUrl", &d.picture}})
+    if (!asset->digest.empty())
+      w.field(name, "/api/v1/events/" + d.id + "/assets/" + asset->digest);
   event_file::write_series_link(w, d);
   if (!in_full) {
     w.end_object();

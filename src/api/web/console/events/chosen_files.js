@@ -1,4 +1,4 @@
-// The files of an upload: one event file, and those that it includes or names as a logo.
+// The files of an upload: one event file, and those that it includes or names as an image.
 import { t } from './words.js';
 
 const bytesMax = 24 * 2 ** 20; // of all files together

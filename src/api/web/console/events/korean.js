@@ -60,7 +60,7 @@ export const korean = {
   'The files are too large. Apply them with sluicectl.': '파일이 너무 큽니다. sluicectl로 적용하세요.',
   'Choose one event file, and only the files that it names.': '이벤트 파일 하나와, 그 파일이 참조하는 파일만 선택하세요.',
   'The event was changed after the dry run, so nothing was applied. This is a new dry run.': '미리 보기 이후 이벤트가 변경되어 적용하지 않았습니다. 아래는 새 미리 보기입니다.',
-  'Choose the file together with those that it includes, and its logo. Nothing changes until you apply it.': '포함하는 파일과 로고도 함께 선택하세요. 적용하기 전에는 아무것도 바뀌지 않습니다.',
+  'Choose the file together with those that it includes, and its images. Nothing changes until you apply it.': '포함하는 파일과 이미지도 함께 선택하세요. 적용하기 전에는 아무것도 바뀌지 않습니다.',
   'New times or credits': '시간·학점 변경',
   'Consequences for people in {0}': '{0}의 신청자에게 미치는 영향',
   'Over, and left as it is': '종료되어 변경하지 않음',

@@ -91,7 +91,7 @@ function uploadCards(signal, event) {
     });
   }
 
-  const hint = t`Choose the file together with those that it includes, and its logo. Nothing changes until you apply it.`;
+  const hint = t`Choose the file together with those that it includes, and its images. Nothing changes until you apply it.`;
   return [card('', field(t`Event or series file, in YAML or JSON`, { name: 'file', type: 'file', multiple: true, hint, on: { change: choose } })), result];
 }
 

@@ -1,0 +1,23 @@
+// The description and the images of an event file.
+#pragma once
+
+#include "domain/definition/event_definition.hpp"
+#include "formats/event_file/event_file_fields.hpp"
+
+namespace sluice::event_file {
+
+constexpr std::size_t description_bytes_max = 20'000;
+constexpr std::size_t picture_bytes_max = std::size_t{512} * 1024;
+
+/// Its media type, by its first bytes; empty: no image that browsers show.
+std::string_view image_type_of(std::string_view bytes);
+
+/// The bytes in a data: URI. Empty if it cannot be decoded.
+std::string decode_data_uri(std::string_view uri);
+
+void read_assets(json::object_reader& r, domain::event_definition& d);
+
+/// Those whose content the definition has.
+void write_assets(json::json_writer& w, const domain::event_definition& d);
+
+} // namespace sluice::event_file
