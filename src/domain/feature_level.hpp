@@ -169,6 +169,8 @@ constexpr std::uint32_t correction_level = 7;
 constexpr std::uint32_t far_back_level = 7;
 /// An event can have a description and a picture.
 constexpr std::uint32_t assets_level = 7;
+/// A message can go to those who had booked a cancelled event or area.
+constexpr std::uint32_t former_holders_level = 7;
 
 /// The level that a program needs to execute this command.
 template <class Command>

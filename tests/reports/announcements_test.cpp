@@ -52,6 +52,25 @@ TEST_CASE("messages: each holder gets one, however often they came", "[announcem
   CHECK(g.refused(g.queue, message_holders{"Sorry", "Come next week.", "", "root"}) == errc::action_not_allowed);
 }
 
+TEST_CASE("messages: those whose tickets a cancellation took can be written to", "[announcements]") {
+  theatre g;
+  g.now.level = former_holders_level;
+  g.buys("ann", {group::seats(1, {0})});
+  g.refund("bob", g.buys("bob", {group::seats(1, {1})}), {});
+  g.sells("guest", g.order({group::places(theatre::floor, 1)}));
+  SECTION("of an area") {
+    g.get<done>(g.queue, cancel_area{"floor", "storm", "root"});
+    g.settles();
+    CHECK(g.reached_by("") == users{"ann"});
+  }
+  SECTION("of the event") {
+    g.get<done>(g.queue, cancel_event{"storm", "root"});
+    CHECK(g.reached_by("") == users{"ann", "guest"}); // while the refunds run
+    CHECK(g.reached_by("") == users{"ann", "guest"});
+  }
+  CHECK(g.reached_by("floor") == users{"guest"});
+}
+
 TEST_CASE("messages: a repeated request sends nothing more", "[announcements]") {
   theatre g;
   g.buys("ann", {group::seats(1, {0})});

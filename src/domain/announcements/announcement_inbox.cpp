@@ -12,17 +12,24 @@ namespace sluice::domain {
 
 namespace {
 
-/// The first confirmed booking for each address, among those that have an item in `blocks`; empty: in any block.
+/// The first booking for each address, among those that have an item in `blocks`; empty: in any block.
 std::vector<reservation_id> addressed_bookings(const reservation_table& reservations,
-                                               const std::vector<block_number>& blocks) {
+                                               const std::vector<block_number>& blocks,
+                                               bool is_after_cancellation = false) {
   auto is_concerned = [&](const priced_part& part) {
     return blocks.empty() || std::ranges::binary_search(blocks, part.block);
+  };
+  auto was_taken = [&](const refund_record& refund) {
+    return refund.source == refund_source::event && std::ranges::any_of(refund.parts, is_concerned);
+  };
+  auto has_item = [&](const reservation& r) {
+    return (r.state == reservation_state::confirmed && std::ranges::any_of(r.parts, is_concerned)) ||
+           (is_after_cancellation && std::ranges::any_of(r.refunds, was_taken));
   };
   std::set<std::pair<std::string_view, bool>> addresses; // a muted booking gets no mail, so it stands for no other
   std::vector<reservation_id> bookings;
   for (const auto& [id, r] : reservations)
-    if (r.state == reservation_state::confirmed && std::ranges::any_of(r.parts, is_concerned) &&
-        addresses.emplace(r.contact.email, r.contact.muted).second)
+    if (has_item(r) && addresses.emplace(r.contact.email, r.contact.muted).second)
       bookings.push_back(id);
   return bookings;
 }
@@ -87,7 +94,7 @@ void announcement_inbox::on(const session_context& ctx, const deliver_message& t
   const auto& message = *t.message;
   if (message.number <= last_message_ && !is_planted(planted::repeats_holder_message))
     return;
-  for (const auto& id : addressed_bookings(reservations, message.blocks)) {
+  for (const auto& id : addressed_bookings(reservations, message.blocks, message.is_after_cancellation)) {
     last_message_ = message.number;
     auto generation = reservations.at(id).link_generation;
     if (message.moves.empty()) {

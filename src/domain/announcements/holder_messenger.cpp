@@ -17,8 +17,9 @@ void holder_messenger::on(event_context& ctx, const message_holders& c, bool is_
     return ctx.refuse(errc::bad_value, "text must be 1 to " + std::to_string(message_text_bytes_max) + " bytes");
   if (ctx.definition().notices == notice_languages::off)
     return ctx.refuse(errc::action_not_allowed, "the event sends no mail; its file must set `notices`");
-  if (const auto* area = find_by_id(ctx.definition().areas, c.place);
-      is_cancelled || (area != nullptr && area->cancelled))
+  const auto* area = find_by_id(ctx.definition().areas, c.place);
+  is_cancelled |= area != nullptr && area->cancelled;
+  if (is_cancelled && !ctx.is_active(former_holders_level))
     return ctx.refuse(errc::action_not_allowed,
                       "what is cancelled has no holders; the report of refunds has the addresses of its buyers");
   auto blocks = blocks_named(ctx.placed(), c.place, shared_id::section);
@@ -26,7 +27,7 @@ void holder_messenger::on(event_context& ctx, const message_holders& c, bool is_
     return ctx.refuse(errc::block_unknown, "the event has no area, section, block or floor with this id");
   if (state_.pending.size() >= pending_max)
     return ctx.refuse(errc::action_not_allowed, "earlier messages are still being sent; try again in a minute");
-  enqueue(ctx, {0, c.subject, c.text, std::move(blocks), clipped(c.by, reason_max)});
+  enqueue(ctx, {0, c.subject, c.text, std::move(blocks), clipped(c.by, reason_max), {}, is_cancelled});
   ctx.record_change("holders_messaged", c.by, (c.place.empty() ? "" : c.place + ": ") + c.subject);
   ctx.respond(done{});
 }

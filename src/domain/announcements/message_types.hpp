@@ -48,9 +48,12 @@ struct holder_message {
   std::string text;
   std::vector<block_number> blocks = {}; // ascending; empty: all
   std::string by = {};
-  std::vector<area_move> moves = {}; // of `blocks`, in their order; with these it has no subject and text
+  std::vector<area_move> moves = {};  // of `blocks`, in their order; with these it has no subject and text
+  bool is_after_cancellation = false; // it also goes to those whose items the cancellation took
 
-  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.subject)(3, m.text)(4, m.blocks)(5, m.by)(6, m.moves); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.number)(2, m.subject)(3, m.text)(4, m.blocks)(5, m.by)(6, m.moves)(7, m.is_after_cancellation);
+  }
 
   friend bool operator==(const holder_message&, const holder_message&) = default;
 };
