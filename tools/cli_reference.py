@@ -13,7 +13,7 @@ import sys
 REPOSITORY = pathlib.Path(__file__).resolve().parents[1]
 PROGRAMS = ["sluiced", "sluicectl"]
 COLUMN = 30  # where CLI11 begins a description; a longer signature has a line of its own
-SECTION = re.compile(r"\n\n(Positionals|Options|Subcommands):((?:\n  .*)+)")
+SECTION = re.compile(r"\n\n([A-Z][a-z ]+):((?:\n  .*)+)")
 
 Entry = collections.namedtuple("Entry", "signature description")
 
@@ -32,13 +32,14 @@ class Command:
     def __init__(self, program, *words):
         self.name = " ".join([program.name, *words])
         text = subprocess.run([program, *words, "--help"], check=True, capture_output=True, text=True).stdout
-        sections = collections.defaultdict(list, {name: entries(body) for name, body in SECTION.findall(text)})
+        sections = {name: entries(body) for name, body in SECTION.findall(text)}
         self.about, self.usage, self.footer = (part.strip() for part in re.split(r"(?m)^Usage: (.*)", SECTION.sub("", text), maxsplit=1))
         self.usage = self.usage.replace(str(program), program.name)
-        self.arguments = sections["Positionals"]
-        self.options = sections["Options"]
+        self.arguments = sections.pop("Positionals", [])
+        self.options = sections.pop("Options", [])
+        self.groups = sections
         self.subcommands = {}  # also by alias
-        for entry in sections["Subcommands"]:
+        for entry in sum(self.groups.values(), []):
             names = entry.signature.split(", ")
             self.subcommands |= dict.fromkeys(names, Command(program, *words, names[0]))
 
@@ -81,8 +82,10 @@ def paragraphs(command, parent=None):
     yield from table("| Argument | Value | Meaning |", [row(entry) for entry in command.arguments + options])
     if command.footer and not (parent and command.footer == parent.footer):
         yield f"```text\n{command.footer}\n```"
-    yield from table("| Command | Purpose |", [f"| [`{word}`](#{below.name.replace(' ', '-')}) | {prose(below.about)} |"
-                                               for word, below in command.subcommands.items()])
+    for group, members in command.groups.items():
+        named = [(word, command.subcommands[word]) for entry in members for word in entry.signature.split(", ")]
+        yield from table(f"| {group.replace('Subcommands', 'Command')} | Purpose |",
+                         [f"| [`{word}`](#{below.name.replace(' ', '-')}) | {prose(below.about)} |" for word, below in named])
     for below in dict.fromkeys(command.subcommands.values()):
         yield from paragraphs(below, command)
 

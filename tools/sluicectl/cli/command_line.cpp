@@ -15,6 +15,7 @@
 #include "sluicectl/bookings/ticket_commands.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/task_help.hpp"
 #include "sluicectl/cluster/key_commands.hpp"
 #include "sluicectl/cluster/monitoring_commands.hpp"
 #include "sluicectl/events/event_export.hpp"
@@ -737,6 +738,7 @@ exit_code run_command_line(int argc, const char* const* argv) {
   add_backup_commands(app, a);
   add_monitoring_commands(app, a);
   add_inspect_commands(app, a);
+  group_commands_by_task(app);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {

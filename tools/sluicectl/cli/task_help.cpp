@@ -1,0 +1,43 @@
+#include "sluicectl/cli/task_help.hpp"
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace sluice::ctl {
+
+namespace {
+
+const std::vector<std::pair<std::string, std::vector<std::string>>> commands_by_task{
+    {"Set up and run a sale", {"event", "seats", "area", "group", "waiting-list", "mail", "edge", "load-test"}},
+    {"Serve customers", {"find", "customer", "reservations", "reservation", "refund", "tickets", "checkin"}},
+    {"Report and audit",
+     {"report", "audit", "reconcile", "verify", "fairness", "verify-order", "replay", "certificate"}},
+    {"Connect other systems", {"payment", "webhook", "feed", "consumer", "deadletter"}},
+    {"Manage access", {"key", "staff"}},
+    {"Operate the cluster", {"status", "cluster", "backup", "alerts", "log-level", "inspect"}},
+};
+
+/// CLI11's own groups appear in the order in which their commands were added.
+class task_formatter final : public CLI::Formatter {
+public:
+  std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode mode) const override {
+    if (mode == CLI::AppFormatMode::All)
+      return Formatter::make_subcommands(app, mode);
+    std::string text;
+    for (const auto& [task, commands] : commands_by_task) {
+      text += "\n" + task + ":\n";
+      for (const auto& command : commands)
+        text += make_subcommand(app->get_subcommand(command));
+    }
+    return text;
+  }
+};
+
+} // namespace
+
+void group_commands_by_task(CLI::App& app) {
+  app.formatter(std::make_shared<task_formatter>());
+}
+
+} // namespace sluice::ctl
