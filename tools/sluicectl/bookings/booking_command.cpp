@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
 #include "sluicectl/cli/fields.hpp"
 
@@ -134,7 +135,9 @@ void add_best_options(CLI::App& create, booking_arguments& a, const CLI::Validat
 
 void add_rebooking_options(CLI::App& create, const std::shared_ptr<booking_arguments>& a, const CLI::Validator& is_id) {
   auto* replaces =
-      create.add_option("--replaces", a->replaces, "Return this reservation, of any date, once the new one is made")
+      create
+          .add_option("--replaces", a->replaces,
+                      "Return this reservation (ID or booking number), of any date, once the new one is made")
           ->check(is_id)
           ->type_name("RESERVATION");
   create.add_option("--give", a->replaced_items, "Only these items of it (comma-separated)")
@@ -162,7 +165,12 @@ void add_booking_command(CLI::App& app, const settings& common, std::function<vo
   auto& create =
       *app.get_subcommand("reservation")
            ->add_subcommand("create", "Book for a guest or at the box office, without the queue or a payment provider");
-  create.callback([&run, &common, a] { run = [&common, a] { create_booking(common, *a); }; });
+  create.callback([&run, &common, a] {
+    run = [&common, a] {
+      a->replaces = resolve_reservation(common, a->replaces);
+      create_booking(common, *a);
+    };
+  });
   create.add_option("event", a->event, "Event ID")->required()->check(is_id)->type_name("");
   create
       .add_option("--items", a->items,

@@ -1,11 +1,13 @@
 #include "sluicectl/bookings/customer_commands.hpp"
 
 #include "base/core/text/edited_text.hpp"
+#include "domain/billing/booking_number.hpp"
 #include "sluicectl/bookings/history_words.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 
@@ -217,6 +219,32 @@ void sign_out_customer(const settings& s, const customer_arguments& a) {
 }
 
 } // namespace
+
+std::string subject_help(const std::string& subject) {
+  return (subject == "reservation" ? "ID or booking number of the " : "ID of the ") + subject;
+}
+
+std::string resolve_reservation(const settings& s, const std::string& typed) {
+  if (!domain::read_booking_number(typed))
+    return typed;
+  admin_api api{s};
+  auto found = ask_about_customer(api, "search", {typed, {}, false, {}}).body;
+  require_complete_answer(found);            // another event could have the same number
+  std::map<std::string, std::string> events; // by reservation
+  for (const auto& customer : list_in(found, "customers"))
+    for (const auto& match : list_in(customer, "matches"))
+      if (text_in(match, "matchedBy") == "bookingNumber")
+        events[text_in(match, "reservationId")] = text_in(match, "event");
+  if (events.size() == 1)
+    return events.begin()->first;
+  if (events.empty())
+    throw failure{exit_code::refused,
+                  "no booking has the number " + printable(typed) + "; search by name with: sluicectl find"};
+  std::string choices;
+  for (const auto& [id, event] : events)
+    choices.append(choices.empty() ? "" : ", ").append(id).append(" for ").append(event);
+  throw failure{exit_code::refused, "several bookings have this number; give the ID: " + printable(choices)};
+}
 
 std::string person_in(const json::document& answer, std::string_view id) {
   auto issuer = text_in(answer, "issuer");

@@ -1,5 +1,6 @@
 #include "sluicectl/bookings/refund_options.hpp"
 
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/waiting_list_commands.hpp"
 
 #include <algorithm>
@@ -15,8 +16,13 @@ std::string complaint_about_idempotency_key(const std::string& key) {
 CLI::App& refund_options::command(CLI::App& parent, const std::string& word, const std::string& what,
                                   const std::string& subject, std::function<void()> run) {
   auto& made = *parent.add_subcommand(word, what);
-  made.callback([this, run = std::move(run)] { run_ = run; });
-  made.add_option(subject, given_.subject, "ID of the " + subject)->required()->check(is_id_)->type_name("");
+  auto resolve_and_run = [this, subject, run = std::move(run)] {
+    if (subject == "reservation")
+      given_.subject = resolve_reservation(common_, given_.subject);
+    run();
+  };
+  made.callback([this, resolve_and_run] { run_ = resolve_and_run; });
+  made.add_option(subject, given_.subject, subject_help(subject))->required()->check(is_id_)->type_name("");
   return made;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
@@ -124,8 +125,13 @@ void add_ticket_commands(CLI::App& app, const settings& common, std::function<vo
   auto command = [&](CLI::App& parent, const char* word, const char* what, const std::string& subject,
                      void (*act)(const settings&, const ticket_arguments&)) {
     auto* made = parent.add_subcommand(word, what);
-    made->callback([&run, &common, given, act] { run = [&common, given, act] { act(common, *given); }; });
-    made->add_option(subject, given->subject, "ID of the " + subject)->required()->check(is_id)->type_name("");
+    auto resolve_and_run = [&common, given, act, subject] {
+      if (subject == "reservation")
+        given->subject = resolve_reservation(common, given->subject);
+      act(common, *given);
+    };
+    made->callback([&run, resolve_and_run] { run = resolve_and_run; });
+    made->add_option(subject, given->subject, subject_help(subject))->required()->check(is_id)->type_name("");
     return made;
   };
 
