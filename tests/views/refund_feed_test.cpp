@@ -96,8 +96,8 @@ TEST_CASE("notices: a partial refund is told once, with its seats and amount but
   CHECK(subjects_of({made, then(made, refund_state::pending), then(made, refund_state::succeeded)}) ==
         texts{"Part of your booking is refunded: Show"});
   CHECK_THAT(text_of(made),
-             Contains("Cancelled tickets: Stalls, row 1, seat 2\nRefund: 19.50 EUR\n") && !Contains("internal note"));
-  CHECK_THAT(text_of(made, "ko"), Contains("취소된 좌석: Stalls, 1열 2번\n환불 금액: 19.50 EUR\n"));
+             Contains("Cancelled tickets: Stalls, row 1, seat 2\nRefund: €19.50\n") && !Contains("internal note"));
+  CHECK_THAT(text_of(made, "ko"), Contains("취소된 좌석: Stalls, 1열 2번\n환불 금액: €19.50\n"));
   made.refund.parts.clear();
   CHECK(subjects_of({made}) == texts{"You are getting a refund: Show"});
 }
@@ -108,8 +108,8 @@ TEST_CASE("notices: a whole refund is told once, with what was refunded", "[view
   auto refunded = ended_by(paid, reservation_state::refunded);
   CHECK(subjects_of({made, ended_by(made, reservation_state::refund_pending), paid, refunded}) ==
         texts{"Your booking is refunded: Show"});
-  CHECK_THAT(text_of(refunded), Contains("Amount: 19.50 EUR"));
-  CHECK_THAT(text_of(reservation_in(reservation_state::refunded)), Contains("Amount: 200.00 EUR")); // feature level 4
+  CHECK_THAT(text_of(refunded), Contains("Amount: €19.50"));
+  CHECK_THAT(text_of(reservation_in(reservation_state::refunded)), Contains("Amount: €200.00")); // feature level 4
   paid.refund.amount = 0;
   CHECK(subjects_of({ended_by(paid, reservation_state::cancelled)}) == texts{"Your booking is cancelled: Show"});
 }
@@ -170,8 +170,8 @@ TEST_CASE("feed: filters know the type of every refund and payment note", "[view
 
 TEST_CASE("viewer redaction: a refund's entry names no reservation and no reason", "[views]") {
   CHECK(views::redacted_audit(
-            R"({"records":[{"what":"refund","detail":"19.50 EUR","reservationId":"a","reason":"Ann is ill"}]})") ==
-        R"x({"records":[{"what":"refund","detail":"19.50 EUR","reservationId":"(hidden)","reason":"(hidden)"}]})x");
+            R"({"records":[{"what":"refund","detail":"€19.50","reservationId":"a","reason":"Ann is ill"}]})") ==
+        R"x({"records":[{"what":"refund","detail":"€19.50","reservationId":"(hidden)","reason":"(hidden)"}]})x");
 }
 
 } // namespace refund_feed_test

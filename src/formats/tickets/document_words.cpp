@@ -1,28 +1,14 @@
 #include "formats/tickets/document_words.hpp"
 
 #include "base/crypto/crypto.hpp"
-#include "base/json/times.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/money.hpp"
 #include "domain/seating/places.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace sluice::tickets {
 
 namespace {
-
-/// "2030년 6월 21일 (금) 20:00".
-std::string time_in_korean(wall_time at, const std::string& time_zone) {
-  constexpr std::array<std::string_view, 7> weekdays{"일", "월", "화", "수", "목", "금", "토"};
-  auto text = json::zoned_text(at, time_zone);
-  auto part = [&text](std::size_t from, std::size_t size) { return std::stoi(text.substr(from, size)); };
-  std::chrono::weekday weekday{std::chrono::sys_days{std::chrono::year{part(0, 4)} / part(5, 2) / part(8, 2)}};
-  return std::to_string(part(0, 4)) + "년 " + std::to_string(part(5, 2)) + "월 " + std::to_string(part(8, 2)) + "일 (" +
-         std::string{weekdays.at(weekday.c_encoding())} + ") " + text.substr(11, 5) +
-         (json::is_time_zone(time_zone) ? "" : " UTC");
-}
 
 template <class Named>
 std::string name_or_id(const std::vector<Named>& all, const std::string& id) {
@@ -53,9 +39,13 @@ std::string document_words::operator()(std::string_view english, std::string_vie
   return std::string{has_korean() ? korean : english};
 }
 
-std::string document_words::time(wall_time at) const {
+std::string document_words::time(wall_time at, zone_label label) const {
   const auto& zone = definition().time_zone;
-  return (*this)(json::local_text(at, zone), time_in_korean(at, zone));
+  return (*this)(format_time(at, zone, "en", label), format_time(at, zone, "ko", label));
+}
+
+std::string document_words::start_time(wall_time at) const {
+  return time(at, definition().venue.empty() ? zone_label::shown : zone_label::omitted);
 }
 
 std::string document_words::place(block_number number, seat_index seat) const {
@@ -102,14 +92,6 @@ std::string seat_in_english(const domain::placed_seat& seat) {
 
 std::string seat_in_korean(const domain::placed_seat& seat) {
   return seat.row + (seat.row.ends_with("열") ? " " : "열 ") + seat.number + "번";
-}
-
-std::string money_text(std::int64_t amount, const std::string& currency) {
-  auto text = domain::amount_text(amount, currency);
-  if (currency == "KRW") // it has no decimals, so its commas cannot be misread
-    for (auto at = std::ssize(text) - 3; at > (amount < 0 ? 1 : 0); at -= 3)
-      text.insert(static_cast<std::size_t>(at), ",");
-  return text + " " + currency;
 }
 
 std::string joined_texts(const std::vector<std::string>& texts, std::string_view separator) {

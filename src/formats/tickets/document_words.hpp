@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/publications.hpp"
+#include "formats/tickets/locale_format.hpp"
 
 #include <string>
 #include <string_view>
@@ -34,7 +35,14 @@ public:
   std::string operator()(std::string_view english, std::string_view korean) const;
 
   /// In the event's time zone.
-  std::string time(wall_time at) const;
+  std::string time(wall_time at, zone_label label = zone_label::shown) const;
+  /// A start at a venue needs no zone.
+  std::string start_time(wall_time at) const;
+
+  std::string money(std::int64_t amount, const std::string& currency) const {
+    return format_money(amount, currency, language_tag());
+  }
+
   /// "Stalls, row A, seat 5", or an area's name. Empty if the event has no such item.
   std::string place(block_number block, seat_index seat) const;
   std::string category(std::uint32_t number) const;
@@ -61,9 +69,6 @@ private:
 std::string seat_in_english(const domain::placed_seat& seat);
 /// "A열 5번".
 std::string seat_in_korean(const domain::placed_seat& seat);
-
-/// "49.90 EUR".
-std::string money_text(std::int64_t amount, const std::string& currency);
 
 /// The texts that are not empty, with this between them.
 std::string joined_texts(const std::vector<std::string>& texts, std::string_view separator = " · ");

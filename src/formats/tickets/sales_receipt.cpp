@@ -3,7 +3,6 @@
 #include "domain/billing/booking_number.hpp"
 #include "domain/billing/ledger.hpp"
 #include "domain/definition/lookups.hpp"
-#include "domain/money.hpp"
 #include "domain/session/reservation.hpp"
 #include "formats/tickets/pdf_writer.hpp"
 
@@ -104,7 +103,7 @@ private:
     y_ += 5;
   }
 
-  std::string money(std::int64_t amount) const { return money_text(amount, booked_.booking.currency); }
+  std::string money(std::int64_t amount) const { return words_.money(amount, booked_.booking.currency); }
 
   static std::string percent(std::uint32_t rate) { return domain::tax_rate_text(rate) + " %"; }
 
@@ -139,8 +138,9 @@ private:
              domain::receipt_number_of(booking.reservation, 0) + ", " + words_.time(paid_at(booked_)));
     detail(words_("Customer", "구매자"), booked_.contact.name);
     detail(words_("Payment", "결제 수단"), payment_words(words_, booking));
+    detail(words_("Currency", "통화"), booking.currency);
     detail(words_("Event", "행사"), joined_texts({event_.name, event_.venue}, ", "));
-    detail(words_("Begins", "행사 일시"), words_.time(event_.starts_at));
+    detail(words_("Begins", "행사 일시"), words_.start_time(event_.starts_at));
     y_ += 18;
   }
 
@@ -166,8 +166,7 @@ private:
     }
     for (const auto& [line, quantity] : quantities) {
       const auto& [is_fee, text, rate, price] = line;
-      row(text, std::to_string(quantity) + " × " + domain::amount_text(price, booked_.booking.currency), percent(rate),
-          money(quantity * price));
+      row(text, std::to_string(quantity) + " × " + money(price), percent(rate), money(quantity * price));
     }
     if (quantities.empty())
       for (const auto& [share, amount] : receipt_.amount.shares)

@@ -27,7 +27,7 @@ std::string tariff_of(const document_words& words, const domain::reservation_rep
   bool has_price = item->price > 0 && std::ranges::count_if(items, is_its_item) == 1;
   auto category = words.category(item->category);
   return joined_texts({category == words.place(item->block, 0) ? "" : category, words.ticket_type(item->type),
-                       has_price ? money_text(item->price, booking.currency) : ""});
+                       has_price ? words.money(item->price, booking.currency) : ""});
 }
 
 void draw_ticket(pdf_writer& pdf, double top, const document_words& words, const logo_image& logo,
@@ -44,7 +44,7 @@ void draw_ticket(pdf_writer& pdf, double top, const document_words& words, const
   auto y = top + (logo_width > 0 || !event.organiser.name.empty() ? 38 : 14);
   y += pdf.text(left, y, width, event.name,
                 {.size = event.name.size() > 70 ? 11.0 : 15.0, .is_bold = true, .lines_max = 2});
-  y += pdf.text(left, y, width, words.time(event.starts_at), {.size = 10, .lines_max = 2});
+  y += pdf.text(left, y, width, words.start_time(event.starts_at), {.size = 10, .lines_max = 2});
   y += pdf.text(left, y, width, event.venue, {.size = 10, .lines_max = 1}) + 6;
   // Never cut: the seat is at its end.
   y += pdf.text(left, y, width, ticket.place, {.size = ticket.place.size() > 90 ? 9.0 : 13.0, .is_bold = true});

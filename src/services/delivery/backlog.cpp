@@ -9,7 +9,7 @@ namespace sluice::delivery {
 namespace {
 
 std::size_t bytes_of(const feed_line& line) {
-  return line.json.size() + (line.for_customer ? line.for_customer->text.size() : 0);
+  return line.json.size() + (line.for_customer ? 2 * line.for_customer->text.size() : 0); // with its sections
 }
 
 bool is_finished(const delivery_job& job) {

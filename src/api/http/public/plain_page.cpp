@@ -4,6 +4,7 @@
 #include "base/core/text/markup.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
+#include "formats/tickets/locale_format.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -29,7 +30,7 @@ std::string_view plain_page::say(std::string_view english, std::string_view kore
 }
 
 std::string plain_page::time(wall_time t, const std::string& time_zone) const {
-  return is_korean_ ? json::local_digits(t, time_zone) : json::local_text(t, time_zone);
+  return tickets::format_time(t, time_zone, is_korean_ ? "ko" : "en", tickets::zone_label::shown);
 }
 
 plain_page& plain_page::add(std::string_view html) {

@@ -1,6 +1,5 @@
 #include "services/delivery/notices/notice.hpp"
 
-#include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/definition/lookups.hpp"
@@ -26,7 +25,7 @@ bool are_cancelled_areas(std::span<const domain::priced_part> parts, const domai
 }
 
 std::string link_of(const notice_content& told, const domain::event_definition& d, const notice_links& links) {
-  if (links.public_url.empty())
+  if (links.public_url.empty() || told.closed_list != nullptr)
     return {};
   if (told.is_about_waiting_list())
     return links.public_url + "/#/waiting/" + d.id;
@@ -51,69 +50,57 @@ included_amounts(const notice_content& told, const tickets::document_words& word
   return amounts;
 }
 
-void add_language(notice& to, const notice_content& told, const domain::placed_event& event, const std::string& link,
-                  const notice_wording& words) {
-  const auto& d = event.definition;
-  const auto& phrase = words.*told.phrase;
-  if (told.message == nullptr) {
-    to.subject.append(to.subject.empty() ? "" : " / ").append(phrase.subject);
-    to.text.append(to.text.empty() ? "" : "\n").append(phrase.text);
-  } else if (to.subject.empty()) { // the operator's words, once
-    to.subject = told.message->subject;
-    to.text = told.message->text;
-  } else {
-    to.text.pop_back();
-  }
+/// The sentences that follow the phrase's own.
+void append_advice(std::string& text, const notice_content& told, const notice_wording& words) {
   if (const auto* moved = told.moved) {
-    to.text.append(" ").append(moved->reservation ? words.booking_stays : words.place_stays);
+    text.append(" ").append(moved->reservation ? words.booking_stays : words.place_stays);
     if (moved->is_readmitted || moved->is_checked_in)
-      to.text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
+      text.append(" ").append(moved->is_readmitted ? words.admitted_again : words.stays_checked_in);
   }
   if (told.awaited != nullptr && told.awaited->pauses_exchange)
-    to.text.append(" ").append(words.exchange_paused);
+    text.append(" ").append(words.exchange_paused);
   if (told.is_reissue)
-    to.text.append(" ").append(words.reissued);
+    text.append(" ").append(words.reissued);
   if (told.is_refunded_by_hand)
-    to.text.append(" ").append(words.refunded_by_hand.text);
-  auto moves = told.new_times != nullptr ? describe_moves(*told.new_times, event, words) : move_texts{};
-  if (!moves.clashes.empty())
-    to.text.append(" ").append(words.clash_advice);
-  to.text.append("\n\n");
+    text.append(" ").append(words.refunded_by_hand.text);
+}
+
+void add_details(notice_section& to, const notice_content& told, const domain::placed_event& event,
+                 const notice_wording& words) {
+  const auto& d = event.definition;
+  tickets::document_words format{event, words.language};
   auto line = [&](std::string_view label, const std::string& value) {
     if (!value.empty())
-      to.text.append(label).append(": ").append(value).append("\n");
+      to.details.push_back({std::string{label}, {value}});
   };
   auto list = [&](std::string_view label, std::span<const domain::priced_part> parts) {
-    auto texts = item_texts(parts, event, words);
-    if (d.wording == domain::wording_style::courses && texts.size() > 1)
-      to.text.append(label).append(":\n- ").append(tickets::joined_texts(texts, "\n- ")).append("\n");
-    else
-      line(label, tickets::joined_texts(texts, "; "));
+    if (auto texts = item_texts(parts, event, words); !texts.empty())
+      to.details.push_back({std::string{label}, std::move(texts)});
   };
   bool has_area = std::ranges::any_of(told.parts, &domain::priced_part::area); // a course or a product is no seat
-  auto when = [&](wall_time t) { return json::local_digits(t, d.time_zone); };
-  line(words.event, d.venue.empty() ? d.name : d.name + ", " + d.venue);
   if (const auto* moved = told.moved) {
     const auto& change = moved->change;
-    line(words.begins, when(change.starts_at));
-    line(words.previous_start, change.start_moved() ? when(change.starts_before) : "");
+    line(words.begins, format.start_time(change.starts_at));
+    line(words.previous_start, change.start_moved() ? format.start_time(change.starts_before) : "");
     line(words.previous_venue, change.venue_before);
-    line(words.sale_opens, moved->ticket && change.opens_at ? when(*change.opens_at) : "");
+    line(words.sale_opens, moved->ticket && change.opens_at ? format.time(*change.opens_at) : "");
     line(words.booking, moved->reservation ? domain::booking_number_of(*moved->reservation) : "");
-    return line(d.tickets ? words.tickets_link : words.booking_link, link);
+    return;
   }
   if (told.new_times != nullptr) {
+    auto moves = describe_moves(*told.new_times, event, words);
+    if (!moves.clashes.empty())
+      to.message.append(" ").append(words.clash_advice);
     for (const auto& area : moves.areas) {
-      to.text.append("\n").append(area.name).append("\n");
+      to.details.push_back({area.name, {}});
       line(area.times_before.empty() ? words.times : words.new_times, area.times);
       line(words.previous_times, area.times_before);
       line(words.credits, area.credits_before.empty() ? "" : area.credits);
       line(words.previous_credits, area.credits_before);
     }
-    to.text.append("\n");
     for (const auto& clash : moves.clashes)
       line(words.clash, clash);
-    return line(d.tickets ? words.tickets_link : words.booking_link, link);
+    return;
   }
   if (told.closed_list != nullptr)
     return line(words.items, list_name(*told.closed_list, event));
@@ -122,18 +109,18 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     line(words.items, area.name);
     line(words.times, area.times);
     line(words.credits, d.wording == domain::wording_style::courses || area.credits != "0" ? area.credits : "");
-    return line(words.list_link, link);
+    return;
   }
   if (told.phrase == &notice_wording::offered) {
-    line(words.begins, when(d.starts_at));
+    line(words.begins, format.start_time(d.starts_at));
     list(has_area ? words.items : words.seats, told.parts);
-    line(words.accept_before, when(told.claim_before));
-    return line(words.offer_link, link);
+    line(words.accept_before, format.time(told.claim_before));
+    return;
   }
   if (told.reservation == nullptr)
-    return line(words.enter_before, when(told.claim_before));
+    return line(words.enter_before, format.time(told.claim_before));
   auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
-  line(words.begins, when(d.starts_at));
+  line(words.begins, format.start_time(d.starts_at));
   auto cancelled = has_area ? words.cancelled_items : words.cancelled_seats;
   if (told.exchange != nullptr && !words.took.empty()) { // a student's other courses may be in other bookings
     list(words.took, told.exchange->took);
@@ -142,12 +129,33 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     list(told.is_refund ? cancelled : has_area ? words.items : words.seats, told.parts);
   }
   if (told.amount > 0)
-    line(told.is_refund ? words.refund : words.amount, tickets::money_text(told.amount, currency));
+    line(told.is_refund ? words.refund : words.amount, format.money(told.amount, currency));
   if (told.phrase == &notice_wording::confirmed && told.amount > 0)
-    for (const auto& [label, amount] : included_amounts(told, {event, words.language}, words.fee))
-      line(label, tickets::money_text(amount, currency));
+    for (const auto& [label, amount] : included_amounts(told, format, words.fee))
+      line(label, format.money(amount, currency));
   line(words.booking, domain::booking_number_of(*told.reservation));
-  line(d.tickets ? words.tickets_link : words.booking_link, link);
+}
+
+void add_language(notice& to, const notice_content& told, const domain::placed_event& event, const std::string& link,
+                  const notice_wording& words) {
+  const auto& d = event.definition;
+  const auto& phrase = words.*told.phrase;
+  notice_section section{tickets::document_words{event, words.language}.language_tag(), std::string{phrase.subject},
+                         std::string{phrase.text}, d.name, d.venue};
+  if (told.message != nullptr && to.sections.empty()) { // the operator's words, once
+    section.headline = told.message->subject;
+    section.message = told.message->text;
+  }
+  append_advice(section.message, told, words);
+  add_details(section, told, event, words);
+  section.link = link;
+  section.link_label = told.cause == notice_cause::offer ? words.offer_link
+                       : told.awaited != nullptr         ? words.list_link
+                       : d.tickets                       ? words.tickets_link
+                                                         : words.booking_link;
+  to.subject = tickets::joined_texts({to.subject, section.headline}, " / ");
+  to.text = tickets::joined_texts({to.text, section_text(section)}, "\n");
+  to.sections.push_back(std::move(section));
 }
 
 /// No bank has the money of a box office booking, so its refunds are told without one.

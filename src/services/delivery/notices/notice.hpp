@@ -4,6 +4,7 @@
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
 #include "formats/tickets/document_words.hpp"
+#include "services/delivery/notices/notice_layout.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -28,6 +29,7 @@ struct notice {
   // What a mail encloses, as it is when the mail is sent.
   bool has_tickets = false;
   std::optional<std::uint32_t> receipt = std::nullopt; // the number of a refund; 0: the payment's
+  std::vector<notice_section> sections = {};           // what `text` says, in each language
 };
 
 struct notice_links {

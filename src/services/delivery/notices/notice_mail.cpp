@@ -12,26 +12,6 @@ namespace sluice::delivery {
 
 namespace {
 
-/// Plain text with its line breaks, and its URLs as links.
-std::string text_as_html(std::string_view text) {
-  std::string html;
-  while (!text.empty()) {
-    auto word = text.substr(0, text.find_first_of(" \n"));
-    if (word.starts_with("https://") || word.starts_with("http://")) {
-      word = word.substr(0, word.find_last_not_of(".,;:!?)") + 1);
-      auto url = markup_escaped(word);
-      html.append(R"(<a style="word-break:break-all" href=")").append(url).append("\">").append(url).append("</a>");
-    } else if (word.empty()) {
-      word = text.substr(0, 1);
-      html += word == "\n" ? "<br>\n" : " ";
-    } else {
-      html += markup_escaped(word);
-    }
-    text.remove_prefix(word.size());
-  }
-  return html;
-}
-
 /// Mail programs differ in what else they show.
 std::string logo_file_name(const tickets::logo_image& logo) {
   for (std::string_view type : {"png", "jpeg", "gif"})
@@ -95,15 +75,18 @@ mail_message mail_of(const notice& what, const domain::placed_event& event, cons
                                 "application/pdf", tickets::tickets_pdf(words, *enclosed.booked, printed)});
   if (enclosed.booked && what.receipt)
     attach_receipt(what, words, *enclosed.booked, mail);
-  if (printed.empty() && d.organiser.colour.empty() && d.organiser.logo.empty())
+  bool has_link = !what.sections.empty() && !what.sections.front().link.empty();
+  if (printed.empty() && !has_link && d.organiser.colour.empty() && d.organiser.logo.empty())
     return mail;
   auto signature = signature_of(words);
   mail.text.resize(mail.text.size() - (mail.text.ends_with(signature) ? signature.size() : 0));
   mail.html =
       R"(<!doctype html><html lang=")" + std::string{words.language_tag()} +
       R"("><meta name="viewport" content="width=device-width"><body style="margin:0;background:#fff;color:#111">)"
-      R"(<div style="max-width:600px;margin:0 auto;padding:16px;font:16px/1.5 sans-serif">)" +
-      html_heading(words, mail) + text_as_html(mail.text);
+      R"(<div style="max-width:600px;margin:0 auto;padding:16px;font:16px/1.5 sans-serif;word-break:keep-all;overflow-wrap:anywhere">)" +
+      html_heading(words, mail);
+  for (const auto& section : what.sections)
+    mail.html += section_html(section, words.colour());
   if (!printed.empty())
     mail.text += "\n" +
                  words("Show the attached tickets at the door, or give these codes:",

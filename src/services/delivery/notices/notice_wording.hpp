@@ -24,8 +24,7 @@ struct notice_wording {
   std::string_view reissued, booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
       sale_opens;
-  std::string_view event, begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking,
-      fee;
+  std::string_view begins, enter_before, seats, cancelled_seats, items, cancelled_items, amount, refund, booking, fee;
   std::string_view new_times, previous_times, no_times, clash, clash_advice, took, gave;
   std::string (*slot)(const domain::time_slot&);
   std::string (*seat)(const domain::placed_seat&);

@@ -7,7 +7,7 @@ namespace {
 
 constexpr notice_wording tickets_in_english{
     .called = {"It is your turn", "It is your turn. Go back to the page on which you waited."},
-    .confirmed = {"Your booking is confirmed", "Thank you. Your booking is confirmed."},
+    .confirmed = {"Your booking is confirmed", "Thank you for your booking. Here are the details."},
     .failed =
         {"Your payment did not go through",
          "This payment did not go through, and booked nothing. If your bank shows the amount, you will get it back."},
@@ -96,7 +96,6 @@ constexpr notice_wording tickets_in_english{
     .previous_start = "Previously",
     .previous_venue = "Previous venue",
     .sale_opens = "Sale opens",
-    .event = "Event",
     .begins = "Begins",
     .enter_before = "Enter before",
     .seats = "Tickets",
@@ -178,7 +177,6 @@ constexpr notice_wording courses_in_english = [] {
   w.stays_checked_in = "You stay checked in.";
   w.previous_venue = "Previous location";
   w.sale_opens = "Registration opens";
-  w.event = "Registration";
   w.begins = "Classes begin";
   w.seats = w.items = "Courses";
   w.cancelled_seats = w.cancelled_items = "Dropped";

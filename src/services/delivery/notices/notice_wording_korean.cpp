@@ -95,7 +95,6 @@ constexpr notice_wording tickets_in_korean{
     .previous_start = "변경 전 일시",
     .previous_venue = "변경 전 장소",
     .sale_opens = "예매 오픈",
-    .event = "행사",
     .begins = "일시",
     .enter_before = "입장 마감",
     .seats = "좌석",
@@ -176,7 +175,6 @@ constexpr notice_wording courses_in_korean = [] {
   w.admitted_again = "다시 출석 확인을 받으실 수 있습니다.";
   w.stays_checked_in = "출석 확인은 그대로 유지됩니다.";
   w.sale_opens = "수강신청 시작";
-  w.event = "수강신청";
   w.begins = "개강";
   w.seats = w.items = "과목";
   w.cancelled_seats = w.cancelled_items = "취소된 과목";
