@@ -13,7 +13,7 @@ import sys
 REPOSITORY = pathlib.Path(__file__).resolve().parents[1]
 PROGRAMS = ["sluiced", "sluicectl"]
 COLUMN = 30  # where CLI11 begins a description; a longer signature has a line of its own
-SECTION = re.compile(r"\n\n([A-Z][a-z ]+):((?:\n  .*)+)")
+SECTION = re.compile(r"\n\n(Positionals|Options|Subcommands|Commands to .*):((?:\n  .*)+)")
 
 Entry = collections.namedtuple("Entry", "signature description")
 

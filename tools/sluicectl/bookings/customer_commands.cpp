@@ -224,11 +224,11 @@ std::string subject_help(const std::string& subject) {
   return (subject == "reservation" ? "ID or booking number of the " : "ID of the ") + subject;
 }
 
-std::string resolve_reservation(const settings& s, const std::string& typed) {
+std::string resolve_reservation(const settings& s, const std::string& typed, const std::string& event) {
   if (!domain::read_booking_number(typed))
     return typed;
   admin_api api{s};
-  auto found = ask_about_customer(api, "search", {typed, {}, false, {}}).body;
+  auto found = ask_about_customer(api, "search", {typed, event, false, {}}).body;
   require_complete_answer(found);            // another event could have the same number
   std::map<std::string, std::string> events; // by reservation
   for (const auto& customer : list_in(found, "customers"))

@@ -17,7 +17,7 @@ void add_customer_commands(CLI::App& app, const settings& common, std::function<
 std::string subject_help(const std::string& subject);
 
 /// Looks up a booking number, and returns anything else as it is. Throws `failure` unless exactly one booking has the number.
-std::string resolve_reservation(const settings& s, const std::string& typed);
+std::string resolve_reservation(const settings& s, const std::string& typed, const std::string& event = {});
 
 /// The member `id` with its issuer, as in "1001 (campus)".
 std::string person_in(const json::document& answer, std::string_view id = "userId");

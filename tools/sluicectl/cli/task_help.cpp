@@ -9,13 +9,13 @@ namespace sluice::ctl {
 namespace {
 
 const std::vector<std::pair<std::string, std::vector<std::string>>> commands_by_task{
-    {"Set up and run a sale", {"event", "seats", "area", "group", "waiting-list", "mail", "edge", "load-test"}},
-    {"Serve customers", {"find", "customer", "reservations", "reservation", "refund", "tickets", "checkin"}},
-    {"Report and audit",
+    {"set up and run a sale", {"event", "seats", "area", "group", "waiting-list", "mail", "edge", "load-test"}},
+    {"serve customers", {"find", "customer", "reservations", "reservation", "refund", "tickets", "checkin"}},
+    {"report and audit",
      {"report", "audit", "reconcile", "verify", "fairness", "verify-order", "replay", "certificate"}},
-    {"Connect other systems", {"payment", "webhook", "feed", "consumer", "deadletter"}},
-    {"Manage access", {"key", "staff"}},
-    {"Operate the cluster", {"status", "cluster", "backup", "alerts", "log-level", "inspect"}},
+    {"connect other systems", {"payment", "webhook", "feed", "consumer", "deadletter"}},
+    {"manage access", {"key", "staff"}},
+    {"operate the cluster", {"status", "cluster", "backup", "alerts", "log-level", "inspect"}},
 };
 
 /// CLI11's own groups appear in the order in which their commands were added.
@@ -26,7 +26,7 @@ public:
       return Formatter::make_subcommands(app, mode);
     std::string text;
     for (const auto& [task, commands] : commands_by_task) {
-      text += "\n" + task + ":\n";
+      text += "\nCommands to " + task + ":\n";
       for (const auto& command : commands)
         text += make_subcommand(app->get_subcommand(command));
     }

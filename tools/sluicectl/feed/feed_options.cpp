@@ -1,5 +1,6 @@
 #include "sluicectl/feed/feed_options.hpp"
 
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 
 namespace sluice::ctl {
@@ -8,6 +9,15 @@ namespace {
 
 const std::string from_help = "Feed position: start, now, a time such as 2030-06-21T18:00 (UTC), or an offset";
 const std::string types_help = "Filter by record type (comma-separated), such as reservation.confirmed, hold or notice";
+
+/// A shop's order ID can look like a booking number.
+std::string resolve_reference(const settings& s, const std::string& typed, const std::string& event) {
+  try {
+    return resolve_reservation(s, typed, event);
+  } catch (const failure&) {
+    return typed;
+  }
+}
 
 } // namespace
 
@@ -131,12 +141,14 @@ void feed_options::add_letters(CLI::App& app) {
 }
 
 void feed_options::add_sale(CLI::App& app) {
-  auto& search = command(app, "reservations", "Search an event's reservations", "event",
-                         [this] { list_reservations(common_, name_, fields_); });
+  auto& search = command(app, "reservations", "Search an event's reservations", "event", [this] {
+    fields_.texts["ref"] = resolve_reference(common_, fields_.texts["ref"], name_);
+    list_reservations(common_, name_, fields_);
+  });
   text(search, "--user", "user", "Filter by user ID");
   text(search, "--seat", "seat", "Filter by seat or area, given by ID or name (a seat's name is BLOCK-ROW-NUMBER)");
   text(search, "--ref", "ref",
-       "Filter by reservation ID, the shop's order ID, or the provider's ID of a payment or refund");
+       "Filter by reservation ID, booking number, the shop's order ID, or the provider's ID of a payment or refund");
   text(search, "--state", "state",
        "Filter by state: CONFIRMED, FAILED, REFUNDED, REFUND_FAILED, STUCK, …, or UNPAID for open invoices");
   text(search, "--from", "from", "Only reservations created at or after this date or time, in the event's time zone");
