@@ -191,6 +191,39 @@ TEST_CASE("codec: a session that holds nothing leaves no record", "[codec]") {
   CHECK_FALSE(pieces[0].bytes);
 }
 
+TEST_CASE("codec: a series stores its picture once, until its last date is gone", "[codec]") {
+  catalogue machine;
+  std::map<std::uint32_t, std::string> disk;
+  auto now = wall_time_from_ms(1'000);
+  std::size_t writes = 0;
+  auto apply_and_restart = [&](const catalogue_message& what) {
+    effects out;
+    machine.apply({{{}, now}, 1}, what, out);
+    for (const auto& piece : codec::save_changed(machine)) {
+      disk.erase(piece.number);
+      if (piece.bytes)
+        writes += (disk[piece.number] = piece.bytes()).find("the poster") != std::string::npos ? 1U : 0U;
+    }
+    machine = codec::load(entity_ref::of_catalogue(), {disk.begin(), disk.end()}, &machine);
+  };
+  std::vector<event_summary> dates{{{1}, "mon", {}, {}, {}, {}}, {{2}, "tue", {}, {}, {}, {}}};
+  for (auto date : dates) {
+    apply_and_restart(keep_asset{"p", "the poster"});
+    apply_and_restart(keep_asset{date.slug, "of a file that was then refused"});
+    apply_and_restart(register_event{date.slug});
+    date.assets = {"p"};
+    apply_and_restart(date);
+  }
+  now += std::chrono::days{30};
+  for (auto date : dates) {
+    CHECK(std::get<asset_reply>(machine.ask({}, ask_asset{"p"})).content == "the poster");
+    date.removed = true;
+    apply_and_restart(date);
+  }
+  CHECK(writes == 1);
+  CHECK(disk.size() == 1);
+}
+
 TEST_CASE("codec: the catalogue comes back as it was, nodes and join tokens included", "[codec]") {
   auto told = [](catalogue& machine, const catalogue_message& what) {
     effects out;

@@ -26,8 +26,9 @@ TEST_CASE("notices: a buyer is told the old and the new start in the event's tim
   domain::user_rescheduled moved{"ann", {planned, planned + 48h}, {}, reservation_id{}};
   auto english = notice_for(moved, domain::notice_languages::english);
   CHECK(english.subject == "The event is postponed: Show");
-  CHECK_THAT(english.text, Contains("Your booking stays valid.") && Contains("Begins: 2030-01-03 09:00") &&
-                               Contains("Previously: 2030-01-01 09:00") && !Contains("Sale opens"));
+  CHECK_THAT(english.text, Contains("Your booking stays valid.") &&
+                               Contains("Begins: Thursday, January 3, 2030 at 9:00 AM (UTC+09:00)") &&
+                               Contains("Previously: Tuesday, January 1, 2030 at 9:00 AM") && !Contains("Sale opens"));
   CHECK(notice_for(moved, domain::notice_languages::korean).subject == "행사가 연기되었습니다: Show");
   moved.change.starts_at = planned - 1h;
   CHECK(notice_for(moved, domain::notice_languages::english).subject == "The event starts earlier: Show");
@@ -37,8 +38,8 @@ TEST_CASE("notices: somebody who waits is told the new opening of the sale", "[v
   domain::user_rescheduled moved{"ann", {planned, planned, planned - 48h, planned - 24h}, {7}};
   auto english = notice_for(moved, domain::notice_languages::english);
   CHECK(english.subject == "The ticket sale is postponed: Show");
-  CHECK_THAT(english.text,
-             Contains("You keep your position") && Contains("Sale opens: 2029-12-31 09:00") && !Contains("Previously"));
+  CHECK_THAT(english.text, Contains("You keep your position") &&
+                               Contains("Sale opens: Monday, December 31, 2029 at 9:00 AM") && !Contains("Previously"));
 }
 
 } // namespace reschedule_notice_test
