@@ -22,7 +22,7 @@ TEST_CASE("assets: an event links to them, and its file has them", "[http]") {
   CHECK(picture.body == "GIF89a");
   CHECK(picture.field("Content-Type") == "image/gif");
 
-  auto file = node.admin("GET", "/events/show/file");
+  auto file = node.admin("GET", "/events/show");
   CHECK(file.text("/description") == text.body);
   CHECK(node.admin("PUT", "/events/show", file.body).number("/revision") == 1);
   node.put_event("show");
