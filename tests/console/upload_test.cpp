@@ -60,13 +60,15 @@ TEST_CASE("upload: a series is known by its own id", "[console]") {
 }
 
 TEST_CASE("upload: the demo files are read, with those that they name", "[console]") {
-  for (const char* name : {"concert.yaml", "course.yaml", "festival.yaml", "flash-sale.yaml"})
-    CHECK_FALSE(converted(demo(name)).id.empty());
-  CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/include") && Contains("opera-house.yaml"));
+  CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/picture") && Contains("theatre.svg"));
+  CHECK_THAT(first_mistake(talk + "include: hall.yaml\n"), Contains("/include") && Contains("hall.yaml"));
+  http::uploaded_files files{{"opera-house.yaml", demo("imported/opera-house.yaml")}};
+  for (std::string name : {"concert", "festival", "flash-sale", "theatre", "university"})
+    files[name + ".svg"] = demo("pictures/" + name + ".svg");
   std::vector<json::document_error> mistakes;
-  CHECK(http::convert_event_text("theatre.yaml", demo("theatre.yaml"), mistakes,
-                                 {{"opera-house.yaml", demo("imported/opera-house.yaml")}})
-            .is_series);
+  for (const char* name : {"concert.yaml", "course.yaml", "festival.yaml", "flash-sale.yaml"})
+    CHECK_FALSE(http::convert_event_text(name, demo(name), mistakes, files).id.empty());
+  CHECK(http::convert_event_text("theatre.yaml", demo("theatre.yaml"), mistakes, files).is_series);
   CHECK(mistakes.empty());
   CHECK_THAT(first_mistake(talk + one_date + "organiser: {name: Us, logo: us.png}\n"),
              Contains("/organiser/logo") && Contains("choose that file too"));

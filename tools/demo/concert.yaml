@@ -1,6 +1,9 @@
 # A concert: 2 200 numbered seats in six blocks, and 800 places standing. On sale from the moment it is applied.
 id: concert
 name: Midsummer Night at the River Hall
+picture: pictures/concert.svg
+description: |
+  Mendelssohn, Grieg and Sibelius on the longest evening of the year. Doors open an hour before the concert.
 venue: River Hall
 startsAt: 2030-06-21T20:00
 timeZone: Europe/Berlin

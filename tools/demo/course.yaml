@@ -1,6 +1,9 @@
 # A course registration: places without numbers, one for each student, and nothing to pay.
 id: course
 name: Introduction to Distributed Systems
+picture: pictures/university.svg
+description: |
+  Replication, consensus and failure, in fourteen lectures with weekly exercises.
 venue: Lecture Hall 3
 startsAt: 2030-10-07T10:15
 timeZone: Europe/Berlin

@@ -1,6 +1,9 @@
 # A festival whose buyers pay on the provider's page. tools/run and tools/cluster point its account at the sandbox provider.
 id: festival
 name: Harbour Jazz Festival
+picture: pictures/festival.svg
+description: |
+  Eight bands play on two stages by the water, from the afternoon until midnight.
 venue: Old Harbour
 startsAt: 2030-08-17T14:00
 timeZone: Europe/Berlin

@@ -2,6 +2,9 @@
 # See docs/tutorials/flash-sale.md, which starts the example shop.
 id: drop
 name: Spring Collection
+picture: pictures/flash-sale.svg
+description: |
+  A hoodie, a sneaker and a cap in this spring's colours. There are 1 000 pieces, and one of each per customer.
 startsAt: 2030-03-15T10:00
 timeZone: Europe/Berlin
 currency: EUR

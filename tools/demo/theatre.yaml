@@ -1,6 +1,11 @@
 # A theatre's run of twenty performances, with adult and child prices and house seats. See docs/tutorials/theatre.md.
 id: hamlet
 name: Hamlet
+picture: pictures/theatre.svg
+description: |
+  A king is dead, his brother wears the crown, and a ghost walks the walls of Elsinore.
+
+  Shakespeare's tragedy in a new production with live music. Three hours with one interval; from age 12.
 venue: Opera House
 include: imported/opera-house.yaml # the seats and their prices, imported from plan.json
 timeZone: Europe/Berlin

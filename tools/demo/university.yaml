@@ -1,6 +1,11 @@
 # A term's course registration: 300 sections with times, credits and waiting lists. See docs/tutorials/university.md.
 id: registration
 name: Course Registration, Autumn 2030
+picture: pictures/university.svg
+description: |
+  Choose up to six courses and 18 credits for the autumn term.
+
+  You can drop or swap a course until classes begin. Full sections have a waiting list.
 wording: courses # the pages speak of courses and registration
 include: imported/courses.yaml # the sections, imported from courses.csv
 startsAt: 2030-09-02T09:00     # until then, students can drop and swap courses

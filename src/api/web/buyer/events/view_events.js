@@ -6,6 +6,7 @@ import { phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
 import * as store from '../client/store.js';
 import { inWording } from '../ui/wording.js';
+import { description, picture } from './about.js';
 
 const shownAtOnce = 60;
 const goOn = () => ({
@@ -44,12 +45,14 @@ function seriesCard(event) {
   const node = el(
     'li',
     { class: 'event card' },
+    picture(event),
     dayOf(event),
     el(
       'div',
       { class: 'body' },
       el('h2', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: event.series.name || event.name })),
       el('p', { class: 'muted', text: [event.venue, span].filter(Boolean).join(' · ') }),
+      description(event, 1),
       el('div', { class: 'figures' }, el('span', { class: 'chip', text: dates.length === 1 ? t`1 date` : t`${count(dates.length)} dates` }), price),
     ),
   );
@@ -70,16 +73,18 @@ function card(event) {
   const bar = meter(t`Share of ${event.name} still available`, 0, event.capacity);
   left.hidden = bar.hidden = isCourses();
   const onward = goOn()[step] ? el('a', { href: `#/event/${encodeURIComponent(event.id)}`, text: `${goOn()[step]} →` }) : null;
-  const link = el('a', { href: `#/event/${encodeURIComponent(event.id)}/book`, text: event.name });
+  const link = el('a', { href: `#/event/${encodeURIComponent(event.id)}${event.descriptionUrl ? '' : '/book'}`, text: event.name });
   const node = el(
     'li',
     { class: 'event card' },
+    picture(event),
     dayOf(event),
     el(
       'div',
       { class: 'body' },
       el('h2', {}, link),
       el('p', { class: 'muted', text: [event.venue, `${date(event)}, ${clock(event)}`].filter(Boolean).join(' · ') }),
+      description(event, 1),
       el('div', { class: 'figures' }, chip, price, left),
       event.capacity && !event.cancelled ? bar : null,
       onward ? el('p', { class: 'go-on' }, onward) : null,

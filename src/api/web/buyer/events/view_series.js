@@ -3,6 +3,7 @@ import * as api from '../client/api.js';
 import { el, every, setText } from '../ui/dom.js';
 import { clock, date, day, dateParts, t } from '../ui/format.js';
 import { phase } from '../ui/problems.js';
+import { about } from './about.js';
 
 /** @typedef {import('../items.js').Sale & {phase: string}} Performance */
 
@@ -47,7 +48,8 @@ export async function mount(root, { id, signal, title }) {
   const { venue } = dates.reduce((a, b) => (datesAt(b) > datesAt(a) ? b : a));
   title(name);
   api.event(dates[0].id, { signal, tries: 2 }).catch(() => {}); // for the organiser's look
-  root.append(el('header', { class: 'head' }, el('p', { class: 'over', text: venue }), el('h1', { text: name }), el('p', { class: 'muted', text: t`Choose a date.` })));
+  root.append(el('header', { class: 'head' }, el('p', { class: 'over', text: venue }), el('h1', { text: name })));
+  root.append(about(dates[0], dates.some((e) => /QUEUE/.test(e.phase))), el('p', { class: 'muted', text: t`Choose a date.` }));
   const tiles = new Map(dates.map((e) => [e.id, tile(e, venue)]));
   /** @type {Map<string, HTMLElement>} */
   const months = new Map();

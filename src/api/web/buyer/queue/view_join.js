@@ -4,6 +4,7 @@ import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
 import { busy, el, every, isBusy, say, setText } from '../ui/dom.js';
 import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
+import { about } from '../events/about.js';
 import { keepToken, tokenAt } from '../client/identity.js';
 import { byId, groupNames, hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
@@ -96,6 +97,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const table = hasCourses(event) ? null : categories(event); // a total of all sections' places tells a student nothing
   const phases = el('ol', { class: 'phases' });
   const phaseCard = el('section', { class: 'card', hidden: true }, el('h2', { text: t`Phases` }), phases);
+  const intro = el('div', { hidden: true });
   const note = operatorMessage();
   const box = problemBox();
   const state = el('p', { class: 'state' });
@@ -205,6 +207,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     eventHead(event),
     ...[event.series && el('p', {}, el('a', { href: `#/series/${encodeURIComponent(event.series.id)}`, text: t`Other dates` })), coursesLink(event), waitingListLink(event, signal)].filter(Boolean),
     note.node,
+    intro,
     savedCourses(event, prepare, signal),
     el(
       'div',
@@ -294,6 +297,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     if ((comesToWait || resumes) && !form.hidden && !isEarly && wasHidden && !document.prerendering) submit.click();
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
     if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
+    if (intro.parentNode) intro.replaceWith(about(event, s.waitingUsers > 0 || hasLine || (isBusy(submit) && !isEarly)));
     wantsToBook = false;
     wasHidden = form.hidden || isEarly || document.prerendering;
     availability = a;

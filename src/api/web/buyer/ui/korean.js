@@ -330,4 +330,5 @@ export const korean = {
   '{0}, at around {1}': '{0} ({1}경 예상)',
   '{0}: {1} for each paid ticket, included in the price.': '{0}: 유료 티켓 1매당 {1}, 가격에 포함되어 있습니다.',
   'Original price': '최초 금액',
+  'More information': '상세 정보',
 };
