@@ -22,7 +22,7 @@ class Journey(PageTest):
         self.browser.wait_text("€35.00 – €89.00")
         self.browser.wait_text("1,192 of 1,192 available")
         self.look("01-events")
-        self.browser.wait_text("Connected", "footer")
+        self.browser.wait(lambda: self.browser.all("#health[data-state=good]"), "a connection")
 
         self.browser.open(f"{self.stack.url}/#/event/{self.event}")
         self.at_step("join")

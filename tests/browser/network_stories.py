@@ -62,7 +62,7 @@ class Network(RelayedTest):
         self.look("70-silent")
         self.relay.fault = lambda _: None
         self.await_seats()
-        self.browser.wait_text("Connected", "footer")
+        self.browser.wait(lambda: self.browser.all("#health[data-state=good]"), "a connection")
 
     def test_a_proxy_that_passes_only_the_head_of_a_stream(self):
         self.relay.fault = lambda e: relay.HEAD_ONLY if e.path.endswith("/stream") else None

@@ -309,7 +309,6 @@ document.documentElement.lang = language;
 offerOtherLanguage(document.getElementById('language'));
 for (const node of document.querySelectorAll('[data-t]')) node.textContent = t([node.textContent]);
 account.setAttribute('aria-label', t`Account`);
-document.getElementById('health').hidden = false;
 watchHealth();
 arriveFromGate();
 show();

@@ -25,7 +25,7 @@ function draw() {
         ? ['bad', t`Not connected`]
         : away
           ? ['poor', t`The payment provider has not answered since ${timeOfDay(away)}.`]
-          : ['good', t`Connected`];
+          : ['good', ''];
   document.getElementById('health').dataset.state = state;
   setText(document.getElementById('health-text'), words);
 }

@@ -21,34 +21,13 @@ function categories(event) {
   const hasPrices = !isFree(event);
   const heading = hasPrices ? t`Prices` : t`Availability`;
   const rows = event.categories.map((c) => {
-    const cell = el('td', { class: 'muted', text: '…' });
-    left.set(c.id, cell);
+    left.set(c.id, el('small', { class: 'muted', text: '…' }));
     const types = (event.ticketTypes ?? []).filter((type) => type.prices[c.id] !== undefined);
-    const listsTypes = hasPrices && types.length > 1;
-    const typePrices = types.map((type) => `${type.name || type.id}\u00a0${money(type.prices[c.id], event.currency)}`).join(' · ');
-    return el(
-      'tr',
-      {},
-      el('th', { scope: 'row', colspan: listsTypes && 2 }, c.name, listsTypes && el('small', { class: 'muted', text: typePrices })),
-      hasPrices && !listsTypes && el('td', { text: money(pricesIn(event, c)[0], event.currency) }),
-      cell,
-    );
+    const line = (amount, type) => el('div', {}, type && el('small', { class: 'muted', text: `${type.name || type.id} ` }), money(amount, event.currency));
+    const prices = types.length ? types.map((type) => line(type.prices[c.id], event.ticketTypes.length > 1 && type)) : line(pricesIn(event, c)[0]);
+    return el('tr', {}, el('th', { scope: 'row' }, c.name, left.get(c.id)), hasPrices && el('td', {}, prices));
   });
-  const table = el(
-    'table',
-    { class: 'categories' },
-    el('caption', { class: 'unseen', text: heading }),
-    el(
-      'thead',
-      { class: 'unseen' },
-      el(
-        'tr',
-        {},
-        [t`Category`, hasPrices && t`Price`, t`Available`].filter(Boolean).map((text) => el('th', { scope: 'col', text })),
-      ),
-    ),
-    el('tbody', {}, rows),
-  );
+  const table = el('table', { class: 'categories' }, el('caption', { class: 'unseen', text: heading }), el('tbody', {}, rows));
   return {
     heading,
     table,
@@ -56,7 +35,7 @@ function categories(event) {
       a.categories.forEach((c) => {
         if (!left.has(c.id)) return;
         setText(left.get(c.id), c.available ? t`${count(c.available)} available` : t`sold out`);
-        left.get(c.id).parentNode.hidden = isOffSale(c);
+        left.get(c.id).closest('tr').hidden = isOffSale(c);
       }),
   };
 }

@@ -74,4 +74,5 @@ export function wear(organiser) {
   const logo = organiser?.logo?.replace(/^\//, '') ?? own.logo; // this page may be in a folder of another site
   if (brand.querySelector('img').getAttribute('src') !== logo)
     brand.querySelector('img').replaceWith(el('img', { src: logo, alt: '', height: 28, class: organiser?.logo ? 'logo' : undefined }));
+  brand.querySelector('img').hidden = Boolean(organiser?.name && !organiser.logo);
 }
