@@ -71,6 +71,11 @@ class SaleTest(PageSteps):
         for css in selectors:
             self.assertTrue(self.browser.run(ON_FIRST_SCREEN, css), f"{css} is not on the first screen")
 
+    def assert_in_order(self, *selectors):
+        edges = self.browser.run("scrollTo(0, 0); return arguments[0].map((css) => document.querySelector(css).getBoundingClientRect())"
+                                 ".flatMap((box) => [box.top, box.bottom])", selectors)
+        self.assertEqual(edges, sorted(edges), selectors)
+
     def select(self, css, value):
         self.browser.click(f'{css} option[value="{value}"]')
 
@@ -116,12 +121,14 @@ class Theatre(SaleTest):
         self.browser.wait_text("20 dates")
         self.assertEqual(len(self.browser.all(".event")), 1)
         self.browser.press("h2 a", "Hamlet")
-        self.in_both_languages("theatre-1-dates", ".date")
+        self.in_both_languages("theatre-1-dates", ".description p")
+        self.assertTrue(self.browser.run("return document.querySelector('.picture').naturalWidth"))
         self.assertEqual(len(self.browser.all(".date")), 20)
         self.browser.click(f'.date[href$="{self.event}/book"]')
 
         self.in_both_languages("theatre-3-hall", ".seat-map[width]")
         self.assert_on_first_screen(".best", ".seat-window", ".basket button.main")
+        self.assertLess(self.browser.run("return document.querySelector('.seat-window').getBoundingClientRect().top / innerHeight"), 0.45)
         self.select("[data-type=adult]", 2)
         self.select("[data-type=child]", 1)
         self.select("[name=category]", "First")
@@ -130,13 +137,15 @@ class Theatre(SaleTest):
         self.browser.press(".basket button", "Continue")
 
         self.in_both_languages("theatre-5-checkout", ".pictures")
-        self.assert_on_first_screen(".order", ".pay-bar button")
+        self.assert_on_first_screen(".order")
+        self.assert_in_order("#email", ".checkout .links", ".pay-bar button")
         self.card(GOOD)
         self.browser.press("button", "Pay €143.00")
         self.browser.wait_text("An e-mail address is required")
         self.browser.type("#email", "ada@example.org")
         self.browser.press("button", "Pay €143.00")
         self.in_both_languages("theatre-6-tickets", QR)
+        self.assert_in_order(QR, "main :is(button, .button)")
         items = self.booked()
         self.assertEqual(sorted((i["ticketType"], i["price"]) for i in items), [("adult", 5900), ("adult", 5900), ("child", 2500)])
         numbers = sorted(int(i["number"]) for i in items)

@@ -74,14 +74,12 @@ export async function showReservation(root, { id, token, signal, title, actions,
     wait,
     number,
     replaced,
-    terms,
-    box.node,
-    buttons,
   );
+  const afterTickets = el('section', { class: 'card booking-summary', hidden: true });
   const orderHeading = el('h2', {});
   const order = el('section', { class: 'card' });
   const tickets = ownTickets(root, { id, token, signal });
-  root.append(eventHead(event), el('div', { class: 'columns' }, state, tickets.node, order));
+  root.append(eventHead(event), el('div', { class: 'columns' }, state, tickets.node, order, afterTickets));
 
   const since = performance.now();
   const isSlow = () => r.state === 'PAYING' && performance.now() - since > slowAfter;
@@ -148,6 +146,8 @@ export async function showReservation(root, { id, token, signal, title, actions,
     if (shown === look) return;
     shown = look;
     state.dataset.stage = stage;
+    afterTickets.hidden = stage !== 'CONFIRMED' || !event.tickets;
+    (afterTickets.hidden ? state : afterTickets).append(terms, box.node, buttons);
     toPay.node.hidden = stage !== 'UNPAID' || !r.payBefore;
     toPay.until(toPay.node.hidden ? null : r.payBefore);
     wait.hidden = !waiting.includes(stage);

@@ -128,6 +128,7 @@ export async function mount(root, context) {
     away,
     event.organiser?.terms && el('p', { class: 'small', text: t`By booking, you accept the organiser's terms and conditions.` }),
     el('p', { class: 'links small' }, legalLinks(event.organiser)),
+    el('div', { class: 'pay-bar' }, box.node, pay),
   );
   const order = el(
     'section',
@@ -140,7 +141,7 @@ export async function mount(root, context) {
     el('p', { class: 'muted small cancel-terms', text: cancelTerms(event, event.cancelUntil, api.now()) }),
     actions,
   );
-  const form = el('form', { class: 'checkout', novalidate: true }, order, details, el('div', { class: 'pay-bar' }, box.node, pay));
+  const form = el('form', { class: 'checkout', novalidate: true }, order, details);
   root.append(eventHead(event, free ? t`Confirm your booking` : t`Pay for your order`), turnReport(event), form);
   if (held.seats.length)
     seatPictures(held, event, signal)
