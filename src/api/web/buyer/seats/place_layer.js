@@ -8,6 +8,8 @@ import { coversSeats } from './plan.js';
  * @typedef {import('./plan.js').Place} Place
  * @typedef {import('./plan.js').Plan} Plan
  * @typedef {import('./viewport.js').Viewport} Viewport
+ * @typedef {import('./geometry.js').Point & {angle: number}} Position the angle is in radians
+ * @typedef {[lines: string[], pixels: number, at?: Position]} Label
  * @typedef {{available: number, price: string, colour: number, isOffSale: boolean}} Offer `price` is empty if nothing is available
  */
 
@@ -22,22 +24,17 @@ export const outlinePath = (/** @type {Place} */ place) => place.outlines.map(po
 /**
  * Where a line of text stands before the middle of the place's uppermost row, and along it.
  * @param {Place} place
- * @returns {import('./geometry.js').Point & {angle: number}} in radians
+ * @param {number} gap between the middles of the text and the row
+ * @returns {Position}
  */
-function headingPosition({ rows, box, x }) {
+function headingPosition({ rows, box, x }, gap) {
   const middle = (/** @type {Place['rows'][0]} */ { seats }) => [seats[(seats.length - 1) >> 1], seats[seats.length >> 1]];
   const row = middle(rows[0])[0].y <= middle(rows[rows.length - 1])[0].y ? rows[0] : rows[rows.length - 1];
   const [a, b] = middle(row);
   const [first, last] = [row.seats[0], row.seats[row.seats.length - 1]];
   const angle = Math.atan((last.y - first.y) / (last.x - first.x)) || 0;
-  if (Math.abs(angle) > Math.PI / 3) return { x, y: box.top - 2 * seatSize, angle: 0 }; // above the rows' names
-  const gap = 1.4 * seatSize;
+  if (Math.abs(angle) > Math.PI / 3) return { x, y: box.top - gap - 0.6 * seatSize, angle: 0 }; // above the rows' names
   return { x: (a.x + b.x) / 2 + gap * Math.sin(angle), y: (a.y + b.y) / 2 - gap * Math.cos(angle), angle };
-}
-
-function headingTransform(/** @type {Place} */ place) {
-  const at = headingPosition(place);
-  return `translate(${pointText(at)}) rotate(${((at.angle * 180) / Math.PI).toFixed(1)})`;
 }
 
 export class PlaceLayer {
@@ -55,7 +52,7 @@ export class PlaceLayer {
         const shape = svg('path', { d: outlinePath(place), 'data-place': place.id, role: 'button', tabindex: -1 });
         const label = svg('text', {}, [0, 1, 2].map(() => svg('tspan', { x: 0 })));
         const option = el('option', { value: place.id });
-        return [place, { shape, label, option, dots: svg('g'), hasDots: false, lines: [place.name], scale: 0, isNear: false }];
+        return [place, { shape, label, option, dots: svg('g'), hasDots: false, lines: [place.name], scale: 0, level: '' }];
       }),
     );
     const all = [...this.drawn.values()];
@@ -111,6 +108,7 @@ export class PlaceLayer {
     this.setCurrent(this.current, !view.showsSeats);
     const box = grown(view.box, 10 * seatSize);
     const showsDots = !view.showsSeats && view.seatPixels >= dotPixels(this.plan);
+    const level = view.showsSeats ? 'seats' : showsDots ? 'dots' : 'outlines';
     const hasLabels = this.drawn.size > 1 || !(showsDots || view.showsSeats); // a hall of one place needs none
     this.shapes.classList.toggle('dotted', showsDots);
     this.labels.classList.toggle('dotted', showsDots);
@@ -120,12 +118,12 @@ export class PlaceLayer {
       if (isInView && showsDots && !one.hasDots) this.drawDots(place);
       one.label.style.display = isInView && hasLabels ? '' : 'none';
       // Laying out text is the slow part of a frame, so a label grows a little with the map before it is fitted again.
-      if (!isInView || (one.isNear === view.showsSeats && Math.abs(one.scale / view.scale - 1) < 0.12)) continue;
+      if (!isInView || (one.level === level && Math.abs(one.scale / view.scale - 1) < 0.12)) continue;
       one.scale = view.scale;
-      one.isNear = view.showsSeats;
-      const [shown, size] = view.showsSeats ? this.heading(place, view.scale) : this.fitting(place, [place.nameOnFloor, ...one.lines.slice(1, showsDots ? 2 : 3)], view.scale);
+      one.level = level;
+      const [shown, size, at = { ...place, angle: 0 }] = level === 'outlines' ? this.fitting(place, [place.nameOnFloor, ...one.lines.slice(1)], view.scale) : this.heading(place, view);
       const top = (((1 - shown.length) / 2) * lineHeight * size) / view.scale;
-      one.label.setAttribute('transform', view.showsSeats ? headingTransform(place) : `translate(${pointText(place)})`);
+      one.label.setAttribute('transform', `translate(${pointText(at)}) rotate(${((at.angle * 180) / Math.PI).toFixed(1)})`);
       one.label.setAttribute('font-size', size / view.scale);
       [...one.label.children].forEach((span, i) => {
         setText(span, shown[i] ?? '');
@@ -148,23 +146,27 @@ export class PlaceLayer {
   }
 
   /**
-   * One line above the place's seats, and its size in pixels. None where it would cover seats or a label of the plan.
+   * One line beside the place's seats. None where it would cover seats or a label of the plan.
    * @param {Place} place
-   * @param {number} scale
-   * @returns {[string[], number]}
+   * @param {Viewport} view
+   * @returns {Label}
    */
-  heading(place, scale) {
-    const size = 12;
-    const whole = this.describe(place);
-    const fits = widthOf(whole) * size <= (place.box.right - place.box.left + 4 * seatSize) * scale;
-    const at = headingPosition(place);
-    const isClear = (/** @type {string} */ text) => {
-      const [width, height] = [(widthOf(text) * size) / scale, size / scale];
-      const isUnder = (/** @type {import('./plan.js').Shape} */ { label, labelSize, at: { x, y } }) =>
-        label && Math.abs(x - at.x) < (width + widthOf(label) * labelSize) / 2 && Math.abs(y - at.y) < height + labelSize / 2;
-      return !coversSeats(this.plan.places, at, width, height) && !this.plan.shapes.some(isUnder);
-    };
-    return [(fits ? [whole, place.name] : [place.name]).filter(isClear).slice(0, 1), size];
+  heading(place, { scale, showsSeats }) {
+    const size = showsSeats ? 12 : textPixels.least;
+    const height = size / scale;
+    const gap = Math.max(1.4 * seatSize, 0.6 * (height + seatSize));
+    const { left, right, top, bottom } = place.box;
+    const isUpright = !showsSeats && bottom - top > 2 * (right - left);
+    const positions = isUpright ? [left - gap, right + gap].map((x) => ({ x, y: place.y, angle: -Math.PI / 2 })) : [headingPosition(place, gap)];
+    const fits = (/** @type {string} */ text) => widthOf(text) * height <= (isUpright ? bottom - top : right - left) + 4 * seatSize;
+    for (const text of showsSeats ? [...[this.describe(place)].filter(fits), place.name] : [place.nameOnFloor].filter(fits))
+      for (const at of positions) {
+        const width = widthOf(text) * height;
+        const isUnder = (/** @type {import('./plan.js').Shape} */ { label, labelSize, at: { x, y } }) =>
+          label && Math.abs(x - at.x) < (width + widthOf(label) * labelSize) / 2 && Math.abs(y - at.y) < height + labelSize / 2;
+        if (!coversSeats(this.plan.places, at, width, height) && !this.plan.shapes.some(isUnder)) return [[text], size, at];
+      }
+    return [[], size];
   }
 
   /**
@@ -172,7 +174,7 @@ export class PlaceLayer {
    * @param {Place} place
    * @param {string[]} lines
    * @param {number} scale
-   * @returns {[string[], number]}
+   * @returns {Label}
    */
   fitting({ main: { box, seats } }, lines, scale) {
     const sides = [box.right - box.left, box.bottom - box.top];

@@ -25,13 +25,14 @@ function entry(text, look, colour, kind = '') {
  */
 export function legend(categories, usedKinds) {
   const colour = categories[0]?.colour ?? 0;
-  return el(
-    'ul',
-    { class: 'legend', 'aria-label': t`What the symbols mean` },
-    categories.map((c) => entry(`${c.name} ${c.price}`, 'free', c.colour)),
-    Object.keys(kinds).flatMap((kind) => (usedKinds.has(kind) ? entry(kinds[kind], 'free', colour, kind) : [])),
-    ['chosen', 'own', 'held', 'sold', 'blocked'].map((look) => entry(looks[look], look, colour)),
-  );
+  const symbols = [
+    ...Object.keys(kinds).flatMap((kind) => (usedKinds.has(kind) ? entry(kinds[kind], 'free', colour, kind) : [])),
+    ...['chosen', 'own', 'held', 'sold', 'blocked'].map((look) => entry(looks[look], look, colour)),
+  ];
+  return [
+    el('ul', { class: 'legend' }, categories.map((c) => entry(`${c.name} ${c.price}`, 'free', c.colour))),
+    el('details', { class: 'symbols' }, el('summary', { text: t`What the symbols mean` }), el('ul', { class: 'legend' }, symbols)),
+  ];
 }
 
 /**

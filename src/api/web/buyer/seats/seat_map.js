@@ -52,7 +52,7 @@ export class SeatMap {
     this.legend = el('div');
     this.notice = el('p', { class: 'map-notice muted', text: t`This map is schematic. Actual positions and distances may differ.` });
     const tools = el('div', { class: 'map-tools' }, this.picker, this.zoomOut, this.zoomIn);
-    this.node = el('div', { class: 'seat-plan' }, tools, this.notice, this.window, this.inspector, this.legend);
+    this.node = el('div', { class: 'seat-plan' }, tools, this.window, this.inspector, this.notice, this.legend);
     this.build(stock.plan);
     this.listen();
   }
@@ -89,7 +89,7 @@ export class SeatMap {
     this.svg.replaceChildren(this.scenery.node, places.shapes, places.dots, places.labels, this.marks, seats.grid, seats.numbers, seats.ring, seats.names);
     const prompt = el('option', { value: elsewhere, text: t`Go to a section`, disabled: true, hidden: true });
     this.picker.replaceChildren(el('option', { value: '', text: t`Whole hall` }), prompt, ...places.options);
-    this.legend.replaceChildren(legend(used.map(({ id }) => this.categories.get(id)), plan.kinds));
+    this.legend.replaceChildren(...legend(used.map(({ id }) => this.categories.get(id)), plan.kinds));
     const [width, height] = [plan.box.right - plan.box.left, plan.box.bottom - plan.box.top];
     this.window.style.setProperty('--ratio', (width / height).toFixed(3));
     this.window.style.setProperty('--natural-height', `${Math.ceil((height / seatSize) * seatPixels.comfortable)}px`);
@@ -386,6 +386,14 @@ export class SeatMap {
     else if (e.key === 'Escape' && !view.showsAll) this.showAll();
     else if (['+', '=', '-'].includes(e.key)) this.zoom(e.key === '-' ? 1 / zoomStep : zoomStep, current);
     else return false;
+    this.scrollToFocus();
     return true;
+  }
+
+  /** The focus may be in a part of the map that is outside the browser's window, or under the basket. */
+  scrollToFocus() {
+    const { left, width, top, bottom } = document.activeElement.getBoundingClientRect();
+    const isSeen = (/** @type {number} */ y) => this.node.contains(document.elementFromPoint(left + width / 2, y));
+    if (!isSeen(top) || !isSeen(bottom)) document.activeElement.scrollIntoView({ block: 'center' });
   }
 }
