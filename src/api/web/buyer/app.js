@@ -10,7 +10,6 @@ import { watchHealth } from './client/health.js';
 import { isFree } from './items.js';
 import { offerOtherLanguage, restoreTyped } from './ui/language_switch.js';
 import { takeReturn } from './booking/pay_elsewhere.js';
-import { submitsAtTurn } from './queue/preparation.js';
 import { explain } from './ui/problems.js';
 import { loadPurchase, preloadPurchase } from './purchase_loader.js';
 import * as store from './client/store.js';
@@ -173,7 +172,7 @@ async function listEvents(ids) {
 /// A student's turn may come while they look at another view.
 function watchTurns(signal) {
   for (const id of store.knownEvents())
-    if (store.stepOf(id) === 'line' && submitsAtTurn(id)) preloadPurchase().then((purchase) => signal.aborted || purchase.watchTurn(id, signal), () => {});
+    if (store.stepOf(id) === 'line' && store.wordingAt(id) === 'courses') preloadPurchase().then((purchase) => signal.aborted || purchase.watchTurn(id, signal), () => {});
 }
 
 /// Shows what the address and the store ask for.

@@ -88,3 +88,6 @@ export function adoptToken(event, token, ticket) {
   store.update(event, { token, ticket, choice, choiceSavedAt });
   return true;
 }
+
+/** Whether this page can join for the buyer. Otherwise they have yet to sign in, or the organiser's servers join for people. */
+export const mayJoin = (/** @type {import('../items.js').Sale} */ event) => (event.login ? store.person()?.login === event.login : !['keyed', 'signed'].includes(event.identity));

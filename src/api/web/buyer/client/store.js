@@ -118,6 +118,10 @@ export const setEmail = (event, address) => write(`email.${event}`, address, () 
 export const buyerName = (event) => read(`name.${event}`, () => sessionStorage) ?? '';
 export const setBuyerName = (event, name) => write(`name.${event}`, name, () => sessionStorage);
 
+/** The access code that was accepted for an event or its series, in this tab only. */
+export const accessCode = (/** @type {import('../items.js').Sale} */ event) => read(`code.${(event.series ?? event).id}`, () => sessionStorage) ?? '';
+export const setAccessCode = (/** @type {import('../items.js').Sale} */ event, /** @type {string} */ code) => write(`code.${(event.series ?? event).id}`, code, () => sessionStorage);
+
 /// Where on the site behind the line somebody wanted to go.
 export const wayBack = (event) => read(`back.${event}`, () => sessionStorage);
 export const setWayBack = (event, address) => write(`back.${event}`, address, () => sessionStorage);

@@ -3,7 +3,7 @@ import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import * as store from '../client/store.js';
 import { follow, queueEntry } from '../client/stream.js';
-import { nameOf } from '../items.js';
+import { coursesAddress, nameOf } from '../items.js';
 import { booksAtOnce } from '../purchase/catalogue.js';
 import { isBeforeOpening } from '../queue/phases.js';
 import { hasSelectionToSubmit, submitsAtTurn } from '../queue/preparation.js';
@@ -56,7 +56,7 @@ export function showSavedCourses(root, event, preparation, signal) {
 }
 
 /**
- * Goes to the event's page at the turn, if there is a selection to submit.
+ * Goes to the event's page at the turn, if there is a selection to submit or the student is looking at its timetable.
  * @param {string} id of an event in whose queue the student is
  * @param {AbortSignal} signal
  */
@@ -64,7 +64,7 @@ export function watchTurn(id, signal) {
   async function onTicket(/** @type {{state: string, phase: string}} */ { state, phase }) {
     if (!['ADMITTED', 'ACTIVE'].includes(state) || isBeforeOpening(phase)) return;
     if (!hasSelectionToSubmit(id)) await api.event(id, { signal }).then(syncEvent, () => {});
-    if (!signal.aborted && hasSelectionToSubmit(id) && store.stepOf(id) === 'line') location.hash = `#/event/${encodeURIComponent(id)}`;
+    if (!signal.aborted && (hasSelectionToSubmit(id) || location.hash === coursesAddress({ id })) && store.stepOf(id) === 'line') location.hash = `#/event/${encodeURIComponent(id)}`;
   }
   const ticket = queueEntry(id, store.journey(id).token, { onTicket });
   follow({ ...ticket, onEnd: () => {} }, signal);

@@ -1,6 +1,7 @@
 // An access code that is entered after joining: it adds the code's buyer groups.
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { mayJoin } from '../client/identity.js';
 import { busy, el, isBusy, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { nameOf } from '../items.js';
@@ -15,8 +16,7 @@ import * as store from '../client/store.js';
  */
 export function accessCode(event, signal, onGroups) {
   const { token } = store.journey(event.id);
-  const mayJoin = event.login ? store.person()?.login === event.login : !['keyed', 'signed'].includes(event.identity);
-  if (!token || !event.buyerGroups?.some((group) => group.byCode) || !mayJoin) return null;
+  if (!token || !event.buyerGroups?.some((group) => group.byCode) || !mayJoin(event)) return null;
   const box = problemBox();
   const input = el('input', { id: 'late-code', type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: 64, 'aria-label': t`Access code` });
   const apply = el('button', { type: 'submit', text: t`Apply` });
@@ -32,6 +32,7 @@ export function accessCode(event, signal, onGroups) {
       /** @type {{buyerGroups?: string[]}} */
       const { buyerGroups = [] } = await api.join(event.id, { userId, accessCode: input.value }, { signal, token, key: event.login ? undefined : store.visitorKey(event.id) });
       store.update(event.id, { buyerGroups: [...new Set([...(store.journey(event.id).buyerGroups ?? []), ...buyerGroups])] });
+      store.setAccessCode(event, input.value);
       result.textContent = t`You can book as: ${buyerGroups.map((id) => nameOf(event.buyerGroups, id)).join(', ')}`;
       result.hidden = !buyerGroups.length;
       onGroups();

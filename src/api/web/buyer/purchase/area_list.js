@@ -1,9 +1,9 @@
 // The event's areas: standing room, courses or products. A long list has a search, and shows one page of it at a time.
 import { button, el, setText } from '../ui/dom.js';
 import { count, t } from '../ui/format.js';
-import { nameOf } from '../items.js';
+import { hasCourses, nameOf } from '../items.js';
 import { entryRow, oneOf } from './area_row.js';
-import { entriesOf } from './catalogue.js';
+import { entriesOf, otherSections } from './catalogue.js';
 import { ticked } from './fields.js';
 import { matcher, searchable } from './search.js';
 import { slotText, timetable } from './timetable.js';
@@ -24,6 +24,8 @@ export function areaList(selection, replaced) {
   const list = el('ul', { class: 'area-list' });
   const query = el('input', { id: 'search', type: 'search', autocomplete: 'off', placeholder: t`Search by name or code`, 'aria-label': t`Search by name or code` });
   const fitting = el('input', { type: 'checkbox', name: 'fitting' });
+  const alternatives = otherSections(event, (isLong && hasCourses(event) && selection.buyer().given) || []);
+  const sameCourse = el('input', { type: 'checkbox', name: 'same-course', checked: alternatives.size > 0 });
   const summary = el('p', { class: 'muted small', role: 'status' });
   const previous = button(t`Previous`, () => turn(-1));
   const next = button(t`Next`, () => turn(1));
@@ -67,9 +69,9 @@ export function areaList(selection, replaced) {
 
   // The results stay as they are until the next search: rows must not vanish under the buyer's finger.
   function search() {
-    indexMore(Infinity);
+    if (query.value) indexMore(Infinity);
     const matches = matcher(query.value);
-    found = entries.filter((entry, i) => matches(index[i]) && (!fitting.checked || entry.areas.some(fits)));
+    found = entries.filter(({ areas }, i) => (!query.value || matches(index[i])) && (!sameCourse.checked || alternatives.has(areas[0])) && (!fitting.checked || areas.some(fits)));
     page = 0;
     draw();
   }
@@ -83,15 +85,17 @@ export function areaList(selection, replaced) {
     list.focus({ preventScroll: true });
   }
 
-  query.addEventListener('input', search);
+  query.addEventListener('input', () => ((sameCourse.checked = false), search()));
+  sameCourse.addEventListener('change', search);
   fitting.addEventListener('change', search);
   list.tabIndex = -1;
   const [typed, filter] = replaced?.querySelectorAll('.search input') ?? [];
   if (isLong && typed instanceof HTMLInputElement && filter instanceof HTMLInputElement) {
     query.value = typed.value;
     fitting.checked = filter.checked;
-    search();
-  } else draw();
+    sameCourse.checked &&= Boolean(replaced.querySelector('[name=same-course]:checked'));
+  }
+  search();
   if (isLong) setTimeout(indexAhead);
   const showStock = () => rows.forEach((row) => row.show());
   return {
@@ -100,7 +104,7 @@ export function areaList(selection, replaced) {
       { class: 'card areas' },
       el('h2', { class: event.blocks.length ? '' : 'unseen', text: event.blocks.length ? t`Also available` : t`Availability` }),
       table && el('details', { class: 'timetable-part', open: true }, el('summary', { text: t`Your timetable` }), table.node),
-      isLong && el('div', { class: 'search', role: 'search' }, query, ticked(t`Only what I can add`, fitting), summary),
+      isLong && el('div', { class: 'search', role: 'search' }, query, ticked(t`Only what I can add`, fitting), alternatives.size > 0 && ticked(t`Only other sections of this course`, sameCourse), summary),
       list,
       pager,
     ),

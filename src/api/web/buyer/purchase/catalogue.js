@@ -94,3 +94,15 @@ export function sizeName(area, group) {
   const rest = group.name && name.startsWith(group.name) ? name.slice(group.name.length) : '';
   return /^[\s,:·–—/-]*\((.+)\)$/.exec(rest)?.[1] ?? /^[\s,:·–—/-]+(.+)$/.exec(rest)?.[1] ?? name;
 }
+
+/**
+ * A section's course is the smallest of its groups.
+ * @param {Sale} event
+ * @param {Item[]} items
+ * @returns {Set<Area>} the other sections of their courses
+ */
+export function otherSections(event, items) {
+  const members = (/** @type {string} */ group) => event.areas.filter((area) => area.groups?.includes(group));
+  const sections = items.flatMap((item) => byId(event.areas, item.area)?.groups?.map(members).sort((a, b) => a.length - b.length)[0] ?? []);
+  return new Set(sections.filter((area) => !area.cancelled && !items.some((item) => item.area === area.id)));
+}

@@ -8,7 +8,6 @@ export const korean = {
   'Accept': '수락하기',
   'Accept separate seats': '떨어진 좌석으로 진행하기',
   'Accept separate seats, or choose fewer.': '떨어진 좌석으로 진행하거나 매수를 줄여 주세요.',
-  'Access code': '입장 코드',
   'Add courses': '과목 추가 신청',
   'Add': '담기',
   'Add {0}': '{0} 담기',
@@ -40,7 +39,6 @@ export const korean = {
   'Cards that test rare errors': '드문 오류를 시험하는 카드',
   'Change': '다시 고르기',
   'Change your booking': '예매 변경',
-  'Check it and try again.': '코드를 확인한 뒤 다시 시도하세요.',
   'Check the number, or choose a test card.': '번호를 확인하거나 테스트 카드를 선택하세요.',
   'Check the number.': '카드 번호를 확인하세요.',
   'Check this receipt': '이 접수증 확인하기',
@@ -414,4 +412,6 @@ export const korean = {
   'Check your timetable.': '내 시간표를 확인하세요.',
   'Its times or credits have changed.': '시간 또는 학점이 변경되었습니다.',
   'Nothing is swapped until you accept that.': '변경 내용을 확인하시기 전에는 자동으로 바뀌지 않습니다.',
+  'Only other sections of this course': '같은 과목의 다른 분반만 보기',
+  'Category': '등급',
 };

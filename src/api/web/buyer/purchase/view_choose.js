@@ -3,6 +3,7 @@ import { newKey } from '../../connection/request.js';
 import { selectionSaver } from '../account/saved_selection.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
+import { mayJoin } from '../client/identity.js';
 import { submitSelection } from '../courses/turn.js';
 import { turnReport } from '../courses/turn_report.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
@@ -10,7 +11,7 @@ import { t } from '../ui/format.js';
 import { byId, hasCourses } from '../items.js';
 import { rebookingNote, replacesRequest } from '../booking/rebooking.js';
 import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
-import { checkEndOfPhase, endOfPhase, notePhase } from '../queue/phases.js';
+import { checkEndOfPhase, clockLag, endOfPhase, notePhase } from '../queue/phases.js';
 import { coursesLink, waitingListLink } from '../queue/preparation.js';
 import { endsVisit } from '../ui/problems.js';
 import { adoptOrders } from '../client/server_state.js';
@@ -18,6 +19,7 @@ import * as store from '../client/store.js';
 import { booksAtOnce } from './catalogue.js';
 import { visitChooser } from './visit_chooser.js';
 
+const phaseEndShownFor = 600_000;
 const holdFreshFor = 2_000; // after a slower answer, the checkout reads the hold's time again
 
 /**
@@ -50,6 +52,11 @@ export async function mount(root, { id, signal, go, title }) {
   const box = problemBox();
   const visit = timer(t`Your visit ends in`, signal, () => showTimeLeft(true));
   let sending = false;
+  let isQuiet = event.phase === 'OPEN'; // nobody waits
+  const phaseEnd = () => Date.parse(byId(/** @type {import('../items.js').Sale} */ (event).saleWindow?.phases, store.journey(id).phase)?.closesAt) || Infinity;
+  // Then the end of the visit costs the buyer nothing, since the page can begin another when it needs one.
+  const isUntimed = () => isQuiet && mayJoin(event) && phaseEnd() > api.now() + phaseEndShownFor;
+  const isOvertime = () => isUntimed() && Date.parse(admission.expiresAt) <= api.now() + clockLag;
   const order = () => chooser.choice.body() && { ...chooser.choice.body(), replaces: replacesRequest(id) };
   const action = button(booksAtOnce(event) ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(order()), { class: 'main' });
   const save = hasCourses(event) ? selectionSaver(event, () => {}) : undefined; // or a later turn would submit what is removed here
@@ -84,9 +91,17 @@ export async function mount(root, { id, signal, go, title }) {
       busy(action, false);
       if (problem.final) store.update(id, { holding: undefined });
       api.checkIfClosed(id, signal, problem.code);
+      if (endsVisit(problem) && isOvertime()) return rejoin(body);
       if (endsVisit(problem) || (problem.code === 'EVENT_NOT_OPEN' && endOfPhase(event))) return gone(problem);
       chooser.refused(problem);
     }
+  }
+
+  /** @param {object} body the order, which the next visit sends; a student's turn submits the selection anyway */
+  function rejoin(body) {
+    store.endVisit(id);
+    if (!hasCourses(event)) store.update(id, { holding: { key: newKey(), body } });
+    go({ rejoins: true });
   }
 
   /** @param {{code: string}} problem */
@@ -106,9 +121,10 @@ export async function mount(root, { id, signal, go, title }) {
    */
   async function showTimeLeft(hasRunOut) {
     if (hasRunOut && event.saleWindow?.phases) event.saleWindow = ((await api.checkCancelled(id, signal)) ?? event).saleWindow;
-    const phaseEnds = Date.parse(byId(/** @type {import('../items.js').Sale} */ (event).saleWindow?.phases, store.journey(id).phase)?.closesAt);
-    const ends = Math.min(Date.parse(admission.expiresAt), phaseEnds || Infinity);
-    if (ends > api.now()) visit.until(ends);
+    const ends = Math.min(Date.parse(admission.expiresAt), phaseEnd());
+    visit.node.hidden = isUntimed();
+    if (isUntimed()) visit.until(null);
+    else if (ends > api.now()) visit.until(ends);
     else gone({ code: 'NOT_ADMITTED' });
   }
 
@@ -134,15 +150,17 @@ export async function mount(root, { id, signal, go, title }) {
 
   // Another device may have held something, paid for it, or ended the visit.
   const catchUp = async () => {
-    if (document.hidden || sending) return;
+    if (document.hidden || sending || isOvertime()) return;
     const state = await readEntry();
     if (state && (await adoptOrders(event, { signal, state }))) return go();
     if (state) chooser.show();
-    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
+    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending && !isOvertime()) gone({ code: 'NOT_ADMITTED' });
   };
   const showStatus = async () => {
-    const { message, phase, currentPhase } = await api.status(id, { signal, tries: 1 });
+    const { message, phase, currentPhase, waitingUsers } = await api.status(id, { signal, tries: 1 });
     note.show(message);
+    isQuiet = phase === 'OPEN' && !waitingUsers;
+    if (visit.node.hidden !== isUntimed() && !sending) showTimeLeft(false);
     api.checkIfClosed(id, signal, phase);
     if (currentPhase && currentPhase !== store.journey(id).phase) catchUp();
   };

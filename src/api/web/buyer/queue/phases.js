@@ -10,7 +10,7 @@ import * as store from '../client/store.js';
  * @typedef {import('../items.js').SalePhase} SalePhase
  */
 
-const clockLag = 2_000; // the page knows the node's time only to the second
+export const clockLag = 2_000; // the page knows the node's time only to the second
 
 const isOver = (/** @type {SalePhase} */ phase) => Date.parse(phase.closesAt) <= api.now() + clockLag;
 
@@ -93,3 +93,14 @@ export function endOfPhase(event) {
  */
 export const checkEndOfPhase = async (event, signal) =>
   event.saleWindow?.phases && (endOfPhase(event) ?? endOfPhase((await api.checkCancelled(event.id, signal)) ?? event));
+
+/**
+ * @param {Sale} event
+ * @param {SalePhase | undefined} phase the current one
+ * @returns {string[]} the buyer groups of which one is needed to book anything; empty: none is
+ */
+export function requiredGroups(event, phase) {
+  /** @type {{eligible?: string[]}[][]} */
+  const choices = [phase && [phase], event.categories, event.ticketTypes];
+  return [...new Set(choices.find((all) => all?.length && all.every((one) => one.eligible?.length))?.flatMap((one) => one.eligible))];
+}

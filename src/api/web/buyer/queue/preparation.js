@@ -71,11 +71,8 @@ export function savedCourses(event, prepare, signal) {
   return node;
 }
 
-/**
- * @param {import('../items.js').Sale} event
- * @param {string} [target]
- */
-export const coursesLink = (event, target) => hasCourses(event) && el('p', { class: 'list-link' }, el('a', { href: coursesAddress(event), target, text: t`My timetable` }));
+/** @param {import('../items.js').Sale} event */
+export const coursesLink = (event) => hasCourses(event) && el('p', { class: 'list-link' }, el('a', { href: coursesAddress(event), text: t`My timetable` }));
 
 /**
  * A link to the person's waiting lists, which tells of an offer. Hidden while they have joined none.

@@ -5,10 +5,10 @@ import { claimsOf } from '../client/claims.js';
 import { busy, el, every, isBusy, say, setText } from '../ui/dom.js';
 import { count, lineOpening, money, opening, t, tickets } from '../ui/format.js';
 import { about } from '../events/about.js';
-import { keepToken, tokenAt } from '../client/identity.js';
+import { keepToken, mayJoin, tokenAt } from '../client/identity.js';
 import { byId, groupNames, hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
-import { isBeforeOpening, ownPhaseWords, phaseRows, phaseWords } from './phases.js';
+import { isBeforeOpening, ownPhaseWords, phaseRows, phaseWords, requiredGroups } from './phases.js';
 import { coursesLink, preparation, savedCourses, waitingListLink } from './preparation.js';
 import { explain, phase } from '../ui/problems.js';
 import * as store from '../client/store.js';
@@ -41,10 +41,10 @@ function categories(event) {
 }
 
 /// How this browser joins. Without a login, it is known by a secret of its own, so that no name, typed by whomever, leads to its
-/// place. Null: the person has yet to sign in, or the organiser's servers join for people.
+/// place. Null: it cannot join.
 function joiner(event) {
-  if (event.login) return store.person()?.login === event.login ? { body: {} } : null;
-  if (event.identity === 'keyed' || event.identity === 'signed') return null;
+  if (!mayJoin(event)) return null;
+  if (event.login) return { body: {} };
   const secret = store.visitorKey(event.id);
   const token = tokenAt(event.id); // perhaps from another device: that buyer's limit counts here too
   return event.identity === 'anonymous' ? { body: {}, key: secret, token } : { body: { userId: claimsOf(token).sub ?? `guest-${secret}` } };
@@ -61,7 +61,7 @@ async function eventOrSeries(id, signal) {
   }
 }
 
-export async function mount(root, { id, rest, signal, go, title, step }) {
+export async function mount(root, { id, rest, signal, go, title, step, known }) {
   const event = await eventOrSeries(id, signal);
   if (!event) return;
   if (event.login && !store.person()) {
@@ -88,8 +88,9 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   const prepare = sells && !event.gate ? preparation(event, signal) : null;
   let isForLists = false; // sold out: the queue entry only identifies the person for a waiting list
   let isDirect = false; // nobody waits, so the page does not speak of a queue
+  let needsCode = false;
   let availability; // the latest
-  let wantsToBook = rest?.[0] === 'book';
+  let isFirstLook = true;
   const name = el('input', {
     id: 'name',
     name: 'name',
@@ -100,7 +101,8 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     'aria-describedby': 'name-help',
     value: store.user(),
   });
-  const code = el('input', { id: 'code', name: 'code', type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: 64 });
+  const code = el('input', { id: 'code', name: 'code', type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: 64, value: takesCodes && store.accessCode(event) });
+  const codeLabel = el('label', { for: 'code' });
   const submit = el('button', { type: 'submit', class: 'main', text: t`Join the line` });
   const naming = el(
     'div',
@@ -117,7 +119,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     'form',
     { class: 'join', novalidate: true, hidden: true },
     sells && !event.login && naming,
-    takesCodes ? el('label', { for: 'code', text: t`Access code (optional)` }) : null,
+    takesCodes ? codeLabel : null,
     takesCodes ? code : null,
     event.looksForRobots
       ? el('p', { class: 'muted small', text: t`To tell people from robots, this page sends a code made of your browser's settings.` })
@@ -128,7 +130,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
   );
   const { over } = store.journey(id);
   if (over) box.show({ code: over === true ? 'NOT_ADMITTED' : over });
-  const resumes = Boolean(who && event.login) && store.interrupted(id) === store.person().userId;
+  const resumes = known?.rejoins || (Boolean(who && event.login) && store.interrupted(id) === store.person().userId);
   const ended = !who && store.interrupted(id) && el('p', { class: 'message', role: 'alert', text: t`Your sign-in has ended. Sign in again at once: your position is kept, and it may be your turn.` });
   if (who) store.setInterrupted(id, null);
   const mine = store.ticketsAt(id);
@@ -165,6 +167,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       const body = code.value.trim() ? { ...who.body, accessCode: code.value } : who.body;
       const ticket = await api.join(id, body, { signal, key: who.key, token: who.token });
       store.update(id, { over: undefined, phase: undefined, ownPhase: undefined, isForOffer: undefined, token: ticket.token, ticket: ticket.ticketNumber, ahead: ticket.usersAhead, buyerGroups: ticket.buyerGroups, user, isDirect });
+      if (takesCodes) store.setAccessCode(event, code.value);
       if (event.login) keepToken(ticket.token);
       if (ticket.receipt) store.setReceipt(id, ticket.receipt);
       if (isForLists) location.hash = `#/waiting/${encodeURIComponent(id)}`;
@@ -174,7 +177,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
       const isCode = problem.cause === 'ACCESS_CODE';
       if (signal.aborted) return;
       const { rule } = problem.body ?? {};
-      const words = isCode ? { text: t`This access code is not known.`, next: t`Check it, or join without one.` } : phaseWords(event, problem.body ?? {});
+      const words = isCode ? { text: t`This access code is not known.`, next: needsCode ? t`Check it and try again.` : t`Check it, or join without one.` } : phaseWords(event, problem.body ?? {});
       if (words && !isCode) store.update(id, { over: undefined, ownPhase: rule?.id });
       if (words && !isCode) await refresh().catch(() => {});
       if (words && state.textContent.includes(words.text)) say(state.textContent);
@@ -249,6 +252,7 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     const awaited = own && own !== current ? own : isBeforeOpening(s.phase) && { opensAt, raffle: event.raffle };
     opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own);
     if (!opens.node.hidden) opens.until(awaited.opensAt);
+    if (current) setText(opens.node.firstChild, t`${(own ?? current).name || (own ?? current).id} begins in`);
     draw.hidden = !awaited || !awaited.raffle;
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
     isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull && !isEarly;
@@ -258,10 +262,13 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     setText(invitation, hasLine ? t`Get in line` : t`Book`);
     const moves = store.rebooking(id) && t`To move your booking, open this date from the organiser's own website, in this tab.`;
     setText(elsewhere, moves || (hasLine ? t`Join this line on the organiser's own website.` : t`Book on the organiser's own website.`));
-    setText(state, isDirect ? t`You can book right away.` : isFull ? t`Everybody inside still has time to choose: you may have to wait a little.` : p.open ? waiting : notOpen);
+    const onlyFor = requiredGroups(event, current);
+    needsCode = !event.login && onlyFor.length > 0 && !isEarly && takesCodes;
+    setText(codeLabel, needsCode ? t`Access code` : t`Access code (optional)`);
+    setText(state, isDirect ? (needsCode ? t`Enter your access code.` : onlyFor.length && !own ? '' : t`You can book right away.`) : isFull ? t`Everybody inside still has time to choose: you may have to wait a little.` : p.open ? waiting : notOpen);
     state.className = `state phase-${s.phase.toLowerCase()}`;
     if (own && isEarly) setText(state, Object.values(ownPhaseWords(event, own)).join(' ').trim());
-    else if (!own && current?.eligible?.length && (p.open || s.phase === 'PREQUEUE')) state.prepend(t`This phase is only for: ${groupNames(event, current.eligible)}.`, ' ');
+    else if (!own && onlyFor.length && (p.open || s.phase === 'PREQUEUE')) state.prepend(t`At present, this is only for: ${groupNames(event, onlyFor)}.`, ' ');
     isForLists = s.phase === 'SOLD_OUT' && hasWaitingLists(event) && !isEarly;
     if (isForLists) setText(state, t`Sold out. If something is returned, it is offered to the people on the waiting list, in order.`);
     setText(submit, isEarly ? t`Find my phase` : isForLists ? t`Go to the waiting list` : !isDirect ? t`Join the line` : event.blocks.length ? t`Choose seats` : t`Make your selection`);
@@ -275,9 +282,11 @@ export async function mount(root, { id, rest, signal, go, title, step }) {
     const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
     if ((comesToWait || resumes) && !form.hidden && !isEarly && wasHidden && !document.prerendering) submit.click();
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
-    if (wantsToBook && who && isDirect && !form.hidden && !takesCodes && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
-    if (intro.parentNode) intro.replaceWith(about(event, s.waitingUsers > 0 || hasLine || (isBusy(submit) && !isEarly)));
-    wantsToBook = false;
+    if (isFirstLook && rest?.[0] === 'book' && who && isDirect && !form.hidden && (!takesCodes || code.value) && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
+    // A join cannot succeed yet, and its refusal tells which phase is this person's.
+    if (isFirstLook && event.login && who && isEarly && !own && !takesCodes && !event.looksForRobots) submit.click();
+    if (isFirstLook) intro.replaceWith(about(event, s.waitingUsers > 0 || hasLine || (isBusy(submit) && !isEarly)));
+    isFirstLook = false;
     wasHidden = form.hidden || isEarly || document.prerendering;
     availability = a;
     table?.show(a);

@@ -155,7 +155,7 @@ export async function mount(root, context) {
   const over = el('section', { class: 'card notice', hidden: true });
   const head = eventHead(event, t`You are in line`);
   const heading = head.querySelector('h1');
-  root.append(...[head, note.node, waitingListLink(event, signal), box.node, saved, waiting, turn, over, coursesLink(event, '_blank')].filter(Boolean));
+  root.append(...[head, note.node, waitingListLink(event, signal), box.node, saved, waiting, turn, over, coursesLink(event)].filter(Boolean));
 
   let seen = {};
   let spoke = 0;
