@@ -1,6 +1,6 @@
 // An event's bookings, and the money that it owes.
 import { hasCourses } from '../../buyer/items.js';
-import { actionButton, actions, can, card, confirmAction, count, el, field, form, hasFreeCourses, href, moment, money, path, sectionField } from '../frame/index.js';
+import { actionButton, actions, can, card, confirmAction, count, customerName, el, field, form, hasFreeCourses, href, moment, money, path, sectionField } from '../frame/index.js';
 import { groupGrantCard } from './group_grant.js';
 import { stateBadge, states } from './item_words.js';
 import { owedText, settlements } from './owed.js';
@@ -21,7 +21,7 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
   const [isCourses, isFree] = [hasCourses(event), hasFreeCourses(event)];
   const bookings = pagedTable({ caption: t`Bookings`, target: `${target}/reservations`, member: 'reservations', emptyText: t`No booking matches.`, signal }, [
     { title: t`Booking number`, cell: numberLink },
-    { title: isCourses ? t`Student` : t`Customer`, cell: (b) => [b.name ?? b.userId, isCourses && b.name && el('small', { class: 'muted', text: b.userId }), b.email && el('small', { class: 'muted', text: b.email })] },
+    { title: isCourses ? t`Student` : t`Customer`, cell: (b) => [customerName(b), isCourses && b.name && el('small', { class: 'muted', text: b.userId }), b.email && b.email !== customerName(b) && el('small', { class: 'muted', text: b.email })] },
     { title: isCourses ? t`Courses` : t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
     !isFree && { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
     { title: t`State`, cell: (b) => [stateBadge(b.state), b.state === 'CONFIRMED' && b.boxOffice?.payment === 'invoice' && b.boxOffice.unpaid && el('small', { class: 'muted', text: t`Unpaid invoice` })] },

@@ -15,5 +15,5 @@ export { settlements } from './owed.js';
 export const views = [
   { path: '/events/:event/box-office', menu: 'event', title: t`Box office`, courseTitle: t`Register a student`, role: 'clerk', show: (context) => (hasCourses(context.event) ? showCourseOffice : showBoxOffice)(context) },
   { path: '/events/:event/bookings', menu: 'event', title: t`Bookings`, role: 'clerk', show: showBookings },
-  { path: '/events/:event/stock', menu: 'event', title: t`Stock`, show: showStock },
+  { path: '/events/:event/stock', menu: 'event', title: t`Stock`, isForClerks: true, show: showStock },
 ];

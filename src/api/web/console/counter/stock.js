@@ -1,6 +1,6 @@
 // An event's tab for its stock: house seats, the capacity of areas, and waiting lists.
 import { hasWaitingLists, nameOf } from '../../buyer/items.js';
-import { actionButton, actions, api, can, card, confirmAction, count, el, empty, field, form, moment, path, table, update } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, count, customerName, el, empty, field, form, moment, path, table, update } from '../frame/index.js';
 import { areasCard } from './areas.js';
 import { reasonField } from './change_dialog.js';
 import { Hall } from './hall.js';
@@ -57,7 +57,7 @@ async function waitingListsCard(/** @type {Hall} */ { sale, options: { signal } 
   const listOf = (/** @type {any} */ entry) => (entry.area ? nameOf(sale.areas, entry.area) : nameOf(sale.categories, entry.category));
   const remove = (/** @type {any} */ entry) =>
     confirmAction({
-      title: t`Remove ${entry.userId} from the waiting list for ${listOf(entry)}?`,
+      title: t`Remove ${customerName(entry)} from the waiting list for ${listOf(entry)}?`,
       text: t`They lose their position, and any open offer.`,
       confirm: t`Remove`,
       danger: true,
@@ -68,7 +68,7 @@ async function waitingListsCard(/** @type {Hall} */ { sale, options: { signal } 
   const entries = pagedTable({ caption: t`Waiting lists`, target, member: 'entries', emptyText: t`Nobody is waiting.`, signal }, [
     { title: t`List`, cell: listOf },
     { title: t`Position`, cell: (entry) => (entry.offer ? t`Has an offer until ${moment(entry.offer.expiresAt, sale.timeZone)}` : count(entry.position)) },
-    { title: t`Customer`, cell: (entry) => entry.userId },
+    { title: t`Customer`, cell: (entry) => customerName(entry) },
     { title: t`Quantity`, numeric: true, cell: (entry) => count(entry.quantity) },
     { title: t`Since`, cell: (entry) => moment(entry.joinedAt, sale.timeZone) },
     can('operator') && { title: t`Actions`, cell: (entry) => actionButton(t`Remove…`, () => remove(entry), { class: 'small' }) },

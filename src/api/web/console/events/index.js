@@ -5,7 +5,7 @@ import { t } from './words.js';
 
 /** @type {import('../frame/index.js').View[]} */
 export const views = [
-  { path: '/events', menu: 'main', title: t`Events`, show: showList },
+  { path: '/events', menu: 'main', title: t`Events`, isForClerks: true, show: showList },
   { path: '/events/upload', title: t`Upload an event file`, show: showUpload },
   { path: '/events/:event/file', menu: 'event', title: t`Event file`, show: showFile },
 ];

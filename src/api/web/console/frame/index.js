@@ -11,10 +11,11 @@ export { bytes, duration, moment, money, percent, timeOfDay, timeText, toMinor }
 export { actionButton, field, form } from './forms.js';
 export { nodeUrl } from './http.js';
 export { actions, badge, card, empty, facts, figures, note, phaseBadge, table, toast, update } from './parts.js';
+export { customerName, isErased } from './people.js';
 export { poll } from './poll.js';
 export { problemNote } from './problems.js';
 export { sectionField } from './section_field.js';
-export { can, isLimited, reaches, session } from './session.js';
+export { can, isClerk, isLimited, reaches, session } from './session.js';
 export { forgetEvent } from './shell.js';
 
 /**
@@ -32,6 +33,7 @@ export { forgetEvent } from './shell.js';
  * @property {string} [courseTitle] instead, at an event with courses
  * @property {'main' | 'event'} [menu]
  * @property {import('./session.js').Role} [role] the least; viewer by default
+ * @property {boolean} [isForClerks] in a clerk's menu, as are the views with the role clerk
  * @property {boolean} [isClusterWide] closed to sessions that are limited to some events
  * @property {(context: Context) => unknown} show
  */

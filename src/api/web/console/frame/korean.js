@@ -68,4 +68,6 @@ export const korean = {
   'All sections': '전체 분반',
   'Sections found: {0}. The first {1} are listed.': '분반 {0}개 중 처음 {1}개만 표시합니다.',
   'Sections found: {0}': '검색된 분반: {0}개',
+  'Erased customer': '삭제된 고객',
+  'Guest {0}': '비회원 {0}',
 };

@@ -41,6 +41,7 @@ addEventListener('storage', ({ key }) => key === storageKey && change(stored()))
 
 export const session = () => current;
 export const can = (/** @type {Role} */ role) => roles.indexOf(current?.role) >= roles.indexOf(role);
+export const isClerk = () => current?.role === 'clerk';
 /** Whether the session reaches only some events, and so nothing about the cluster. */
 export const isLimited = () => Boolean(current?.events);
 /** @type {(event: string, series?: string) => boolean} */

@@ -9,7 +9,7 @@ import { moment } from './format.js';
 import { nodeUrl } from './http.js';
 import { actions, empty } from './parts.js';
 import { isAbort, problemNote } from './problems.js';
-import { can, isLimited, onSessionChange, renew, session, signOut } from './session.js';
+import { can, isClerk, isLimited, onSessionChange, renew, session, signOut } from './session.js';
 import { finishLogin, signInPage } from './sign_in.js';
 import { t } from './words.js';
 
@@ -36,7 +36,7 @@ export function forgetEvent() {
  */
 const menuLinks = (views, menu, params) =>
   views
-    .filter((view) => view.menu === menu && mayOpen(view))
+    .filter((view) => view.menu === menu && mayOpen(view) && (!isClerk() || view.role === 'clerk' || view.isForClerks))
     .map((view) => {
       const target = href(view.path, params);
       return el('a', { href: target, 'aria-current': `#${currentAddress().path}/`.startsWith(`${target}/`) && 'page', text: titleOf(view) });
@@ -131,7 +131,7 @@ export async function start(views, whileSignedIn) {
     signedIn = new AbortController();
     showAccount();
     show(views);
-    if (session() && !isLimited()) whileSignedIn(signedIn.signal);
+    if (session() && !isLimited() && !isClerk()) whileSignedIn(signedIn.signal);
     else if (session()) api('GET', '/session').catch(() => {}); // nothing else may notice that it has ended
   }
   document.documentElement.lang = language;

@@ -4,6 +4,6 @@ import { t } from './words.js';
 
 /** @type {import('../frame/index.js').View[]} */
 export const views = [
-  { path: '/events/:event/reports', menu: 'event', title: t`Reports`, show: showReports },
+  { path: '/events/:event/reports', menu: 'event', title: t`Reports`, isForClerks: true, show: showReports },
   { path: '/events/:event/reports/print', title: t`Printable report`, show: showPrintable },
 ];

@@ -1,5 +1,5 @@
 // A report's rows as a table for people. The CSV file has every column.
-import { badge, count, el, empty, figures, href, moment, money, table } from '../frame/index.js';
+import { badge, count, customerName, el, empty, figures, href, moment, money, table } from '../frame/index.js';
 import { t } from './words.js';
 
 /** @typedef {{key: string, type: string, title: string}} Column */
@@ -48,7 +48,7 @@ export function cellText(row, { key, type }, timeZone) {
 }
 
 function personCell(/** @type {any} */ row, /** @type {boolean} */ isLinked) {
-  const name = row.name ?? row.userId ?? t`No buyer`;
+  const name = customerName(row) ?? t`No buyer`;
   const link = isLinked ? el('a', { href: href('/support', {}, { reservation: row.reservationId }), text: name }) : name;
   return [link, row.email && row.email !== name && el('small', { class: 'muted', text: row.email })];
 }

@@ -1,7 +1,7 @@
 // One customer: their bookings with the actions on them, and their history.
 import { bookingCard, reasonText } from '../counter/index.js';
 import { timeText } from '../frame/format.js';
-import { actionButton, actions, api, can, card, confirmAction, download, el, href, isLimited, moment, note, path } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, customerName, download, el, href, isErased, isLimited, moment, note, path } from '../frame/index.js';
 import { sentenceOf } from './history_words.js';
 import { personText } from './address.js';
 import { t } from './words.js';
@@ -12,9 +12,6 @@ import { t } from './words.js';
  *   history: import('./history_words.js').Entry[], truncated: boolean, sale?: import('../../buyer/items.js').Sale}} CustomerEvent
  * @typedef {{userId: string, issuer?: string, reference: string, events: CustomerEvent[], blocked?: {until: string}}} Customer
  */
-
-const isErased = (/** @type {string} */ user) => /^erased-[a-z2-7]{26}$/.test(user);
-export const customerName = (/** @type {string} */ user) => (isErased(user) ? t`Erased customer` : user);
 
 /** @type {(event: CustomerEvent, id: string | undefined) => boolean} */
 const hasBooking = (event, id) => event.reservations.some((booking) => booking.reservationId === id);
@@ -77,7 +74,9 @@ function eventCard(event, canMail, reload, found) {
  * @returns {HTMLElement[]}
  */
 export function customerCards({ userId, issuer, reference, events, blocked }, { found, reload, erase }, groupCards) {
-  const contacts = new Set(events.flatMap((e) => e.history.flatMap((entry) => [entry.name, entry.email])).filter(Boolean));
+  const [names, emails] = ['name', 'email'].map((key) => events.flatMap((e) => e.history.flatMap((entry) => entry[key] || [])));
+  const title = customerName({ userId, name: names[names.length - 1], email: emails[emails.length - 1] });
+  const contacts = new Set([...names, ...emails, customerName({ userId })].filter((text) => text !== title));
   const exportAll = () => download('/customers/export', `${reference}.json`, { method: 'POST', body: { userId, issuer } });
   const [exportText, eraseText] = groupCards.length ? [t`Export only this customer`, t`Erase only this customer`] : [t`Export`, t`Erase`];
   const signOut = () =>
@@ -91,7 +90,7 @@ export function customerCards({ userId, issuer, reference, events, blocked }, { 
   const header = el(
     'div',
     { class: 'support-line support-customer' },
-    el('div', {}, el('h2', { text: personText({ userId: customerName(userId), issuer }), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') })),
+    el('div', {}, el('h2', { text: personText({ userId: title, issuer }), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') })),
     !isErased(userId) && !isLimited() && actions(actionButton(t`Sign out everywhere`, signOut), can('operator') && actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
   );
   const ban = blocked ? [note(t`This customer is blocked until ${moment(blocked.until)}.`, 'warn')] : [];

@@ -79,7 +79,6 @@ export const korean = {
   'The customer is being erased…': '개인정보를 삭제하는 중…',
   'The data is being removed from the disks of {0}, by {1} at the latest.': '{0} 노드의 디스크에서 데이터를 지우는 중입니다. 늦어도 {1}까지 끝납니다.',
   'Erasure': '개인정보 삭제',
-  'Erased customer': '삭제된 고객',
   'Name': '이름',
   'Order': '주문 번호',
   'Provider’s id': '결제 대행사 ID',

@@ -1,5 +1,5 @@
 // The Support view. What is searched for stays out of the address, and so out of the browser's history.
-import { actionButton, api, card, el, empty, field, form, moment, note, say, table } from '../frame/index.js';
+import { actionButton, api, card, customerName, el, empty, field, form, moment, note, say, table } from '../frame/index.js';
 import { findGroup, groupCard, groupIn, personText } from './address.js';
 import { customerCards, customerName, describeEvents } from './customer.js';
 import { erase, erasureProgress } from './erase.js';
@@ -53,7 +53,7 @@ function customerList(customers, open) {
   const who = (/** @type {Found} */ { userId, issuer, matches }) =>
     userId
       ? [
-          actionButton(matches.find((m) => m.name)?.name ?? personText({ userId: customerName(userId), issuer }), () => open({ userId, issuer, matches }), { class: 'small' }),
+          actionButton(matches.find((m) => m.name)?.name ?? personText({ userId: customerName({ userId, email: matches.find((m) => m.email)?.email }), issuer }), () => open({ userId, issuer, matches }), { class: 'small' }),
           el('small', { class: 'muted', text: distinct(matches.flatMap((m) => [m.email, m.bookingNumber]).filter(Boolean)) }),
         ]
       : [t`Restored booking without an owner`, el('small', {}, el('code', { text: distinct(matches.map((m) => m.reservationId)) }))];
