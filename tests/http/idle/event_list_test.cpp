@@ -45,6 +45,23 @@ TEST_CASE_METHOD(season, "event list: without parameters it has all events and n
   CHECK_FALSE(page.has("/next"));
 }
 
+TEST_CASE_METHOD(season, "event list: a series can be one row, with what all its dates have sold", "[http][events]") {
+  for (const char* date : {"mon", "tue"})
+    node.admin("PUT", std::string{"/events/"} + date,
+               std::string{R"({"id":")"} + date + R"(","venue":")" + date + R"(","name":"Run",
+      "series":{"id":"run","name":"Run"},"startsAt":"2031-05-01T20:00","categories":[{"id":"c","price":100}],
+      "sections":[{"id":"s","blocks":[{"id":"A","category":"c","rows":1,"seatsPerRow":5}]}]})");
+  CHECK(list("?totals=event&q=run") == ids{"mon", "tue"});
+  CHECK(list("?totals=series&after=5") == ids{"mon"});
+  customer ann{node, "tue", "ann"};
+  ann.enter();
+  ann.pay(ann.hold({"A-1-1", "A-1-2"}));
+  node.pass(std::chrono::seconds{2});
+  list("?totals=series&after=5");
+  CHECK_THAT(page.body, Catch::Contains(R"("totals":[{"dates":2,"capacity":10,"sold":2}],"total":6)"));
+  CHECK(list("?totals=series&after=6").empty());
+}
+
 TEST_CASE_METHOD(season, "event list: a search matches ids, names and phases", "[http][events]") {
   CHECK(list("?q=HAM") == ids{"hamlet", "hamlet-2"});
   CHECK(list("?q=gala") == ids{"gala", "ballet"});

@@ -50,10 +50,10 @@ void list_events(bridge& b, const call_ptr& c) {
   if (knows_too_little(b, c))
     return;
   const auto& models = b.services().models;
-  answer_shared(
-      b, c,
-      *b.services().responses.get({'?' + c->req.query, nullptr, [&] { return views::event_list_revision(models); },
-                                   [&] { return views::event_list_json(models, *query); }}));
+  answer_shared(b, c,
+                *b.services().responses.get({'?' + c->req.query, nullptr,
+                                             [&] { return views::event_list_revision(models, *query); },
+                                             [&] { return views::event_list_json(models, *query); }}));
 }
 
 std::string description_revision(bridge& b, const call& c) {

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
+#include <span>
 
 namespace sluice::views {
 
@@ -56,6 +58,42 @@ std::vector<domain::event_phase> phases_named(std::string_view words) {
   return phases;
 }
 
+std::uint64_t sold_of(const event_view& event) {
+  return event.with_board([](const auto& board) { return board.figures().sold; });
+}
+
+struct list_row {
+  std::shared_ptr<const event_view> event;
+  std::shared_ptr<const plan_view> plan;
+  std::uint64_t dates = 0;
+  std::uint64_t capacity = 0;
+  std::uint64_t sold = 0;
+};
+
+/// Removes the events that have loaded from `missing`.
+std::vector<list_row> matching_rows(const read_models& models, const event_list_query& query,
+                                    std::vector<domain::catalogue_entry>& missing) {
+  std::vector<list_row> rows;
+  std::map<std::string, std::size_t> row_of_series;
+  for (const auto& event : models.all()) {
+    auto plan = event->summary();
+    if (!plan)
+      continue;
+    std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
+    const auto& d = plan->definition();
+    if (!matches_names(query, d.id, d.name, d.series.id) || !matches_phase(query, *event))
+      continue;
+    auto at = query.groups_series && !d.series.id.empty()
+                  ? row_of_series.emplace(d.series.id, rows.size()).first->second
+                  : rows.size();
+    auto& row = at < rows.size() ? rows[at] : rows.emplace_back(list_row{event, plan});
+    ++row.dates;
+    row.capacity += plan->capacity();
+    row.sold += sold_of(*event);
+  }
+  return rows;
+}
+
 } // namespace
 
 result<event_list_query> read_event_list_query(const net::request& r) {
@@ -78,6 +116,11 @@ result<event_list_query> read_event_list_query(const net::request& r) {
     return error{errc::bad_value, "limit must be between 1 and 1000"};
   if (after && !(query.after = event_number{positive_number_in(*after)}))
     return error{errc::bad_value, "after must be the value of `next` in the previous page"};
+  auto totals = r.parameter("totals");
+  query.groups_series = totals == "series";
+  query.has_sums = query.groups_series || totals == "event";
+  if (totals && !query.has_sums)
+    return error{errc::bad_value, "totals must be event or series"};
   return query;
 }
 
@@ -88,27 +131,20 @@ std::string event_list_json(const read_models& models, const event_list_query& q
                 [&](const auto& entry) { return !matches_names(query, entry.slug, entry.name, entry.series); });
   std::string text;
   json::json_writer w{text};
-  std::size_t total = 0;
-  std::size_t listed = 0;
-  event_number last{};
-  bool has_more = false;
+  auto rows = matching_rows(models, query, missing);
+  std::span<const list_row> rest{
+      std::ranges::find_if(rows, [&](const auto& row) { return row.event->number() > query.after; }), rows.end()};
+  auto page = rest.first(std::min(rest.size(), query.limit));
   w.begin_object().key("events").begin_array();
-  for (const auto& event : models.all()) {
-    auto plan = event->summary();
-    if (!plan)
-      continue;
-    std::erase_if(missing, [&](const auto& entry) { return entry.number == event->number(); });
-    const auto& d = plan->definition();
-    if (!matches_names(query, d.id, d.name, d.series.id) || !matches_phase(query, *event))
-      continue;
-    ++total;
-    if (event->number() <= query.after || (has_more = listed == query.limit))
-      continue;
-    write_event(w, *event, *plan, false);
-    last = event->number();
-    ++listed;
-  }
+  for (const auto& row : page)
+    write_event(w, *row.event, *row.plan, false);
   w.end_array();
+  if (query.has_sums) {
+    w.key("totals").begin_array();
+    for (const auto& row : page)
+      w.begin_object().field("dates", row.dates).field("capacity", row.capacity).field("sold", row.sold).end_object();
+    w.end_array();
+  }
   if (!missing.empty()) {
     w.key("unavailable").begin_array();
     for (const auto& entry : missing)
@@ -116,21 +152,22 @@ std::string event_list_json(const read_models& models, const event_list_query& q
     w.end_array();
   }
   if (query.has_total)
-    w.field("total", total);
-  if (has_more)
-    w.field("next", std::to_string(last.value));
+    w.field("total", rows.size());
+  if (page.size() < rest.size())
+    w.field("next", std::to_string(page.back().event->number().value));
   w.end_object();
   return text;
 }
 
-std::string event_list_revision(const read_models& models) {
+std::string event_list_revision(const read_models& models, const event_list_query& query) {
   std::uint64_t hash = 0;
   for (const auto& entry : models.not_loaded())
     for (const auto* text : {&entry.slug, &entry.name, &entry.series})
       hash = hash_of(*text, hash);
   for (const auto& event : models.all())
     if (auto plan = event->summary())
-      hash = hash_of(event_revision(*event), mix(mix(hash + event->number().value) + plan->placed().revision));
+      hash = hash_of(event_revision(*event), mix(mix(hash + event->number().value) + plan->placed().revision) +
+                                                 (query.has_sums ? sold_of(*event) : 0));
   return std::to_string(hash);
 }
 

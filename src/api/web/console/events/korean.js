@@ -70,4 +70,8 @@ export const korean = {
   'Fewer places than bookings: everybody stays': '정원이 신청 인원보다 적음: 기존 신청은 유지됩니다',
   'The file contradicts an earlier change': '파일이 이전에 변경한 내용과 다릅니다',
   'Bookings concerned: {0}': '해당 신청 {0}건',
+  '{0} dates': '{0}개 회차',
+  'Sold': '판매',
+  'of {0}': '전체 {0}',
+  'All events': '전체 행사',
 };

@@ -1,5 +1,5 @@
 // Events, searched and paged by the node.
-import { actions, api, button, card, count, el, empty, field, href, isLimited, moment, note, phaseBadge, poll, session, setQuery, setText, table, update } from '../frame/index.js';
+import { actions, api, button, card, count, el, empty, field, href, isClerk, isLimited, moment, note, phaseBadge, poll, session, setQuery, setText, table, update } from '../frame/index.js';
 import { t } from './words.js';
 
 const pageSize = 50;
@@ -11,13 +11,24 @@ const phaseChoices = () => [
   ['SOLD_OUT,CLOSED', t`Sold out or closed`],
 ];
 
-const startOf = (/** @type {any} */ event) => moment(event.startsAt, event.timeZone);
+const isSeries = (/** @type {any} */ row) => row.dates > 1;
+const startOf = (/** @type {any} */ row) => (isSeries(row) ? t`${count(row.dates)} dates` : moment(row.startsAt, row.timeZone));
 
-const nameCell = (/** @type {any} */ event) => [
-  el('a', { class: 'events-name', href: href('/events/:event/live', { event: event.id }), text: event.name }),
-  el('small', { class: 'muted', text: `${event.id} · ${event.venue}` }),
-  el('small', { class: 'muted events-phone', text: startOf(event) }),
-];
+function nameCell(/** @type {any} */ row) {
+  const { id, name } = isSeries(row) ? row.series : row;
+  const target = isSeries(row) ? href('/events', {}, { series: id }) : href(`/events/:event/${isClerk() ? 'box-office' : 'live'}`, { event: id });
+  return [
+    el('a', { class: 'events-name', href: target, text: name || id }),
+    el('small', { class: 'muted', text: [id, row.venue].filter(Boolean).join(' · ') }),
+    el('small', { class: 'muted events-phone', text: startOf(row) }),
+  ];
+}
+
+/** @type {(query: object, signal: AbortSignal) => Promise<any>} a page of the list, with each row's totals in the row */
+async function readPage(query, signal) {
+  const page = await api('GET', '/events', { base: '/api/v1', query, signal });
+  return { ...page, events: page.events.map((/** @type {object} */ event, /** @type {number} */ i) => ({ ...event, ...page.totals?.[i] })) };
+}
 
 const eventTable = (/** @type {any[]} */ events) =>
   table(
@@ -25,8 +36,8 @@ const eventTable = (/** @type {any[]} */ events) =>
     [
       { title: t`Event`, cell: nameCell },
       { title: t`Starts (local time)`, cell: startOf },
-      { title: t`Capacity`, numeric: true, cell: (event) => count(event.capacity) },
-      { title: t`Phase`, cell: (event) => [phaseBadge(event.cancelled ? 'CANCELLED' : event.phase), (event.suspended || event.saleStopped) && el('small', { text: event.suspended ? t`Suspended after a fault` : t`Stopped by a check` })] },
+      { title: t`Sold`, numeric: true, cell: ({ sold, capacity }) => [sold === undefined ? '–' : count(sold), el('small', { class: 'muted', text: t`of ${count(capacity)}` })] },
+      { title: t`Phase`, cell: (event) => isSeries(event) ? '' : [phaseBadge(event.cancelled ? 'CANCELLED' : event.phase), (event.suspended || event.saleStopped) && el('small', { text: event.suspended ? t`Suspended after a fault` : t`Stopped by a check` })] },
     ],
     events,
   );
@@ -38,14 +49,14 @@ const eventTable = (/** @type {any[]} */ events) =>
  */
 async function ownEvents(search, signal) {
   const { events, series } = session();
-  const listed = async (/** @type {object} */ query) => (await api('GET', '/events', { base: '/api/v1', query: { ...search, ...query }, signal })).events;
+  const listed = async (/** @type {object} */ query) => (await readPage({ ...search, ...query, totals: 'event' }, signal)).events;
   const named = events.map(async (id) => (await listed({ q: id })).filter((/** @type {any} */ event) => event.id === id && `${id} ${event.name}`.toLowerCase().includes(search.q.toLowerCase())));
   const all = (await Promise.all([...named, ...series.map((id) => listed({ series: id }))])).flat();
   return { events: [...new Map(all.map((event) => [event.id, event])).values()] };
 }
 
 export function showList(/** @type {import('../frame/index.js').Context} */ { root, signal, query }) {
-  const search = { q: query.get('q') ?? '', phase: query.get('phase') ?? '' };
+  const search = { q: query.get('q') ?? '', phase: query.get('phase') ?? '', series: query.get('series') ?? undefined };
   let cursors = ['']; // of the pages up to the one that is shown
   let next = '';
   let typing = 0;
@@ -57,8 +68,8 @@ export function showList(/** @type {import('../frame/index.js').Context} */ { ro
 
   async function load() {
     const asked = cursors;
-    const query = { ...search, limit: pageSize, after: asked[asked.length - 1] };
-    const page = await (isLimited() ? ownEvents(search, signal) : api('GET', '/events', { base: '/api/v1', query, signal }));
+    const query = { ...search, totals: search.series ? 'event' : 'series', limit: pageSize, after: asked[asked.length - 1] };
+    const page = await (isLimited() ? ownEvents(search, signal) : readPage(query, signal));
     if (asked !== cursors) return;
     if (!page.events.length && asked.length > 1) return turnTo(asked.slice(0, -1)); // its events were deleted
     next = page.next ?? '';
@@ -103,7 +114,8 @@ export function showList(/** @type {import('../frame/index.js').Context} */ { ro
       { class: 'toolbar', role: 'search', on: { input: changeSearch, change: changeSearch, submit: (/** @type {Event} */ e) => e.preventDefault() } },
       field(t`Name or id`, { name: 'q', type: 'search', maxlength: 60, value: search.q }),
       phase,
-      el('a', { class: 'button main', href: href('/events/upload'), text: t`Upload an event file` }),
+      search.series && el('a', { class: 'button', href: href('/events'), text: t`All events` }),
+      !isClerk() && el('a', { class: 'button main', href: href('/events/upload'), text: t`Upload an event file` }),
     ),
     card('', list, el('div', { class: 'events-paging' }, position, paging)),
   );

@@ -1,7 +1,7 @@
 // The Support view. What is searched for stays out of the address, and so out of the browser's history.
 import { actionButton, api, card, customerName, el, empty, field, form, moment, note, say, table } from '../frame/index.js';
 import { findGroup, groupCard, groupIn, personText } from './address.js';
-import { customerCards, customerName, describeEvents } from './customer.js';
+import { customerCards, describeEvents } from './customer.js';
 import { erase, erasureProgress } from './erase.js';
 import { eventField, eventList, eventsCalled } from './event_field.js';
 import { t } from './words.js';
