@@ -99,7 +99,7 @@ class Events(ConsoleTest):
         self.browser.dark(True)
         self.look("events-ko-dark")
         self.browser.type("input[name=q]", "nothing")
-        self.browser.wait_text("조건에 맞는 이벤트가 없습니다.")
+        self.browser.wait_text("조건에 맞는 행사가 없습니다.")
 
     def test_a_file_is_corrected_applied_and_changed(self):
         self.open("/events/upload")

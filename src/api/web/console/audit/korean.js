@@ -6,7 +6,7 @@ export const korean = {
   'State': '상태',
   'Reason': '사유',
   'One customer': '고객 한 명',
-  'All customers of an event': '이벤트의 모든 고객',
+  'All customers of an event': '행사의 모든 고객',
   'End of the retention period': '보관 기간 만료',
   'Erasing': '삭제 중',
   'Blocked': '보류됨',

@@ -9,7 +9,7 @@ export const korean = {
   'Buyer': '구매자',
   'By': '집계 기준',
   'CSV separator': 'CSV 구분 기호',
-  'Cancellation': '이벤트 취소',
+  'Cancellation': '행사 취소',
   'Card': '카드',
   'Card terminal': '카드 단말기',
   'Cash': '현금',
