@@ -12,7 +12,7 @@ const addressOf = (/** @type {string} */ path) => (addresses[path.split('/').pop
 export const picture = (/** @type {Described} */ { pictureUrl }) => (pictureUrl ? el('img', { class: 'picture', loading: 'lazy', alt: '', src: addressOf(pictureUrl) }) : '');
 
 /** @type {(event: Described, paragraphs?: number) => HTMLElement | string} */
-export function description({ descriptionUrl }, paragraphs) {
+export function description({ descriptionUrl }, paragraphs = undefined) {
   if (!descriptionUrl) return '';
   const node = el('div', { class: 'description' });
   fetch(addressOf(descriptionUrl))

@@ -27,7 +27,7 @@ import { untakenShares } from './untaken_shares.js';
  * @property {import('../items.js').Sale} event
  * @property {Choice} choice
  * @property {boolean} mayWait whether to link to waiting lists; somebody in line must stay on that page
- * @property {() => import('./rules.js').Buyer} buyer
+ * @property {() => import('./rules.js').Buyer & {given?: Item[]}} buyer
  * @property {(area: string) => number | undefined} available to this buyer; undefined until it is known
  * @property {(area: string) => boolean} isReserved places are left, but only for other groups
  * @property {(item: Item) => import('./rules.js').Refusal | null} brokenRule

@@ -24,7 +24,7 @@ function nameCell(/** @type {any} */ row) {
   ];
 }
 
-/** @type {(query: object, signal: AbortSignal) => Promise<any>} a page of the list, with each row's totals in the row */
+/** @type {(query: Record<string, string | number>, signal: AbortSignal) => Promise<any>} a page of the list, with each row's totals in the row */
 async function readPage(query, signal) {
   const page = await api('GET', '/events', { base: '/api/v1', query, signal });
   return { ...page, events: page.events.map((/** @type {object} */ event, /** @type {number} */ i) => ({ ...event, ...page.totals?.[i] })) };

@@ -74,7 +74,7 @@ function eventCard(event, canMail, reload, found) {
  * @returns {HTMLElement[]}
  */
 export function customerCards({ userId, issuer, reference, events, blocked }, { found, reload, erase }, groupCards) {
-  const [names, emails] = ['name', 'email'].map((key) => events.flatMap((e) => e.history.flatMap((entry) => entry[key] || [])));
+  const [names, emails] = /** @type {const} */ (['name', 'email']).map((key) => events.flatMap((e) => e.history.flatMap((entry) => entry[key] || [])));
   const title = customerName({ userId, name: names[names.length - 1], email: emails[emails.length - 1] });
   const contacts = new Set([...names, ...emails, customerName({ userId })].filter((text) => text !== title));
   const exportAll = () => download('/customers/export', `${reference}.json`, { method: 'POST', body: { userId, issuer } });
