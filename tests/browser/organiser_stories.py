@@ -1,6 +1,6 @@
 """A theatre's own pages: no queue where nobody waits, its details, the buyer's name, receipts, and tickets without a network."""
 from page_case import PageTest, World
-from stack import NEXT_YEAR, SMALL
+from stack import NEXT_YEAR, SMALL, http
 
 ORGANISER = {"name": "City Theatre", "colour": "#8a1538", "email": "tickets@theatre.example", "phone": "+49 30 1234567",
              "terms": "https://theatre.example/terms", "legal": ["City Theatre gGmbH <Berlin>"]}
@@ -25,6 +25,46 @@ class Organiser(PageTest):
         self.browser.run("HTMLAnchorElement.prototype.click = () => {}; window.saved = null; URL.createObjectURL = (file) => (window.saved = file, '')")
         self.browser.press("button", text)
         return self.browser.wait(lambda: self.browser.run("return window.saved?.slice(0, 5).text()"), "the file")
+
+    def test_a_visit_has_no_timer_while_nobody_waits(self):
+        self.sell(SMALL, identity="anonymous", admission={**SMALL["admission"], "activeTtlSeconds": 5})
+        self.join()
+        self.pick("room-1-1")
+        self.change(admission=SMALL["admission"])
+        self.browser.wait(lambda: self.stack.stats(self.event)["activeUsers"] == 0, "the end of the visit")
+        self.assertNotIn("visit", self.browser.text())
+        self.choose()
+        self.browser.wait_text("Row 1, seat 1", ".order")
+
+    def test_the_timer_appears_when_somebody_waits(self):
+        self.sell(SMALL)
+        self.join()
+        self.wait_seat_map("seats")
+        http("POST", f"{self.stack.url}/api/v1/events/{self.event}/queue", {"userId": "next"})
+        self.browser.wait_text("Your visit ends in")
+
+    def test_members_enter_their_code_once_for_a_series(self):
+        self.sell(SMALL, series={"id": "club", "name": "Club"}, admission={}, buyerGroups=[{"id": "members", "name": "Members", "codes": ["CLUB"]}],
+                  categories=[{**SMALL["categories"][0], "eligible": ["members"]}])
+        self.stack.put_event(**{**self.file, "id": "quartet", "venue": "Garden"})
+        self.browser.wait_text("only for: Members. Enter your access code.")
+        self.assertEqual(self.browser.text("[for=code]"), "Access code")
+        self.browser.type("#code", "CLUB")
+        self.join()
+        self.at_step("seats")
+        self.browser.open(f"{self.stack.url}/#/event/quartet/book")
+        self.browser.wait_text("Garden")
+        self.choose("room-1-1")
+
+    def test_the_focused_seat_stays_in_view(self):
+        self.browser.size(800, 500)
+        self.sell(SMALL, sections=[{"id": "room", "blocks": [{"id": "room", "category": "all", "rows": 12, "seatsPerRow": 12}]}])
+        self.join()
+        self.pick("room-1-1")
+        for key in ["down"] * 11 + ["enter"] + ["up"] * 11:
+            self.browser.keys(key)
+            self.assertTrue(self.browser.run("""const { x, y, width, height } = document.activeElement.getBoundingClientRect();
+                return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.seat-window'))"""))
 
     def test_from_the_date_to_the_receipt(self):
         self.event = f"run-{NEXT_YEAR}-06-12"

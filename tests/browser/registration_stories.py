@@ -118,6 +118,16 @@ class Phases(RegistrationTest):
             return "It holds" in self.browser.text()
         self.browser.wait(holds, "the receipt holds", 30)
 
+    def test_the_turn_comes_while_the_student_reads_their_timetable(self):
+        self.put(admission={"usersPerMinute": 60000, "maxActiveUsers": 1})
+        ahead, _ = self.stack.enter(self.event, None)
+        self.start("en", "event/term")
+        self.join_line()
+        self.at_step("line")
+        self.open_timetable()
+        self.stack.complete(self.event, ahead)
+        self.at_step("seats")
+
     def test_a_place_in_line_ends_with_the_phase(self):
         self.file["admission"] = {"usersPerMinute": 60000, "maxActiveUsers": 1}
         self.put_phases({"opensAt": at(-60), "closesAt": at(3_600)}, {"opensAt": at(DAY)})

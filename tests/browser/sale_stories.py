@@ -226,7 +226,8 @@ class University(SaleTest):
 
         self.browser.press(".state-card a", "내 시간표")
         self.browser.press('.courses [data-area="CS102-A"] a', "정정")
-        self.add("CS102-B")
+        self.browser.wait_text("1개 중 1–1")
+        self.browser.click('[data-area="CS102-B"] .pick')
         self.in_both_languages("university-3-swap", ".weekday li.booked")
         self.browser.press(".basket button", "정정하기")
         self.browser.press("button", "네, 정정합니다")
