@@ -241,8 +241,8 @@ std::string resolve_reservation(const settings& s, const std::string& typed, con
     throw failure{exit_code::refused,
                   "no booking has the number " + printable(typed) + "; search by name with: sluicectl find"};
   std::string choices;
-  for (const auto& [id, event] : events)
-    choices.append(choices.empty() ? "" : ", ").append(id).append(" for ").append(event);
+  for (const auto& [id, date] : events)
+    choices.append(choices.empty() ? "" : ", ").append(id).append(" for ").append(date);
   throw failure{exit_code::refused, "several bookings have this number; give the ID: " + printable(choices)};
 }
 
