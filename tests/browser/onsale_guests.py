@@ -96,11 +96,11 @@ class Sale:
 
 
 class Guest:
-    """One Chromium, which begins at the form to join."""
+    """One Chromium, which begins at the form to join. Its animations would take CPU time from the nodes."""
 
     def __init__(self, sale, name, is_korean_phone=False, script=""):
         self.sale, self.name = sale, name
-        self.browser = webdriver.Browser(free_port(), sale.folder / name, sale.folder / f"{name}.log")
+        self.browser = webdriver.Browser(free_port(), sale.folder / name, sale.folder / f"{name}.log", "--force-prefers-reduced-motion")
         self.closing = sale.exits.enter_context(contextlib.ExitStack())
         self.closing.callback(self.browser.close)
         if is_korean_phone:
@@ -121,7 +121,7 @@ class Guest:
     def buy(self, seconds):
         """Waits for the turn, and buys the two best seats."""
         self.browser.run(BUY, APPROVED)
-        self.sale.wait(lambda: "turn" in self.steps(), seconds, "the turn comes", 1)
+        self.sale.wait(lambda: "turn" in self.steps(), seconds, "the turn comes", 3)
         self.sale.wait(lambda: "confirmed" in self.steps(), 120, "the booking is confirmed", 1)
 
     def steps(self):
