@@ -19,8 +19,10 @@ void presence_watch::step(time_point now, const std::vector<std::shared_ptr<view
   bool lacks_node = far_back_grace_.update(now, others);
   std::erase_if(fronts_, [now](const auto& front) { return front.second.is_outdated(now); });
   for (const auto& event : led) {
-    if (event->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
+    if (event->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; })) {
+      fronts_.erase(event->number());
       continue;
+    }
     auto exempt = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
     exempt.may_lack_requests |= lacks_node;
     if (auto due = are_visitors_reconnecting ? std::nullopt : due_soon(*event))
