@@ -71,13 +71,10 @@ public:
 
   void expand(const std::function<void(series_date)>& take) {
     std::size_t seats = 0;
-    std::map<std::string, domain::asset_ref> pictures; // the dates share their memory
     for (const auto& date : dates_) {
       series_date made{file_of_date(date), {}, {}};
       std::vector<json::document_error> errors;
-      made.definition = read_event_file(made.file, errors, file_of::people, &made.doubts);
-      auto& picture = made.definition.picture;
-      picture = pictures.emplace(picture.digest, picture).first->second;
+      read_definition(made, errors);
       for (const auto& section : made.definition.sections)
         for (const auto& block : section.blocks)
           seats += block.seat_count();
@@ -168,6 +165,20 @@ private:
     return file;
   }
 
+  /// Dates with the same picture share it, and it is decoded and hashed once.
+  void read_definition(series_date& date, std::vector<json::document_error>& errors) {
+    bool is_known = picture_.content && date.file.text_of("picture") == *picture_.content;
+    if (is_known)
+      remove_field(date.file, "picture");
+    date.definition = read_event_file(date.file, errors, file_of::people, &date.doubts);
+    if (is_known) {
+      date.definition.picture = picture_;
+      set_field(date.file, "picture", text_value(*picture_.content, 0));
+    } else if (errors.empty()) {
+      picture_ = date.definition.picture;
+    }
+  }
+
   void note_mistake(json::document_error e, const std::string& date) {
     constexpr std::size_t mistakes_max = 100;
     auto known = std::ranges::find_if(mistakes_, [&e](const auto& entry) {
@@ -183,6 +194,7 @@ private:
   json::document common_;
   std::vector<json::document_error>& errors_;
   domain::series_link link_;
+  domain::asset_ref picture_; // of the previous date
   std::vector<listed_date> dates_;
   std::vector<std::pair<json::document_error, std::vector<std::string>>> mistakes_; // each with the dates that have it
 };

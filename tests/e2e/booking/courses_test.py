@@ -126,8 +126,8 @@ class Courses(Campus):
 
         def text(method, target):
             return re.sub(r"<[^>]*>", " ", Person(self.site).call(method, "/plain/" + target).body.decode())
-        self.assertRegex(text("POST", "phased"), r"All years +The line opens.*08:50.*Registration opens.*09:00")
-        self.assertRegex(text("POST", "phased?lang=ko"), r"수강신청 시작 +2031-02-03 09:00")
+        self.assertRegex(text("POST", "phased"), r"All years +The line opens.*8:50.*Registration opens.*9:00")
+        self.assertRegex(text("POST", "phased?lang=ko"), r"수강신청 시작 +2031년 2월 3일 월요일 .*9:00")
         self.assertIn("None of the remaining registration periods", text("POST", "barred"))
         self.assertIn("To choose courses", text("GET", "phased"))
 

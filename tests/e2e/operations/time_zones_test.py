@@ -21,8 +21,8 @@ class LostZones(Case):
             shutil.copy(f"/usr/share/zoneinfo/{zone}", self.folder / "zones" / zone)
         node.prefix = ["env", f"TZDIR={self.folder / 'zones'}"]
         node.start()
-        for name, time in (("alias", "19:30 US/Eastern"), ("renamed", "19:30 Asia/Calcutta"), ("lost", "10:30 UTC")):
-            self.assertIn(f"2040-07-01 {time}", node.client().get(f"/plain/{name}").body.decode())
+        for name, time in (("alias", "July 1, 2040 at 7:30 PM (UTC-04:00)"), ("renamed", "7:30 pm (UTC+05:30)"), ("lost", "10:30 AM (UTC)")):
+            self.assertIn(time, node.client().get(f"/plain/{name}").body.decode())
         self.assertEqual(self.missing_zones(node), ["Asia/Seoul"])
         self.assertFalse(node.put_event(events["alias"])["changed"])
 

@@ -14,7 +14,9 @@ const std::string types_help = "Filter by record type (comma-separated), such as
 std::string resolve_reference(const settings& s, const std::string& typed, const std::string& event) {
   try {
     return resolve_reservation(s, typed, event);
-  } catch (const failure&) {
+  } catch (const failure& why) {
+    if (why.code() != exit_code::refused)
+      throw;
     return typed;
   }
 }

@@ -52,6 +52,12 @@ std::string confirmed_areas(const call_ptr& c, const declared_event& declared) {
   return is_confirmed(c) ? ids : "";
 }
 
+/// The digest stands for the picture, which all dates of a series would repeat.
+std::string fingerprinted_text(domain::event_definition definition) {
+  definition.picture.content.reset();
+  return event_file::write_event_file(definition, event_file::access_codes::hidden) + definition.picture.digest;
+}
+
 void write_warnings(json::json_writer& w, const std::vector<domain::consequence>& consequences,
                     const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
@@ -300,8 +306,7 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
         {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
   declared.revision = plan ? plan->placed().revision : 0;
   if (c->req.method == net::method::post || c->req.parameter("expect"))
-    declared.fingerprint = hash_of(event_file::write_event_file(definition, event_file::access_codes::hidden) +
-                                       confirmed_areas(c, declared),
+    declared.fingerprint = hash_of(fingerprinted_text(definition) + confirmed_areas(c, declared),
                                    plan ? std::uint64_t{event->number().value} << 32 | declared.revision : 0);
   if (!plan) // while it loads, nothing could be said of what the file changes
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);

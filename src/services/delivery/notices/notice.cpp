@@ -89,6 +89,8 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
   }
   if (told.new_times != nullptr) {
     auto moves = describe_moves(*told.new_times, event, words);
+    for (const auto& clash : moves.clashes)
+      line(words.clash, clash);
     if (!moves.clashes.empty())
       to.message.append(" ").append(words.clash_advice);
     for (const auto& area : moves.areas) {
@@ -98,8 +100,6 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
       line(words.credits, area.credits_before.empty() ? "" : area.credits);
       line(words.previous_credits, area.credits_before);
     }
-    for (const auto& clash : moves.clashes)
-      line(words.clash, clash);
     return;
   }
   if (told.closed_list != nullptr)

@@ -6,7 +6,6 @@ export const korean = {
   'Apply the file to {0}?': '{0}에 파일을 적용할까요?',
   'Applying a file needs a key with the role operator.': '파일을 적용하려면 operator 역할의 키가 필요합니다.',
   'Apply…': '적용…',
-  'Capacity': '정원',
   'Capacity {0}': '정원 {0}',
   'Changes not shown: {0}': '표시하지 않은 변경 사항: {0}건',
   'Changes to {0}': '{0} 변경 사항',
