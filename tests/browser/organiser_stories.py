@@ -33,6 +33,7 @@ class Organiser(PageTest):
         self.change(admission=SMALL["admission"])
         self.browser.wait(lambda: self.stack.stats(self.event)["activeUsers"] == 0, "the end of the visit")
         self.assertNotIn("visit", self.browser.text())
+        self.reload_at("seats")
         self.choose()
         self.browser.wait_text("Row 1, seat 1", ".order")
 

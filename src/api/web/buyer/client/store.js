@@ -209,6 +209,7 @@ export const knownEvents = () => [...new Set(names().flatMap((name) => name.matc
 /** Removes a visit, and what was typed for it. */
 export function forgetVisit(/** @type {string} */ event) {
   for (const kind of ['journey', 'receipt', 'email', 'name', 'rebooking', 'leaving', 'returned']) remove(`${kind}.${event}`);
+  names().filter((name) => name.startsWith('code.')).forEach(remove);
 }
 
 /** Removes bookings with their tickets. */

@@ -49,7 +49,7 @@ function addLink(event) {
     if (Date.parse(admission?.expiresAt) > api.now() && !endOfPhase(event)) store.update(id, { reservation: undefined, hold: undefined, paying: undefined });
     else store.endVisit(id);
   };
-  return el('a', { class: 'button', href: `#/event/${encodeURIComponent(id)}`, on: { click }, text: t`Add courses` });
+  return el('a', { class: 'button', href: `#/event/${encodeURIComponent(id)}`, on: { click }, text: store.stepOf(id) === 'line' ? t`Back to your position in line` : t`Add courses` });
 }
 
 /**

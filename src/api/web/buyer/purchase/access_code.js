@@ -32,7 +32,7 @@ export function accessCode(event, signal, onGroups) {
       /** @type {{buyerGroups?: string[]}} */
       const { buyerGroups = [] } = await api.join(event.id, { userId, accessCode: input.value }, { signal, token, key: event.login ? undefined : store.visitorKey(event.id) });
       store.update(event.id, { buyerGroups: [...new Set([...(store.journey(event.id).buyerGroups ?? []), ...buyerGroups])] });
-      store.setAccessCode(event, input.value);
+      store.setAccessCode(event, store.accessCode(event) || input.value);
       result.textContent = t`You can book as: ${buyerGroups.map((id) => nameOf(event.buyerGroups, id)).join(', ')}`;
       result.hidden = !buyerGroups.length;
       onGroups();

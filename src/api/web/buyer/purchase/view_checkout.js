@@ -304,7 +304,7 @@ export async function mount(root, context) {
     box.show(
       problem,
       visitOver && !isOffer
-        ? button(t`Start again`, () => (store.restart(id), go()))
+        ? button(t`Start again`, () => (store.endVisit(id), go()))
         : button(isOffer ? t`Your waiting lists` : t`Choose again`, () => (store.update(id, { hold: undefined, givenUp: held.holdId, paying: undefined }), goBack())),
     );
   }

@@ -3,23 +3,22 @@ import { newKey } from '../../connection/request.js';
 import { selectionSaver } from '../account/saved_selection.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
-import { mayJoin } from '../client/identity.js';
 import { submitSelection } from '../courses/turn.js';
 import { turnReport } from '../courses/turn_report.js';
 import { busy, button, el, every, say } from '../ui/dom.js';
 import { t } from '../ui/format.js';
-import { byId, hasCourses } from '../items.js';
+import { hasCourses } from '../items.js';
 import { rebookingNote, replacesRequest } from '../booking/rebooking.js';
 import { askFirst, eventHead, operatorMessage, problemBox, timer } from '../ui/parts.js';
-import { checkEndOfPhase, clockLag, endOfPhase, notePhase } from '../queue/phases.js';
+import { checkEndOfPhase, endOfPhase, notePhase } from '../queue/phases.js';
 import { coursesLink, waitingListLink } from '../queue/preparation.js';
 import { endsVisit } from '../ui/problems.js';
 import { adoptOrders } from '../client/server_state.js';
 import * as store from '../client/store.js';
 import { booksAtOnce } from './catalogue.js';
+import { endVisitFor, isUntimed, needsNewVisit, noteStatus, phaseEnd, takePendingOrder } from './untimed_visit.js';
 import { visitChooser } from './visit_chooser.js';
 
-const phaseEndShownFor = 600_000;
 const holdFreshFor = 2_000; // after a slower answer, the checkout reads the hold's time again
 
 /**
@@ -34,7 +33,7 @@ export async function mount(root, { id, signal, go, title }) {
   const readEntry = () => api.call('GET', api.ticketPath(id), { token, signal, tries: 1 }).then(({ body }) => body.state, () => '');
   if (endOfPhase(event) && (await readEntry()) === 'ACTIVE') store.update(id, { phase: undefined }); // the node decides
   if (signal.aborted) return;
-  if (endOfPhase(event) || Date.parse(admission.expiresAt) <= api.now()) {
+  if (endOfPhase(event) || (Date.parse(admission.expiresAt) <= api.now() && (resume || !isUntimed(event)))) {
     store.endVisit(id, endOfPhase(event) ?? 'NOT_ADMITTED');
     return go();
   }
@@ -44,6 +43,8 @@ export async function mount(root, { id, signal, go, title }) {
     store.update(id, { resume: undefined });
     return location.replace(resume);
   }
+  const pendingOrder = takePendingOrder(id);
+  if (pendingOrder) store.update(id, { submission: undefined });
   if (store.journey(id).submission && (await submitSelection(event, signal))) return go();
   if (signal.aborted) return;
   const heading = event.blocks.length ? t`Choose your seats` : t`Make your selection`;
@@ -52,11 +53,6 @@ export async function mount(root, { id, signal, go, title }) {
   const box = problemBox();
   const visit = timer(t`Your visit ends in`, signal, () => showTimeLeft(true));
   let sending = false;
-  let isQuiet = event.phase === 'OPEN'; // nobody waits
-  const phaseEnd = () => Date.parse(byId(/** @type {import('../items.js').Sale} */ (event).saleWindow?.phases, store.journey(id).phase)?.closesAt) || Infinity;
-  // Then the end of the visit costs the buyer nothing, since the page can begin another when it needs one.
-  const isUntimed = () => isQuiet && mayJoin(event) && phaseEnd() > api.now() + phaseEndShownFor;
-  const isOvertime = () => isUntimed() && Date.parse(admission.expiresAt) <= api.now() + clockLag;
   const order = () => chooser.choice.body() && { ...chooser.choice.body(), replaces: replacesRequest(id) };
   const action = button(booksAtOnce(event) ? t`Book now` : t`Continue`, () => chooser.isSettled() && hold(order()), { class: 'main' });
   const save = hasCourses(event) ? selectionSaver(event, () => {}) : undefined; // or a later turn would submit what is removed here
@@ -69,6 +65,7 @@ export async function mount(root, { id, signal, go, title }) {
     sending = true;
     busy(action, true);
     let { holding } = store.journey(id);
+    if (!holding && body !== pendingOrder && needsNewVisit(event)) return endVisitFor(id, body, signal).then(() => signal.aborted || go({ rejoins: true }));
     const freshUntil = holding ? 0 : api.now() + holdFreshFor; // a repeated request gets its first answer
     try {
       if (JSON.stringify(holding?.body) !== JSON.stringify(body)) {
@@ -91,17 +88,9 @@ export async function mount(root, { id, signal, go, title }) {
       busy(action, false);
       if (problem.final) store.update(id, { holding: undefined });
       api.checkIfClosed(id, signal, problem.code);
-      if (endsVisit(problem) && isOvertime()) return rejoin(body);
       if (endsVisit(problem) || (problem.code === 'EVENT_NOT_OPEN' && endOfPhase(event))) return gone(problem);
       chooser.refused(problem);
     }
-  }
-
-  /** @param {object} body the order, which the next visit sends; a student's turn submits the selection anyway */
-  function rejoin(body) {
-    store.endVisit(id);
-    if (!hasCourses(event)) store.update(id, { holding: { key: newKey(), body } });
-    go({ rejoins: true });
   }
 
   /** @param {{code: string}} problem */
@@ -121,9 +110,9 @@ export async function mount(root, { id, signal, go, title }) {
    */
   async function showTimeLeft(hasRunOut) {
     if (hasRunOut && event.saleWindow?.phases) event.saleWindow = ((await api.checkCancelled(id, signal)) ?? event).saleWindow;
-    const ends = Math.min(Date.parse(admission.expiresAt), phaseEnd());
-    visit.node.hidden = isUntimed();
-    if (isUntimed()) visit.until(null);
+    const ends = Math.min(Date.parse(admission.expiresAt), phaseEnd(event));
+    visit.node.hidden = isUntimed(event);
+    if (visit.node.hidden) visit.until(null);
     else if (ends > api.now()) visit.until(ends);
     else gone({ code: 'NOT_ADMITTED' });
   }
@@ -137,6 +126,7 @@ export async function mount(root, { id, signal, go, title }) {
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
   const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
   root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, turnReport(event, { withChanges: false }), chooser.node, coursesLink(event)].filter(Boolean));
+  noteStatus(event, event);
   showTimeLeft(false);
   const { lapsed, refused } = store.journey(id);
   if (lapsed || refused) box.show({ code: refused ?? 'HOLD_LAPSED' });
@@ -146,21 +136,22 @@ export async function mount(root, { id, signal, go, title }) {
   if (moved) return go();
   chooser.show();
   // The page was left while this order was on its way. It is sent again, as the same order.
-  hold(store.journey(id).holding?.body);
+  hold(store.journey(id).holding?.body ?? (JSON.stringify(pendingOrder) === JSON.stringify(order()) ? pendingOrder : null));
 
   // Another device may have held something, paid for it, or ended the visit.
   const catchUp = async () => {
-    if (document.hidden || sending || isOvertime()) return;
+    if (document.hidden || sending) return;
     const state = await readEntry();
     if (state && (await adoptOrders(event, { signal, state }))) return go();
     if (state) chooser.show();
-    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending && !isOvertime()) gone({ code: 'NOT_ADMITTED' });
+    if (state === 'EXPIRED' && needsNewVisit(event)) return;
+    if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(state) && !sending) gone({ code: 'NOT_ADMITTED' });
   };
   const showStatus = async () => {
     const { message, phase, currentPhase, waitingUsers } = await api.status(id, { signal, tries: 1 });
     note.show(message);
-    isQuiet = phase === 'OPEN' && !waitingUsers;
-    if (visit.node.hidden !== isUntimed() && !sending) showTimeLeft(false);
+    noteStatus(event, { phase, waitingUsers });
+    if (visit.node.hidden !== isUntimed(event) && !sending) showTimeLeft(false);
     api.checkIfClosed(id, signal, phase);
     if (currentPhase && currentPhase !== store.journey(id).phase) catchUp();
   };

@@ -10,7 +10,7 @@ import * as store from '../client/store.js';
  * @typedef {import('../items.js').SalePhase} SalePhase
  */
 
-export const clockLag = 2_000; // the page knows the node's time only to the second
+const clockLag = 2_000; // the page knows the node's time only to the second
 
 const isOver = (/** @type {SalePhase} */ phase) => Date.parse(phase.closesAt) <= api.now() + clockLag;
 

@@ -250,7 +250,7 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
         : t`The opening is delayed. You can join here as soon as the sale begins.`;
     const notOpen = s.suspended ? Object.values(explain({ code: 'EVENT_SUSPENDED' })).join(' ') : isLate ? delay : isEarly ? outside : `${p.name}. ${outside}`;
     const awaited = own && own !== current ? own : isBeforeOpening(s.phase) && { opensAt, raffle: event.raffle };
-    opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own);
+    opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own) || Boolean(event.login && who && !own && current?.eligible?.length);
     if (!opens.node.hidden) opens.until(awaited.opensAt);
     if (current) setText(opens.node.firstChild, t`${(own ?? current).name || (own ?? current).id} begins in`);
     draw.hidden = !awaited || !awaited.raffle;
@@ -284,7 +284,8 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
     // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
     if (isFirstLook && rest?.[0] === 'book' && who && isDirect && !form.hidden && (!takesCodes || code.value) && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
     // A join cannot succeed yet, and its refusal tells which phase is this person's.
-    if (isFirstLook && event.login && who && isEarly && !own && !takesCodes && !event.looksForRobots) submit.click();
+    const isWellAhead = isEarly && Date.parse(lineOpensAt ?? opensAt) > api.now() + eventFreshFor;
+    if (isFirstLook && event.login && who && isWellAhead && !own && !takesCodes && !event.looksForRobots) submit.click();
     if (isFirstLook) intro.replaceWith(about(event, s.waitingUsers > 0 || hasLine || (isBusy(submit) && !isEarly)));
     isFirstLook = false;
     wasHidden = form.hidden || isEarly || document.prerendering;
