@@ -62,6 +62,13 @@ std::uint64_t sold_of(const event_view& event) {
   return event.with_board([](const auto& board) { return board.figures().sold; });
 }
 
+/// Such a date keeps a row of its own, so that staff see it.
+bool has_fault(const event_view& event, const plan_view& plan) {
+  return event.with_board([&](const auto& board) {
+    return board.is_suspended() || !stopped_part(board.figures().found, plan.placed()).empty();
+  });
+}
+
 struct list_row {
   std::shared_ptr<const event_view> event;
   std::shared_ptr<const plan_view> plan;
@@ -83,7 +90,7 @@ std::vector<list_row> matching_rows(const read_models& models, const event_list_
     const auto& d = plan->definition();
     if (!matches_names(query, d.id, d.name, d.series.id) || !matches_phase(query, *event))
       continue;
-    auto at = query.groups_series && !d.series.id.empty()
+    auto at = query.groups_series && !d.series.id.empty() && !has_fault(*event, *plan)
                   ? row_of_series.emplace(d.series.id, rows.size()).first->second
                   : rows.size();
     auto& row = at < rows.size() ? rows[at] : rows.emplace_back(list_row{event, plan});

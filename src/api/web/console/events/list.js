@@ -44,14 +44,14 @@ const eventTable = (/** @type {any[]} */ events) =>
 
 /**
  * The events that the session is limited to, as one page.
- * @param {{q: string, phase: string}} search
+ * @param {{q: string, phase: string, series?: string}} search
  * @param {AbortSignal} signal
  */
 async function ownEvents(search, signal) {
   const { events, series } = session();
-  const listed = async (/** @type {object} */ query) => (await readPage({ ...search, ...query, totals: 'event' }, signal)).events;
+  const listed = async (/** @type {object} */ query) => (await readPage({ ...search, totals: 'event', ...query }, signal)).events;
   const named = events.map(async (id) => (await listed({ q: id })).filter((/** @type {any} */ event) => event.id === id && `${id} ${event.name}`.toLowerCase().includes(search.q.toLowerCase())));
-  const all = (await Promise.all([...named, ...series.map((id) => listed({ series: id }))])).flat();
+  const all = (await Promise.all([...named, ...series.filter((id) => id === (search.series ?? id)).map((id) => listed({ series: id, totals: search.series ? 'event' : 'series' }))])).flat();
   return { events: [...new Map(all.map((event) => [event.id, event])).values()] };
 }
 

@@ -47,7 +47,7 @@ function uploadCards(signal, event) {
         ...warningReport(latestAnswer.dates ?? [{ ...latestAnswer, id: file.id }]),
       );
       if (!(await confirmAction({ title: t`Apply the file to ${file.id}?`, text, confirm: t`Apply`, run: () => api('PUT', target, commit) }))) return;
-      const link = file.isSeries ? href('/events', {}, { q: file.id }) : href('/events/:event/live', { event: file.id });
+      const link = file.isSeries ? href('/events', {}, { series: file.id }) : href('/events/:event/live', { event: file.id });
       const next = el('a', { class: 'button main', href: link, text: file.isSeries ? t`Show the dates` : t`Go to the sale` });
       forgetEvent();
       show(note(t`The file was applied.`, 'good'), actions(next));

@@ -1,7 +1,7 @@
 // One customer: their bookings with the actions on them, and their history.
 import { bookingCard, reasonText } from '../counter/index.js';
 import { timeText } from '../frame/format.js';
-import { actionButton, actions, api, can, card, confirmAction, customerName, download, el, href, isErased, isLimited, moment, note, path } from '../frame/index.js';
+import { actionButton, actions, api, can, card, confirmAction, customerName, download, el, href, isClerk, isErased, isLimited, moment, note, path } from '../frame/index.js';
 import { sentenceOf } from './history_words.js';
 import { personText } from './address.js';
 import { t } from './words.js';
@@ -46,7 +46,7 @@ function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
  * @param {string | undefined} found
  */
 function eventCard(event, canMail, reload, found) {
-  const title = event.deleted ? event.event : el('a', { href: href('/events/:event/live', { event: event.event }), text: event.eventName });
+  const title = event.deleted ? event.event : el('a', { href: href(`/events/:event/${isClerk() ? 'bookings' : 'live'}`, { event: event.event }), text: event.eventName });
   const hasFailedRebooking = (/** @type {Booking} */ { reservationId }) =>
     event.history.filter((entry) => entry.reservationId === reservationId && entry.code.startsWith('reservation.rebook')).pop()?.code === 'reservation.rebooking_failed';
   const bookings = [...event.reservations]
@@ -90,7 +90,7 @@ export function customerCards({ userId, issuer, reference, events, blocked }, { 
   const header = el(
     'div',
     { class: 'support-line support-customer' },
-    el('div', {}, el('h2', { text: personText({ userId: title, issuer }), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') })),
+    el('div', {}, el('h2', { text: personText({ userId: title, issuer }), tabindex: -1 }), el('p', { class: 'muted', text: [...contacts].join(' · ') }), userId !== title && !contacts.has(userId) && !isErased(userId) && el('details', {}, el('summary', { text: t`User id` }), el('code', { text: userId }))),
     !isErased(userId) && !isLimited() && actions(actionButton(t`Sign out everywhere`, signOut), can('operator') && actionButton(exportText, exportAll), can('admin') && actionButton(eraseText, erase)),
   );
   const ban = blocked ? [note(t`This customer is blocked until ${moment(blocked.until)}.`, 'warn')] : [];
