@@ -6,6 +6,7 @@ description: |
   Choose up to six courses and 18 credits for the autumn term.
 
   You can drop or swap a course until classes begin. Full sections have a waiting list.
+organiser: {name: Hillside University, colour: "#1f3f6e"}
 wording: courses # the pages speak of courses and registration
 include: imported/courses.yaml # the sections, imported from courses.csv
 startsAt: 2030-09-02T09:00     # until then, students can drop and swap courses

@@ -99,7 +99,7 @@ export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
   form.addEventListener('submit', async (/** @type {Event} */ e) => {
     e.preventDefault();
     box.clear();
-    if (isBusy(submit) || email?.check(box) === false) return;
+    if (isBusy(submit) || email?.check() === false) return;
     const { kind, id } = lists[list.selectedIndex];
     const given = give.value ? owned[Number(give.value)] : undefined;
     const body = {
@@ -118,7 +118,7 @@ export function waitingForm(event, { lists, asked, token, signal, onJoined }) {
     } catch (problem) {
       if (signal.aborted) return;
       if (problem.code === 'NOT_ADMITTED') box.show(...needsTurn(event.id));
-      else if (email?.check(box, problem) !== false) box.show(explainRefusal(event, problem));
+      else if (email?.check(problem) !== false) box.show(explainRefusal(event, problem));
     }
     busy(submit, false);
   });

@@ -1,6 +1,7 @@
 // Form controls that several views of the purchase share.
 import { el } from '../ui/dom.js';
 import { count, t } from '../ui/format.js';
+import { problemBox } from '../ui/parts.js';
 import * as store from '../client/store.js';
 
 /**
@@ -49,10 +50,28 @@ export function select(options, value, onChange, props) {
 export const numbers = (first, last) => Array.from({ length: last - first + 1 }, (_, i) => [first + i, count(first + i)]);
 
 /**
+ * Says beside the field what is wrong with it, until it changes.
+ * @param {HTMLInputElement} input
+ * @param {{text: string, next: string}} words
+ * @returns {false}
+ */
+export function refuseField(input, words) {
+  const box = problemBox();
+  box.node.id = `${input.id}-error`;
+  document.getElementById(box.node.id)?.remove();
+  input.after(box.node);
+  input.setAttribute('aria-invalid', 'true');
+  input.addEventListener('input', () => (input.removeAttribute('aria-invalid'), box.node.remove()), { once: true });
+  box.show(words);
+  input.focus();
+  return false;
+}
+
+/**
  * The field for the buyer's e-mail address.
  * @param {import('../items.js').Sale} event
  * @param {string} purpose
- * @returns {{node: HTMLElement, value: () => string | undefined, check: (box: {show: Function}, refused?: {body?: any}) => boolean} | null}
+ * @returns {{node: HTMLElement, value: () => string | undefined, check: (refused?: {body?: any}) => boolean} | null}
  *   null if the event asks for none
  */
 export function emailField(event, purpose) {
@@ -70,13 +89,9 @@ export function emailField(event, purpose) {
     ),
     value: () => input.value.trim() || undefined,
     /** False, after saying so, if the address is missing or malformed, or if it is why the node `refused`. */
-    check(box, refused) {
+    check(refused) {
       const isValid = refused ? !JSON.stringify(refused.body?.errors ?? '').includes('"/email"') : input.checkValidity();
-      if (isValid) return input.removeAttribute('aria-invalid'), true;
-      input.setAttribute('aria-invalid', 'true');
-      box.show({ text: input.value ? t`This is not a valid e-mail address.` : t`An e-mail address is required.`, next: t`Enter one like name@example.org.` });
-      input.focus();
-      return false;
+      return isValid || refuseField(input, { text: input.value ? t`This is not a valid e-mail address.` : t`An e-mail address is required.`, next: t`Enter one like name@example.org.` });
     },
   };
 }
@@ -94,13 +109,9 @@ export function nameField(event) {
   return {
     node: el('div', { class: 'field' }, el('label', { for: 'buyer-name', text: required ? t`Name` : t`Name (optional)` }), input),
     value: () => input.value.trim() || undefined,
-    check(box, refused) {
+    check(refused) {
       const isValid = refused ? !JSON.stringify(refused.body?.errors ?? '').includes('"/name"') : !required || Boolean(input.value.trim());
-      if (isValid) return input.removeAttribute('aria-invalid'), true;
-      input.setAttribute('aria-invalid', 'true');
-      box.show({ text: t`Enter your name.`, next: t`The organiser finds your booking by it.` });
-      input.focus();
-      return false;
+      return isValid || refuseField(input, { text: t`Enter your name.`, next: t`The organiser finds your booking by it.` });
     },
   };
 }

@@ -16,7 +16,7 @@ import { endsVisit, isGone } from '../ui/problems.js';
 import { seatPictures } from '../seats/seat_legend.js';
 import * as store from '../client/store.js';
 import { waitingAddress } from './catalogue.js';
-import { emailField, nameField } from './fields.js';
+import { emailField, nameField, refuseField } from './fields.js';
 import { rareTestCards, spaced, testCards } from './test_cards.js';
 
 function cardForm(isTest) {
@@ -36,7 +36,7 @@ function cardForm(isTest) {
       '',
       () => {
         input.value = spaced(c.number);
-        input.removeAttribute('aria-invalid');
+        input.dispatchEvent(new Event('input'));
         say(t`Card ${spaced(c.number)}, ${c.what}`);
       },
       { class: 'test-card' },
@@ -170,14 +170,10 @@ export async function mount(root, context) {
     if (isBusy(pay)) return;
     if (hasCourses(event) && !store.journey(id).paying && !(await isAsSeen())) return;
     if (shop) return leaveFor(shop);
-    if (!fields.every((field) => field.check(box))) return;
+    if (!fields.every((field) => field.check())) return;
     const number = card?.number() ?? '';
-    if (card && !/^\d{12,19}$/.test(number)) {
-      box.show({ text: t`A card number has 12 to 19 digits.`, next: isTest ? t`Check the number, or choose a test card.` : t`Check the number.` });
-      card.input.setAttribute('aria-invalid', 'true');
-      return card.input.focus();
-    }
-    card?.input.removeAttribute('aria-invalid');
+    if (card && !/^\d{12,19}$/.test(number))
+      return refuseField(card.input, { text: t`A card number has 12 to 19 digits.`, next: isTest ? t`Check the number, or choose a test card.` : t`Check the number.` });
     // Stored before it is sent. A second click, another tab and a reload all send this very payment again.
     const known = store.journey(id).paying;
     const same = known?.hold === held.holdId && (!card || store.card(known.key) === number) && known.email === email?.value() && known.name === name?.value();
@@ -222,7 +218,7 @@ export async function mount(root, context) {
     checkSale();
     if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
     if (endsVisit(problem)) return lapsed(problem, true);
-    if (fields.every((field) => field.check(box, problem))) box.show(problem);
+    if (fields.every((field) => field.check(problem))) box.show(problem);
   }
 
   /// The answer to a payment was lost: the list of one's reservations knows.

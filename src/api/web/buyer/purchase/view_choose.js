@@ -124,8 +124,8 @@ export async function mount(root, { id, signal, go, title }) {
   }
 
   const leave = askFirst(t`Leave`, { question: t`Leave without booking?`, keep: t`Stay`, sure: t`Yes, leave`, act: finish, danger: false });
-  const head = el('div', { class: 'head-row' }, eventHead(event, heading), el('div', { class: 'visit' }, visit.node, leave));
-  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, turnReport(event, { withChanges: false }), chooser.node, coursesLink(event)].filter(Boolean));
+  const head = el('div', { class: 'head-row' }, eventHead(event, heading), visit.node);
+  root.append(...[head, note.node, rebookingNote(id, chooser.show), waitingListLink(event, signal), box.node, turnReport(event, { withChanges: false }), chooser.node, coursesLink(event), el('p', {}, leave)].filter(Boolean));
   noteStatus(event, event);
   showTimeLeft(false);
   const { lapsed, refused } = store.journey(id);

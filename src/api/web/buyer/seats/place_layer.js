@@ -158,7 +158,7 @@ export class PlaceLayer {
     const { left, right, top, bottom } = place.box;
     const isUpright = !showsSeats && bottom - top > 2 * (right - left);
     const positions = isUpright ? [left - gap, right + gap].map((x) => ({ x, y: place.y, angle: -Math.PI / 2 })) : [headingPosition(place, gap)];
-    const fits = (/** @type {string} */ text) => widthOf(text) * height <= (isUpright ? bottom - top : right - left) + 4 * seatSize;
+    const fits = (/** @type {string} */ text) => widthOf(text) * height <= (isUpright ? bottom - top : right - left) + 6 * seatSize;
     for (const text of showsSeats ? [...[this.describe(place)].filter(fits), place.name] : [place.nameOnFloor].filter(fits))
       for (const at of positions) {
         const width = widthOf(text) * height;
