@@ -75,11 +75,14 @@ class Billing(Case):
         self.assertRegex(receipt, r"(?s)Θέατρο.*DE123456789.*Total paid +€103.00")
         self.assertRegex(receipt, r"VAT 7 % +€93.46 +€6.54 +€100.00\s+VAT 19 % +€2.52 +€0.48 +€3.00")
         self.assertIn(reservation["reservationId"], self.ctl("find", number.replace("-", " ")))
+        for command in (("reservation", "show"), ("reservations", "show", "--ref")):
+            self.assertIn(reservation["reservationId"], self.ctl(*command, number))
+        self.assertEqual(self.ctl("tickets", "list", number), self.ctl("tickets", "list", reservation["reservationId"]))
 
     def test_the_ledger_equals_the_provider_in_both_formats(self):
         first, _ = self.book("ann@example.org", "A-1-1", "A-1-2")
         self.book("bob@example.org", "A-2-1")
-        self.ctl("refund", "create", first["reservationId"], "--seat", "A-1-2", "--amount", "50.00", "--reason", "ill", "--yes")
+        self.ctl("refund", "create", first["bookingNumber"], "--seat", "A-1-2", "--amount", "50.00", "--reason", "ill", "--yes")
         self.assertRegex(output_of("pdftotext", "-layout", self.attachment(self.mail(2), "receipt"), "-"), r"Total refunded +€50.00")
         wait_for(lambda: len(json.loads(self.ctl("report", "ledger", "show", "--json"))["rows"]) == 3, 20, "the refund's line")
         self.ctl("report", "ledger", "show", "-o", self.folder / "ledger.csv")

@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
+#include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/feed/feed_commands.hpp"
@@ -400,9 +401,11 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   if (hyphen == std::string::npos)
     throw failure{exit_code::usage, "a refund's id is RESERVATION-NUMBER; see: sluicectl refund list EVENT --owed"};
   admin_api api{s};
-  auto path = reservation_path(a.subject.substr(0, hyphen));
+  auto reservation = resolve_reservation(s, a.subject.substr(0, hyphen));
+  auto id = reservation + a.subject.substr(hyphen);
+  auto path = reservation_path(reservation);
   auto before = api.get(path, "searching", true).body;
-  const auto& refund = refund_called(before, a.subject);
+  const auto& refund = refund_called(before, id);
   auto amount = amount_in(refund, "amount", before);
   if (!a.yes)
     confirm(

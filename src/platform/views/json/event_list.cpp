@@ -63,10 +63,9 @@ std::uint64_t sold_of(const event_view& event) {
 }
 
 /// Such a date keeps a row of its own, so that staff see it.
-bool has_fault(const event_view& event, const plan_view& plan) {
-  return event.with_board([&](const auto& board) {
-    return board.is_suspended() || !stopped_part(board.figures().found, plan.placed()).empty();
-  });
+bool has_fault(const event_view& event) {
+  return event.with_board(
+      [&](const auto& board) { return board.is_suspended() || !board.figures().found.stopped.empty(); });
 }
 
 struct list_row {
@@ -90,7 +89,7 @@ std::vector<list_row> matching_rows(const read_models& models, const event_list_
     const auto& d = plan->definition();
     if (!matches_names(query, d.id, d.name, d.series.id) || !matches_phase(query, *event))
       continue;
-    auto at = query.groups_series && !d.series.id.empty() && !has_fault(*event, *plan)
+    auto at = query.groups_series && !d.series.id.empty() && !has_fault(*event)
                   ? row_of_series.emplace(d.series.id, rows.size()).first->second
                   : rows.size();
     auto& row = at < rows.size() ? rows[at] : rows.emplace_back(list_row{event, plan});
