@@ -34,10 +34,10 @@ const ends = () => ({
   COMPLETED: [t`Your visit is complete`, t`Your bookings are kept. To book more, join the line again.`],
 });
 
-/// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock.
+/// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock, unless the day would be in doubt.
 function turnAt(estimate) {
   const minutes = shownMinutes(estimate);
-  return minutes < 5 ? wait(minutes) : t`${wait(minutes)}, at around ${timeOfDay(api.now() + minutes * 60_000)}`;
+  return minutes < 5 || minutes > 12 * 60 ? wait(minutes) : t`${wait(minutes)}, at around ${timeOfDay(api.now() + minutes * 60_000)}`;
 }
 
 /// What is left of each price, as long as somebody looks.
