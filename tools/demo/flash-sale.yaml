@@ -4,7 +4,7 @@ id: drop
 name: Spring Collection
 picture: pictures/flash-sale.svg
 description: |
-  A hoodie, a sneaker and a cap in this spring's colours. There are 1 000 pieces, and one of each per customer.
+  A hoodie, a sneaker and a cap in this spring's colours. One of each per customer.
 organiser: {name: Greenhouse Goods, colour: "#23614a"}
 startsAt: 2030-03-15T10:00
 timeZone: Europe/Berlin

@@ -268,6 +268,7 @@ export async function mount(root, context) {
       if (isAtLimit && endsVisit(problem)) await look();
     } finally {
       busy(longer, false);
+      if (longer.hidden) actions.querySelector('button:not([hidden])').focus({ preventScroll: true });
     }
   }
 

@@ -194,6 +194,7 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
     el(
       'div',
       { class: 'columns' },
+      el('section', { class: 'card' }, invitation, state, opens.node, draw, booked, ended, !who && over === 'PHASE_ENDED' && box.node, who ? form : event.login ? signIn : elsewhere, toSite),
       sells && table && el(
         'section',
         { class: 'card' },
@@ -204,7 +205,6 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
           ? el('p', { class: 'muted small', text: t`At most ${count(event.limitPerUser)} per person.` })
           : null,
       ),
-      el('section', { class: 'card' }, invitation, state, opens.node, draw, booked, ended, !who && over === 'PHASE_ENDED' && box.node, who ? form : event.login ? signIn : elsewhere, toSite),
       phaseCard,
     ),
   );
