@@ -102,8 +102,10 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
     }
     return;
   }
-  if (told.closed_list != nullptr)
+  if (told.closed_list != nullptr) {
+    line(words.begins, format.start_time(d.starts_at));
     return line(words.items, list_name(*told.closed_list, event));
+  }
   if (told.awaited != nullptr) {
     auto area = describe_area(*area_at(event, told.awaited->area), d, words);
     line(words.items, area.name);
@@ -114,6 +116,8 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
   if (told.phrase == &notice_wording::offered) {
     line(words.begins, format.start_time(d.starts_at));
     list(has_area ? words.items : words.seats, told.parts);
+    if (auto price = domain::price_of({told.parts.begin(), told.parts.end()}); price > 0)
+      line(words.amount, format.money(price, d.currency));
     line(words.accept_before, format.time(told.claim_before));
     return;
   }

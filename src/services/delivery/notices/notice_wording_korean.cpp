@@ -18,7 +18,7 @@ std::string slot_in_korean(const domain::time_slot& slot) {
 
 constexpr notice_wording tickets_in_korean{
     .called = {"입장하실 차례입니다", "입장하실 차례입니다. 대기하시던 페이지로 돌아가 주세요."},
-    .confirmed = {"예매가 완료되었습니다", "감사합니다. 예매가 완료되었습니다."},
+    .confirmed = {"예매가 완료되었습니다", "예매해 주셔서 감사합니다. 아래 내역을 확인해 주세요."},
     .failed = {"결제에 실패했습니다",
                "이번 결제는 처리되지 않아 예매되지 않았습니다. 승인된 금액이 있다면 취소됩니다."},
     .timed_out = {"결제 시간이 만료되었습니다",
