@@ -22,6 +22,7 @@ void take_in_image(json::document* image, const char* pointer, std::size_t bytes
     return;
   auto fail = [&](const std::string& why, error_cause cause = error_cause::none) {
     errors.push_back({errc::definition_invalid, pointer, why, image->line, cause});
+    image->text.clear(); // or the reader would report it again
   };
   if (image->text.find("://") != std::string::npos)
     return fail("must be a file, not an address: pages load nothing from other sites");
