@@ -5,6 +5,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "domain/session/reservation.hpp"
 #include "domain/waitlist/list_name.hpp"
 #include "formats/tickets/document_words.hpp"
 #include "services/delivery/notices/notice_content.hpp"
@@ -116,7 +117,7 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
   if (told.phrase == &notice_wording::offered) {
     line(words.begins, format.start_time(d.starts_at));
     list(has_area ? words.items : words.seats, told.parts);
-    if (auto price = domain::price_of({told.parts.begin(), told.parts.end()}); price > 0)
+    if (auto price = domain::price_of(std::vector(told.parts.begin(), told.parts.end())); price > 0)
       line(words.amount, format.money(price, d.currency));
     line(words.accept_before, format.time(told.claim_before));
     return;
