@@ -91,7 +91,7 @@ void check_places(const booking& b, const rows& listed, const char* promise) {
 
 void check_notices(sale& s, const booking& b, const rows& refunds) {
   auto is_told = [&](std::int64_t amount) {
-    auto figure = ": " + std::to_string(amount / 100) + '.' + std::to_string(100 + amount % 100).substr(1);
+    auto figure = ": €" + std::to_string(amount / 100) + '.' + std::to_string(100 + amount % 100).substr(1);
     return std::ranges::count_if(s.office.notices(b.id),
                                  [&](const auto& text) { return text.find(figure) != text.npos; });
   };
