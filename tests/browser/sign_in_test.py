@@ -196,7 +196,7 @@ class SignIn(Case, PageSteps):
                 self.assertEqual(self.browser.text("#menu").split(), ["Events", "Support"])
                 self.browser.click(".events-name")
                 self.browser.find(".view form")
-                self.assertEqual(sorted(self.browser.text(".tabs").splitlines()), ["Bookings", "Box office", "Reports", "Stock"])
+                self.assertEqual(sorted(self.browser.text("main .tabs").splitlines()), ["Bookings", "Box office", "Reports", "Stock"])
                 self.sign_out(login, "/admin")
                 self.browser.wait_text("Sign in to the console" if login == "node" else "You may still be signed in")
         self.on_new_device("/admin")

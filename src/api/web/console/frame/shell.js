@@ -131,7 +131,7 @@ export async function start(views, whileSignedIn) {
     signedIn = new AbortController();
     showAccount();
     show(views);
-    if (session() && !isLimited() && !isClerk()) whileSignedIn(signedIn.signal);
+    if (session() && !isLimited()) whileSignedIn(signedIn.signal);
     else if (session()) api('GET', '/session').catch(() => {}); // nothing else may notice that it has ended
   }
   document.documentElement.lang = language;
