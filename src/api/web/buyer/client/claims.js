@@ -3,7 +3,7 @@
 /**
  * `sub`: the user. `aud`: the event. `sid`: the login, which can be signed out. `adr`: the address of a link by mail.
  * @param {string | null | undefined} token
- * @returns {{sub?: string, aud?: string, sid?: string, adr?: string, tkt?: number, evn?: number, epoch?: number, exp?: number}} empty if
+ * @returns {{sub?: string, aud?: string, sid?: string, adr?: string, tkt?: number, evn?: number, epoch?: number, iat?: number, exp?: number}} empty if
  *   the token is unreadable
  */
 export function claimsOf(token) {
