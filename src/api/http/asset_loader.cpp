@@ -5,8 +5,7 @@
 namespace sluice::http {
 
 void asset_loader::load(const std::string& digest, bool is_picture, on_loaded then) {
-  response_cache::resource wanted{
-      (is_picture ? "/picture/" : "/description/") + digest, {}, [] { return std::string{}; }, {}};
+  response_cache::resource wanted{(is_picture ? "/picture/" : "/description/") + digest, {}, no_revision, {}};
   if (auto body = cache_.find(wanted, {}))
     return then(body.get(), {});
   auto& callers = waiting_[wanted.key];

@@ -35,6 +35,11 @@ private:
   mutable std::string gzip_;
 };
 
+/// For a resource that only changes with its source.
+inline std::string no_revision() {
+  return {};
+}
+
 /// Keeps the latest revision of each resource, and evicts the least recently used. Shared by all bridges; thread-safe.
 class response_cache {
 public:

@@ -1,8 +1,8 @@
 #include "formats/tickets/document_words.hpp"
 
-#include "base/crypto/crypto.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/places.hpp"
+#include "formats/event_file/event_file_assets.hpp"
 
 #include <algorithm>
 
@@ -21,16 +21,10 @@ std::string name_or_id(const std::vector<Named>& all, const std::string& id) {
 logo_image logo_of(const domain::event_definition& event) {
   std::string_view uri = event.organiser.logo;
   constexpr std::string_view scheme = "data:";
-  auto comma = uri.find(',');
-  if (!uri.starts_with(scheme) || comma == std::string_view::npos)
+  auto bytes = event_file::decode_data_uri(uri);
+  if (bytes.empty())
     return {};
-  std::string text{uri.substr(comma + 1, uri.find('=', comma) - comma - 1)};
-  std::ranges::replace(text, '+', '-');
-  std::ranges::replace(text, '/', '_');
-  auto bytes = crypto::from_base64url(text);
-  if (!bytes)
-    return {};
-  return {std::string{uri.substr(scheme.size(), uri.find(';') - scheme.size())}, std::move(*bytes)};
+  return {std::string{uri.substr(scheme.size(), uri.find(';') - scheme.size())}, std::move(bytes)};
 }
 
 std::string document_words::operator()(std::string_view english, std::string_view korean) const {

@@ -23,8 +23,7 @@ void show_logo(bridge& b, const call_ptr& c) {
   std::string_view uri = c->plan->definition().organiser.logo; // data:image/png;base64,...
   if (uri.empty())
     return b.fail(c, errc::not_found, "the event has no logo");
-  auto image = cached_body(
-      b, *c, "logo", [] { return std::string{}; }, [&] { return event_file::decode_data_uri(uri); });
+  auto image = cached_body(b, *c, "logo", no_revision, [&] { return event_file::decode_data_uri(uri); });
   if (image->bytes().empty())
     return b.fail(c, errc::not_found, "the event's logo cannot be read");
   answer_uploaded(b, c, *image, uri.substr(5, uri.find(';') - 5), "public, max-age=86400");

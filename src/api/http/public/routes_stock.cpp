@@ -76,11 +76,6 @@ std::shared_ptr<const shared_body> description_body(bridge& b, const call& c) {
       b, c, "description", [&] { return description_revision(b, c); }, build);
 }
 
-/// For a resource that changes only with the plan.
-std::string no_revision() {
-  return {};
-}
-
 std::shared_ptr<const shared_body> catalogue_body(bridge& b, const call& c) {
   return cached_body(b, c, "catalogue", no_revision,
                      [&] { return views::packed_catalogue(description_body(b, c)->bytes()); });
