@@ -138,7 +138,7 @@ void add_rebooking_options(CLI::App& create, const std::shared_ptr<booking_argum
       create
           .add_option("--replaces", a->replaces,
                       "Return this reservation (ID or booking number), of any date, once the new one is made")
-          ->check(is_id)
+          ->check(is_reservation(is_id))
           ->type_name("RESERVATION");
   create.add_option("--give", a->replaced_items, "Only these items of it (comma-separated)")
       ->delimiter(',')

@@ -220,8 +220,22 @@ void sign_out_customer(const settings& s, const customer_arguments& a) {
 
 } // namespace
 
-std::string subject_help(const std::string& subject) {
-  return (subject == "reservation" ? "ID or booking number of the " : "ID of the ") + subject;
+CLI::Validator is_reservation(const CLI::Validator& is_id) {
+  return {[is_id](std::string& text) { return domain::read_booking_number(text) ? std::string{} : is_id(text); }, "ID"};
+}
+
+std::function<void()> with_subject(CLI::App& command, const settings& s, const std::string& subject, std::string& value,
+                                   const CLI::Validator& is_id, std::function<void()> run) {
+  auto* argument = command.add_option(subject, value, "ID of the " + subject)->required()->type_name("");
+  if (subject != "reservation") {
+    argument->check(is_id);
+    return run;
+  }
+  argument->description("ID or booking number of the reservation")->check(is_reservation(is_id));
+  return [&s, &value, run = std::move(run)] {
+    value = resolve_reservation(s, value);
+    run();
+  };
 }
 
 std::string resolve_reservation(const settings& s, const std::string& typed, const std::string& event) {

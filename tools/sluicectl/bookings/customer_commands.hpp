@@ -13,8 +13,13 @@ namespace sluice::ctl {
 void add_customer_commands(CLI::App& app, const settings& common, std::function<void()>& run,
                            const CLI::Validator& is_id, const CLI::Validator& is_text);
 
-/// The help of the argument that names a command's "event", "reservation" or "refund".
-std::string subject_help(const std::string& subject);
+/// Accepts an ID, or a booking number with or without spaces.
+CLI::Validator is_reservation(const CLI::Validator& is_id);
+
+/// Adds the argument that names a command's "event", "reservation" or "refund". Returns `run`, preceded by the lookup of a
+/// booking number.
+std::function<void()> with_subject(CLI::App& command, const settings& s, const std::string& subject, std::string& value,
+                                   const CLI::Validator& is_id, std::function<void()> run);
 
 /// Looks up a booking number, and returns anything else as it is. Throws `failure` unless exactly one booking has the number.
 std::string resolve_reservation(const settings& s, const std::string& typed, const std::string& event = {});

@@ -16,13 +16,8 @@ std::string complaint_about_idempotency_key(const std::string& key) {
 CLI::App& refund_options::command(CLI::App& parent, const std::string& word, const std::string& what,
                                   const std::string& subject, std::function<void()> run) {
   auto& made = *parent.add_subcommand(word, what);
-  auto resolve_and_run = [this, subject, run = std::move(run)] {
-    if (subject == "reservation")
-      given_.subject = resolve_reservation(common_, given_.subject);
-    run();
-  };
-  made.callback([this, resolve_and_run] { run_ = resolve_and_run; });
-  made.add_option(subject, given_.subject, subject_help(subject))->required()->check(is_id_)->type_name("");
+  made.callback(
+      [this, act = with_subject(made, common_, subject, given_.subject, is_id_, std::move(run))] { run_ = act; });
   return made;
 }
 

@@ -125,13 +125,9 @@ void add_ticket_commands(CLI::App& app, const settings& common, std::function<vo
   auto command = [&](CLI::App& parent, const char* word, const char* what, const std::string& subject,
                      void (*act)(const settings&, const ticket_arguments&)) {
     auto* made = parent.add_subcommand(word, what);
-    auto resolve_and_run = [&common, given, act, subject] {
-      if (subject == "reservation")
-        given->subject = resolve_reservation(common, given->subject);
-      act(common, *given);
-    };
-    made->callback([&run, resolve_and_run] { run = resolve_and_run; });
-    made->add_option(subject, given->subject, subject_help(subject))->required()->check(is_id)->type_name("");
+    auto whole =
+        with_subject(*made, common, subject, given->subject, is_id, [&common, given, act] { act(common, *given); });
+    made->callback([&run, whole] { run = whole; });
     return made;
   };
 

@@ -1,5 +1,6 @@
 #include "sluicectl/cli/task_help.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -30,6 +31,13 @@ public:
       for (const auto& command : commands)
         text += make_subcommand(app->get_subcommand(command));
     }
+    auto has_no_task = [](const CLI::App* command) {
+      return !command->get_group().empty() && std::ranges::none_of(commands_by_task, [&](const auto& task) {
+        return std::ranges::count(task.second, command->get_name()) > 0;
+      });
+    };
+    for (const auto* command : app->get_subcommands(has_no_task))
+      text += make_subcommand(command);
     return text;
   }
 };

@@ -2,6 +2,7 @@
 
 #include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
+#include "sluicectl/cli/output.hpp"
 
 namespace sluice::ctl {
 
@@ -16,7 +17,7 @@ std::string resolve_reference(const settings& s, const std::string& typed, const
     return resolve_reservation(s, typed, event);
   } catch (const failure& why) {
     if (why.code() != exit_code::refused)
-      throw;
+      say("sluicectl: booking numbers cannot be looked up at present, so this searches only the IDs");
     return typed;
   }
 }
