@@ -16,6 +16,18 @@ domain::asset_ref asset_of(std::string content) {
   return {std::move(digest), std::make_shared<const std::string>(std::move(content))};
 }
 
+/// Notices a download that broke off, and a web page that was saved instead of its image.
+bool is_whole_image(std::string_view bytes) {
+  auto type = image_type_of(bytes);
+  if (type == "image/jpeg") // a thumbnail has markers of its own
+    return bytes.find("\xFF\xD9", bytes.rfind("\xFF\xDA")) != std::string_view::npos;
+  if (type == "image/png")
+    return bytes.find("IEND") != std::string_view::npos;
+  if (type == "image/svg+xml")
+    return bytes.find("</svg") != std::string_view::npos && bytes.find("<svg") < bytes.find("<html");
+  return !type.empty();
+}
+
 } // namespace
 
 std::string_view image_type_of(std::string_view bytes) {
@@ -48,8 +60,8 @@ void read_assets(json::object_reader& r, domain::event_definition& d) {
     r.fail("description", "must be at most " + std::to_string(description_bytes_max) + " bytes");
   if (picture.size() > picture_bytes_max * 4 / 3 + 100)
     r.fail("picture", "must be at most 512 KiB; save it as a JPEG or WebP that is 1 200 pixels wide");
-  else if (picture.starts_with("data:") && image_type_of(decode_data_uri(picture)).empty())
-    r.fail("picture", "must be a PNG, JPEG, WebP, GIF or SVG image");
+  else if (picture.starts_with("data:") && !is_whole_image(decode_data_uri(picture)))
+    r.fail("picture", "must be a complete PNG, JPEG, WebP, GIF or SVG image; save it again");
   else if (!picture.empty() && !picture.starts_with("data:"))
     r.fail(
         "picture",
