@@ -58,9 +58,11 @@ struct send_mail {
     std::string text = {};
     std::string reply_to = {};
     std::string sender_name = {};
+    std::string html = {};
 
     static void fields(auto& m, auto& f) {
-      f(1, m.id)(2, m.event)(3, m.deadline)(4, m.to)(5, m.subject)(6, m.text)(7, m.reply_to)(8, m.sender_name);
+      f(1, m.id)(2, m.event)(3, m.deadline)(4, m.to)(5, m.subject)(6, m.text)(7, m.reply_to)(8, m.sender_name)(9,
+                                                                                                               m.html);
     }
   };
 

@@ -241,6 +241,7 @@ private:
                       .text = link.text,
                       .reply_to = link.reply_to,
                       .sender_name = link.sender_name};
+    mail.html = link.html;
     auto on_sent = [number, event = link.event](hosted_sender& s, const sender_time& at, const attempt& a) {
       if (!a.reason.empty() && a.status != attempt_status::throttled)
         logging::warn("login.mail-failed event={}: {}", event, domain::without_server_reply(a.reason));

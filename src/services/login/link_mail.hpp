@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/definition/event_definition.hpp"
+#include "domain/publications.hpp"
 #include "services/delivery/direct_mail.hpp"
 
 #include <chrono>
@@ -14,7 +15,7 @@ constexpr std::chrono::minutes link_lifetime{15};
 constexpr std::chrono::hours mail_login_lifetime{2};
 
 /// In the name of the event's organiser.
-delivery::direct_mail link_mail(const domain::event_definition& event, const std::string& to, const std::string& link,
+delivery::direct_mail link_mail(const domain::placed_event& placed, const std::string& to, const std::string& link,
                                 wall_time expires, bool is_korean);
 
 } // namespace sluice::login

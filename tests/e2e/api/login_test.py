@@ -233,6 +233,7 @@ class OnOneNode(Case):
         for address in ("stranger@example.org", "ann@example.org"):
             self.assertEqual(ann.call("POST", "/api/v1/me/link", {"email": address}).status, 204)
         link = self.link_mailed_to("ann@", "link")
+        self.assertTrue(any(f'{link}">My bookings</a>' in mail.get_body(("html", "plain")).get_content() for mail in self.sink.mail))
         ann.headers = {"X-CSRF-Token": ann.call("POST", "/api/v1/me/link/open", {"link": link}).json["id"]}
         self.assertEqual(booked_ids(ann.holdings()), {mine})
         http = self.node.client(ann.holdings()["play"]["token"])

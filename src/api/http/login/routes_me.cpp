@@ -88,7 +88,7 @@ bool mail_link(bridge& b, const std::string& email, bool is_korean, const rpc::f
     auth::login who{.ref = auth::new_login_ref(b.clock().wall() + login::link_lifetime), .name = lower, .email = lower};
     who.ref.serial = b.services().models.ended().serial();
     auto link = public_url_of(b) + "/#/link/" + b.auth().logins().seal(auth::login_use::mail_link, who);
-    b.services().node.mail->send(login::link_mail(plan->definition(), email, link, who.ref.expires, is_korean));
+    b.services().node.mail->send(login::link_mail(plan->placed(), email, link, who.ref.expires, is_korean));
     return true;
   }
   return false;

@@ -51,7 +51,7 @@ std::string section_html(const notice_section& section, std::string_view colour)
   for (const auto& detail : section.details)
     card += detail_html(detail);
   auto html = styled("h1", "margin:16px 0 8px;font-size:24px;line-height:1.25", markup_escaped(section.headline)) +
-              styled("p", "margin:0", text_as_html(section.message)) +
+              styled("p", "margin:0 0 20px", text_as_html(section.message)) +
               styled("div", "margin:20px 0;padding:16px 20px;border-radius:8px;background:#f4f4f5", card);
   if (!section.link.empty())
     html +=

@@ -20,16 +20,13 @@ std::string logo_file_name(const tickets::logo_image& logo) {
   return {};
 }
 
-std::string html_heading(const tickets::document_words& words, mail_message& mail) {
-  const auto& event = words.definition();
-  auto html = R"(<div style="border-top:6px solid )" + std::string{words.colour()} +
-              R"(;padding:16px 0;font-size:18px;font-weight:bold">)";
+std::string html_logo(const domain::event_definition& event, mail_message& mail) {
   auto logo = tickets::logo_of(event);
-  if (auto name = logo_file_name(logo); !name.empty()) {
-    html += R"(<img alt="" height="40" style="vertical-align:middle;margin-right:12px" src="cid:)" + name + "\">";
-    mail.images.push_back({std::move(name), std::move(logo.media_type), std::move(logo.bytes)});
-  }
-  return html + markup_escaped(event.organiser.name) + "</div>\n";
+  auto name = logo_file_name(logo);
+  if (name.empty())
+    return {};
+  mail.images.push_back({name, std::move(logo.media_type), std::move(logo.bytes)});
+  return R"(<img alt="" height="40" style="vertical-align:middle;margin-right:12px" src="cid:)" + name + "\">";
 }
 
 std::string html_ticket(const tickets::printed_ticket& ticket, bool has_image, mail_message& mail) {
@@ -63,10 +60,23 @@ void attach_receipt(const notice& what, const tickets::document_words& words, co
 
 } // namespace
 
+std::string mail_html(const tickets::document_words& words, const std::string& body, const std::string& logo) {
+  return R"(<!doctype html><html lang=")" + std::string{words.language_tag()} +
+         R"("><meta name="viewport" content="width=device-width"><body style="margin:0;background:#fff;color:#111">)"
+         R"(<div style="max-width:600px;margin:0 auto;padding:16px;font:16px/1.5 sans-serif;word-break:keep-all;overflow-wrap:anywhere">)"
+         R"(<div style="border-top:6px solid )" +
+         std::string{words.colour()} + R"(;padding:16px 0;font-size:18px;font-weight:bold">)" + logo +
+         markup_escaped(words.definition().organiser.name) + "</div>\n" + body +
+         R"(<div style="color:#555;font-size:13px">)" + text_as_html(signature_of(words)) +
+         "</div></div></body></html>\n";
+}
+
 mail_message mail_of(const notice& what, const domain::placed_event& event, const mail_enclosures& enclosed) {
   const auto& d = event.definition;
   tickets::document_words words{event, d.notices};
   mail_message mail{what.user, what.subject, what.text};
+  if (!d.series.id.empty()) // mail programs put equal subjects into one thread
+    mail.subject += ", " + words.start_time(d.starts_at);
   mail.reply_to = d.seller.email;
   mail.sender_name = d.organiser.name;
   auto printed = enclosed_tickets(what, words, enclosed);
@@ -80,11 +90,7 @@ mail_message mail_of(const notice& what, const domain::placed_event& event, cons
     return mail;
   auto signature = signature_of(words);
   mail.text.resize(mail.text.size() - (mail.text.ends_with(signature) ? signature.size() : 0));
-  mail.html =
-      R"(<!doctype html><html lang=")" + std::string{words.language_tag()} +
-      R"("><meta name="viewport" content="width=device-width"><body style="margin:0;background:#fff;color:#111">)"
-      R"(<div style="max-width:600px;margin:0 auto;padding:16px;font:16px/1.5 sans-serif;word-break:keep-all;overflow-wrap:anywhere">)" +
-      html_heading(words, mail);
+  auto logo = html_logo(d, mail);
   for (const auto& section : what.sections)
     mail.html += section_html(section, words.colour());
   if (!printed.empty())
@@ -97,7 +103,7 @@ mail_message mail_of(const notice& what, const domain::placed_event& event, cons
     mail.html += html_ticket(ticket, printed.size() <= shown_tickets_max, mail);
   }
   mail.text += signature;
-  mail.html += R"(<div style="color:#555;font-size:13px">)" + text_as_html(signature) + "</div></div></body></html>\n";
+  mail.html = mail_html(words, mail.html, logo);
   return mail;
 }
 

@@ -25,6 +25,9 @@ inline bool has_enclosures(const notice& what) {
   return what.reservation && (what.has_tickets || what.receipt);
 }
 
+/// Puts `body` between the organiser's name and signature. It and `logo` are HTML.
+std::string mail_html(const tickets::document_words& words, const std::string& body, const std::string& logo = {});
+
 /// Blocks if there is a booking, since it writes PDF. An event without organiser or enclosures gets plain text.
 mail_message mail_of(const notice& what, const domain::placed_event& event, const mail_enclosures& enclosed = {});
 
