@@ -317,12 +317,13 @@ struct user_rescheduled {
   bool is_readmitted = false;                               // the change has undone check-ins of theirs
   bool is_checked_in = false;                               // they have a ticket that stays checked in
   std::uint32_t link_generation = 0;                        // see `reservation`
+  bool is_on_waiting_list = false;                          // and has no booking; since `correction_level`
 
   static constexpr std::uint32_t wire_number = 20;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation)(5, m.is_readmitted)(6, m.is_checked_in)(241,
-                                                                                                     m.link_generation);
+    f(1, m.user)(2, m.change)(3, m.ticket)(4, m.reservation)(5, m.is_readmitted)(6, m.is_checked_in)(
+        7, m.is_on_waiting_list)(241, m.link_generation);
   }
 };
 

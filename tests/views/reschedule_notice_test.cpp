@@ -42,4 +42,18 @@ TEST_CASE("notices: somebody who waits is told the new opening of the sale", "[v
                                Contains("Sale opens: Monday, December 31, 2029 at 9:00 AM") && !Contains("Previously"));
 }
 
+TEST_CASE("notices: a waiting list is mailed about a new start, and a cancelled event does not begin", "[views]") {
+  domain::placed_event event;
+  event.definition.notices = domain::notice_languages::english;
+  event.definition.contact = domain::contact_policy::required;
+  domain::user_rescheduled moved{.user = "ann", .change = {planned, planned + 48h}, .is_on_waiting_list = true};
+  CHECK(delivery::notice_of(moved, event).value().asks_contact);
+  domain::waiting_entry_moved closed{
+      .entry = {1}, .user = "ann", .state = domain::waiting_state::closed, .wish = {}, .is_event_cancelled = true};
+  CHECK_THAT(delivery::notice_of(closed, event).value().text,
+             Contains("the event below is cancelled") && !Contains("Begins"));
+  domain::holder_messaged message{"ann", {}, 1, "Sorry", "Come in May.", 0, true};
+  CHECK_THAT(delivery::notice_of(message, event).value().text, Contains("Was planned for") && !Contains("Begins"));
+}
+
 } // namespace reschedule_notice_test

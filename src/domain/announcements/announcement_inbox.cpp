@@ -80,7 +80,8 @@ void announcement_inbox::on(const session_context& ctx, const event_rescheduled&
     reservations.open_each(ctx, [&](reservation_handle r) { readmit(r, t.readmits_until, record); });
   if (t.is_silent)
     return;
-  if (bookings.empty() && record.ticket)
+  record.is_on_waiting_list = bookings.empty() && t.is_on_waiting_list;
+  if (bookings.empty() && (record.ticket || record.is_on_waiting_list))
     ctx.record(record);
   for (const auto& id : bookings) {
     record.reservation = id;
@@ -98,7 +99,8 @@ void announcement_inbox::on(const session_context& ctx, const deliver_message& t
     last_message_ = message.number;
     auto generation = reservations.at(id).link_generation;
     if (message.moves.empty()) {
-      ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text, generation});
+      ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text, generation,
+                                 message.is_after_cancellation});
       continue;
     }
     auto told = moves_among(message, reservations);

@@ -71,11 +71,13 @@ struct holder_messaged {
   std::string subject;
   std::string text;
   std::uint32_t link_generation = 0; // see `reservation`
+  bool is_after_cancellation = false;
 
   static constexpr std::uint32_t wire_number = 240;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text)(241, m.link_generation);
+    f(1, m.user)(2, m.reservation)(3, m.number)(4, m.subject)(5, m.text)(6, m.is_after_cancellation)(241,
+                                                                                                     m.link_generation);
   }
 };
 

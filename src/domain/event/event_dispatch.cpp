@@ -126,7 +126,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const pause_offers& c) { waitlists_.pause(ctx, c, offer_screen(ctx)); },
       [&](const offer_settled& t) { waitlists_.settle_offer(ctx, t); },
-      [&](const offer_ended& t) { waitlists_.end_offer(ctx, t); },
+      [&](const offer_ended& t) { waitlists_.end_offer(ctx, t, cancellation_.is_cancelled()); },
       [&](const reconsider_user& t) { waitlists_.reconsider(t.user, offer_screen(ctx)); },
       [&](const buyer_standing& t) { waitlists_.set_standing(ctx, t, offer_screen(ctx)); },
       // Personal data
@@ -144,11 +144,11 @@ void event::dispatch(event_context& ctx, const event_message& m) {
 void event::on(event_context& ctx, const pulse&) {
   auto current = phase(ctx.now().wall);
   cancellation_.advance(ctx, for_refunds(ctx.now()));
-  announcement_.advance(
-      ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(), owners_});
+  announcement_.advance(ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(),
+                              owners_, waitlists_.lists()});
   messages_.advance(ctx, owners_, queue_.book(), schedule_announcement::people_per_step(current, room()));
   cancelled_areas_.advance(ctx, for_refunds(ctx.now()));
-  waitlists_.advance(ctx, current, offer_screen(ctx));
+  waitlists_.advance(ctx, current, offer_screen(ctx), cancellation_.is_cancelled());
 }
 
 // ---- holds and sales ------------------------------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/schedule/sale_schedule.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
@@ -81,7 +82,7 @@ void schedule_announcement::advance(event_context& ctx, const sources& from) {
     if (latest != walk.done && !is_replaced)
       continue;
     bool is_over = from.phase == event_phase::closed || is_terminal(book.state_of(latest));
-    notify(ctx, std::string{user}, is_over ? ticket_number{} : latest, from.has_bookings);
+    notify(ctx, std::string{user}, is_over ? ticket_number{} : latest, from);
     --people;
   }
   const auto& restored = from.owners.restored();
@@ -103,17 +104,25 @@ void schedule_announcement::advance(event_context& ctx, const sources& from) {
     walk_.reset();
 }
 
-void schedule_announcement::notify(event_context& ctx, std::string user, ticket_number live, bool has_bookings) const {
-  if (walk_->tells_buyers && has_bookings) // only the session knows whether this user has one
-    tell_session(ctx, std::move(user), live, std::nullopt);
+void schedule_announcement::notify(event_context& ctx, std::string user, ticket_number live,
+                                   const sources& from) const {
+  bool is_on_waiting_list = walk_->tells_buyers && ctx.is_active(correction_level) &&
+                            std::ranges::any_of(from.lists.entries_of(user), [&](entry_number number) {
+                              return is_live(from.lists.find(number)->state);
+                            });
+  if (is_on_waiting_list ||
+      (walk_->tells_buyers && from.has_bookings)) // only the session knows whether this user has one
+    tell_session(ctx, std::move(user), live, std::nullopt, is_on_waiting_list);
   else if (live && ctx.definition().notices != notice_languages::off)
     ctx.record(user_rescheduled{std::move(user), walk_->change, live});
 }
 
 void schedule_announcement::tell_session(event_context& ctx, std::string user, ticket_number live,
-                                         const std::optional<reservation_id>& of_booking) const {
-  ctx.send_to_session(std::move(user), event_rescheduled{walk_->change, live, of_booking, walk_->readmits_until,
-                                                         ctx.definition().notices == notice_languages::off});
+                                         const std::optional<reservation_id>& of_booking,
+                                         bool is_on_waiting_list) const {
+  ctx.send_to_session(std::move(user),
+                      event_rescheduled{walk_->change, live, of_booking, walk_->readmits_until,
+                                        ctx.definition().notices == notice_languages::off, is_on_waiting_list});
 }
 
 } // namespace sluice::domain

@@ -4,6 +4,7 @@
 #include "domain/event/event_context.hpp"
 #include "domain/event/owner_directory.hpp"
 #include "domain/queue/waiting_room.hpp"
+#include "domain/waitlist/waiting_lists.hpp"
 
 #include <optional>
 #include <string>
@@ -40,6 +41,7 @@ public:
     const waiting_room& room;
     const raffle_state& raffle;
     const owner_directory& owners;
+    const waiting_lists& lists;
   };
 
   static constexpr milliseconds step_interval{100};
@@ -63,9 +65,9 @@ public:
 
 private:
   /// `live` is the user's queue entry, or 0.
-  void notify(event_context& ctx, std::string user, ticket_number live, bool has_bookings) const;
+  void notify(event_context& ctx, std::string user, ticket_number live, const sources& from) const;
   void tell_session(event_context& ctx, std::string user, ticket_number live,
-                    const std::optional<reservation_id>& of_booking) const;
+                    const std::optional<reservation_id>& of_booking, bool is_on_waiting_list = false) const;
 
   stored walk_;
 };

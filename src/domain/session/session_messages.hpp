@@ -317,6 +317,7 @@ struct event_rescheduled {
   std::optional<reservation_id> of_booking = std::nullopt;
   wall_time readmits_until{}; // check-ins up to this time are undone
   bool is_silent = false;     // the event sends no notices
+  bool is_on_waiting_list = false;
 };
 
 /// Tell of the event, in reply to `check_restore`: the payment is new, and its blocks exist and are stopped.

@@ -98,6 +98,13 @@ void record_entry(event_context& ctx, waiting_entry_moved moved) {
   ctx.mark_board_changed();
 }
 
+void record_closing(event_context& ctx, const waiting_entry& entry, bool is_cancelled, std::string by = {}) {
+  auto moved = moved_record(entry);
+  moved.by = std::move(by);
+  moved.is_event_cancelled = is_cancelled && ctx.is_active(correction_level);
+  record_entry(ctx, std::move(moved));
+}
+
 bool has_running_share(const event_context& ctx, const inventory& stock, const list_id& pool) {
   return std::ranges::any_of(stock.reserved_in(pool.area),
                              [&ctx](const area_share& share) { return share.applies_at(ctx.now().wall); });
@@ -384,14 +391,15 @@ std::optional<log_time> event_waitlists::next_deadline(log_time now, event_phase
   return due ? std::optional{std::max(*due, now)} : std::nullopt;
 }
 
-void event_waitlists::advance(event_context& ctx, event_phase phase, const waiting_lists::screen& screen) {
+void event_waitlists::advance(event_context& ctx, event_phase phase, const waiting_lists::screen& screen,
+                              bool is_cancelled) {
   if (!lists().was_used() || lists().has_attempts())
     return;
   auto now = ctx.now().log;
   if (auto due = lists().due(makes_offers(phase)); !due || now < *due)
     return;
   for (auto number : state_.lists.close_orphans(now))
-    record_entry(ctx, moved_record(*lists().find(number)));
+    record_closing(ctx, *lists().find(number), is_cancelled);
   for (auto number : state_.lists.take_notifications()) {
     const auto& e = *lists().find(number);
     bool pauses_exchange = e.state == waiting_state::waiting && e.effective_wish() != e.wish;
@@ -418,12 +426,13 @@ void event_waitlists::settle_offer(event_context& ctx, const offer_settled& t) {
   record_entry(ctx, std::move(moved));
 }
 
-void event_waitlists::end_offer(event_context& ctx, const offer_ended& t) {
+void event_waitlists::end_offer(event_context& ctx, const offer_ended& t, bool is_cancelled) {
   if (!t.has_waited) // otherwise its stock would count as held by the public, and a sold-out event would admit people
     return ctx.send_to_self(offer_ended{t.entry, t.state, t.by, true});
   const auto& list = lists().find(t.entry)->list;
-  bool is_closed = t.state == waiting_state::expired && !lists().exists(list);
-  end_entry(ctx, t.entry, is_closed ? waiting_state::closed : t.state, t.by);
+  if (t.state == waiting_state::expired && !lists().exists(list))
+    return record_closing(ctx, state_.lists.end(t.entry, waiting_state::closed), is_cancelled, t.by);
+  end_entry(ctx, t.entry, t.state, t.by);
 }
 
 void event_waitlists::set_standing(event_context& ctx, const buyer_standing& t, const waiting_lists::screen& screen) {

@@ -86,9 +86,9 @@ public:
 
   // Offers
 
-  void advance(event_context& ctx, event_phase phase, const waiting_lists::screen& screen);
+  void advance(event_context& ctx, event_phase phase, const waiting_lists::screen& screen, bool is_cancelled);
   void settle_offer(event_context& ctx, const offer_settled& t);
-  void end_offer(event_context& ctx, const offer_ended& t);
+  void end_offer(event_context& ctx, const offer_ended& t, bool is_cancelled);
   void set_standing(event_context& ctx, const buyer_standing& t, const waiting_lists::screen& screen);
 
   void reconsider(const std::string& user, const waiting_lists::screen& screen) {

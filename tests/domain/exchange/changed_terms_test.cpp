@@ -69,6 +69,21 @@ TEST_CASE_METHOD(awaited_lab, "changed terms: a file that also adds places excha
   CHECK(all<areas_moved>().back().moves.at(0).credits_before == credits * 100);
 }
 
+TEST_CASE("changed terms: a waiting list learns of a postponement and of a cancellation", "[domain]") {
+  auto level = GENERATE(correction_level - 1, correction_level);
+  awaited_lab g{level};
+  g.lists("cy", {"lab", {}, 1});
+  g.file.starts_at += std::chrono::hours{24};
+  g.apply();
+  g.settles();
+  CHECK(std::ranges::count_if(g.all<user_rescheduled>(), &user_rescheduled::is_on_waiting_list) ==
+        (level == correction_level ? 1 : 0));
+  g.get<done>(g.queue, cancel_event{"storm", "root"});
+  g.settles();
+  CHECK(g.all<waiting_entry_moved>().back().state == waiting_state::closed);
+  CHECK(g.all<waiting_entry_moved>().back().is_event_cancelled == (level == correction_level));
+}
+
 TEST_CASE("changed terms: feature level 6 tells no waiting list, and nobody of credits", "[domain]") {
   awaited_lab g{correction_level - 1};
   ++g.area_at(g.maths).credits;

@@ -25,6 +25,13 @@ bool are_cancelled_areas(std::span<const domain::priced_part> parts, const domai
   });
 }
 
+bool is_about_cancelled_event(const notice_content& told) {
+  using words = notice_wording;
+  return told.phrase == &words::event_cancelled || told.phrase == &words::event_refunded ||
+         told.phrase == &words::event_unbooked || told.phrase == &words::awaited_event_cancelled ||
+         (told.message != nullptr && told.message->is_after_cancellation);
+}
+
 std::string link_of(const notice_content& told, const domain::event_definition& d, const notice_links& links) {
   if (links.public_url.empty() || told.closed_list != nullptr)
     return {};
@@ -78,6 +85,7 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
     if (auto texts = item_texts(parts, event, words); !texts.empty())
       to.details.push_back({std::string{label}, std::move(texts)});
   };
+  auto begins = is_about_cancelled_event(told) ? words.was_planned : words.begins;
   bool has_area = std::ranges::any_of(told.parts, &domain::priced_part::area); // a course or a product is no seat
   if (const auto* moved = told.moved) {
     const auto& change = moved->change;
@@ -104,7 +112,7 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
     return;
   }
   if (told.closed_list != nullptr) {
-    line(words.begins, format.start_time(d.starts_at));
+    line(begins, format.start_time(d.starts_at));
     return line(words.items, list_name(*told.closed_list, event));
   }
   if (told.awaited != nullptr) {
@@ -115,7 +123,7 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
     return;
   }
   if (told.phrase == &notice_wording::offered) {
-    line(words.begins, format.start_time(d.starts_at));
+    line(begins, format.start_time(d.starts_at));
     list(has_area ? words.items : words.seats, told.parts);
     if (auto price = domain::price_of(std::vector(told.parts.begin(), told.parts.end())); price > 0)
       line(words.amount, format.money(price, d.currency));
@@ -125,7 +133,7 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
   if (told.reservation == nullptr)
     return line(words.enter_before, format.time(told.claim_before));
   auto currency = told.currency.empty() ? d.currency : std::string{told.currency};
-  line(words.begins, format.start_time(d.starts_at));
+  line(begins, format.start_time(d.starts_at));
   auto cancelled = has_area ? words.cancelled_items : words.cancelled_seats;
   if (told.exchange != nullptr && !words.took.empty()) { // a student's other courses may be in other bookings
     list(words.took, told.exchange->took);
@@ -154,10 +162,10 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
   append_advice(section.message, told, words);
   add_details(section, told, event, words);
   section.link = link;
-  section.link_label = told.cause == notice_cause::offer ? words.offer_link
-                       : told.awaited != nullptr         ? words.list_link
-                       : d.tickets                       ? words.tickets_link
-                                                         : words.booking_link;
+  section.link_label = told.cause == notice_cause::offer              ? words.offer_link
+                       : told.is_about_waiting_list()                 ? words.list_link
+                       : d.tickets && !is_about_cancelled_event(told) ? words.tickets_link
+                                                                      : words.booking_link;
   to.subject = tickets::joined_texts({to.subject, section.headline}, " / ");
   to.text = tickets::joined_texts({to.text, section_text(section)}, "\n");
   to.sections.push_back(std::move(section));

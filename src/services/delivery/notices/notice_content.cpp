@@ -143,7 +143,9 @@ notice_content content_of(const domain::awaited_area_changed& f) {
 
 notice_content content_of(const domain::waiting_entry_moved& f) {
   if (f.state == domain::waiting_state::closed)
-    return {.phrase = &notice_wording::list_closed, .user = f.user, .closed_list = &f.wish};
+    return {.phrase = f.is_event_cancelled ? &notice_wording::awaited_event_cancelled : &notice_wording::list_closed,
+            .user = f.user,
+            .closed_list = &f.wish};
   if (f.state != domain::waiting_state::offered || f.skipped_for != errc::ok)
     return {};
   notice_content told{&notice_wording::offered, f.user, nullptr, f.expires, f.parts};

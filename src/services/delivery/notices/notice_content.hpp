@@ -32,7 +32,8 @@ struct notice_content {
   const domain::waiting_wish* closed_list = nullptr;
 
   bool is_about_waiting_list() const {
-    return cause == notice_cause::offer || awaited != nullptr || closed_list != nullptr;
+    return cause == notice_cause::offer || awaited != nullptr || closed_list != nullptr ||
+           (moved != nullptr && moved->is_on_waiting_list);
   }
 };
 

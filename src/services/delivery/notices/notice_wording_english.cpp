@@ -78,6 +78,9 @@ constexpr notice_wording tickets_in_english{
         {"What you were waiting for is cancelled",
          "We are sorry: the item below is cancelled. Its waiting list and any offer from it have ended."},
     .list_closed = {"A waiting list has ended", "The waiting list below has ended, and will make no more offers."},
+    .awaited_event_cancelled =
+        {"The event is cancelled",
+         "We are sorry: the event below is cancelled. Its waiting list and any offer from it have ended."},
     .exchange_paused = "Your automatic swap is paused. To resume it, open the page and confirm the change.",
     .times = "Times",
     .credits = "Credits",
@@ -97,6 +100,7 @@ constexpr notice_wording tickets_in_english{
     .previous_venue = "Previous venue",
     .sale_opens = "Sale opens",
     .begins = "Begins",
+    .was_planned = "Was planned for",
     .enter_before = "Enter before",
     .seats = "Tickets",
     .cancelled_seats = "Cancelled tickets",
