@@ -8,6 +8,7 @@ import { about } from '../events/about.js';
 import { keepToken, mayJoin, tokenAt } from '../client/identity.js';
 import { byId, groupNames, hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { eventHead, opensLate, operatorMessage, priceNote, problemBox, timer } from '../ui/parts.js';
+import { joinsAutomatically } from './automatic_join.js';
 import { isBeforeOpening, ownPhaseWords, phaseRows, phaseWords, requiredGroups } from './phases.js';
 import { coursesLink, preparation, savedCourses, waitingListLink } from './preparation.js';
 import { explain, phase } from '../ui/problems.js';
@@ -278,17 +279,19 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
     invitation.hidden = shut && !sells;
     toSite.hidden = sells || (who && !['DRAINING', 'CLOSED'].includes(s.phase));
     if (prepare && (who || !event.login) && (s.phase === 'SCHEDULED' || (current && s.phase !== 'CLOSED')) && !prepare.isConnected) root.append(prepare);
-    // Whoever comes from the site behind the line wants to stand in it, also once it opens.
-    const comesToWait = store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists;
-    if ((comesToWait || resumes) && !form.hidden && !isEarly && wasHidden && !document.prerendering) submit.click();
-    // A visit takes one of the sale's places, so one that the buyer did not ask for begins only while there are plenty.
-    if (isFirstLook && rest?.[0] === 'book' && who && isDirect && !form.hidden && (!takesCodes || code.value) && (!mine || store.rebooking(id)) && 2 * s.activeUsers < s.maxActiveUsers && !document.prerendering) submit.click();
-    // A join cannot succeed yet, and its refusal tells which phase is this person's.
-    const isWellAhead = isEarly && Date.parse(lineOpensAt ?? opensAt) > api.now() + eventFreshFor;
-    if (isFirstLook && event.login && who && isWellAhead && !own && !takesCodes && !event.looksForRobots) submit.click();
+    const isHidden = form.hidden || isEarly || document.prerendering;
+    const situation = {
+      ...s,
+      isFirstLook,
+      hasJustOpened: wasHidden && !isHidden,
+      comesToWait: resumes || (store.wayBack(id) && event.identity === 'anonymous' && !event.accessCodes && !isForLists),
+      comesToBook: rest?.[0] === 'book' && who && isDirect && (!takesCodes || code.value) && (!mine || store.rebooking(id)),
+      needsOwnPhase: event.login && who && !own && !takesCodes && !event.looksForRobots && isEarly && Date.parse(lineOpensAt ?? opensAt) > api.now() + eventFreshFor,
+    };
+    if (joinsAutomatically(situation)) submit.click();
     if (isFirstLook) intro.replaceWith(about(event, s.waitingUsers > 0 || hasLine || (isBusy(submit) && !isEarly)));
     isFirstLook = false;
-    wasHidden = form.hidden || isEarly || document.prerendering;
+    wasHidden = isHidden;
     availability = a;
     table?.show(a);
     note.show(s.message);

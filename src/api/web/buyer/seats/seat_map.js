@@ -1,5 +1,5 @@
 // One map of the whole hall: its places from afar, and its seats from near.
-import { button, el, say, setText, svg } from '../ui/dom.js';
+import { button, el, reveal, say, setText, svg } from '../ui/dom.js';
 import { money, seatName, t } from '../ui/format.js';
 import { legend } from './seat_legend.js';
 import { kinds, lookOf, looks } from './seat_shape.js';
@@ -386,14 +386,7 @@ export class SeatMap {
     else if (e.key === 'Escape' && !view.showsAll) this.showAll();
     else if (['+', '=', '-'].includes(e.key)) this.zoom(e.key === '-' ? 1 / zoomStep : zoomStep, current);
     else return false;
-    this.scrollToFocus();
+    reveal(document.activeElement, this.node);
     return true;
-  }
-
-  /** The focus may be in a part of the map that is outside the browser's window, or under the basket. */
-  scrollToFocus() {
-    const { left, width, top, bottom } = document.activeElement.getBoundingClientRect();
-    const isSeen = (/** @type {number} */ y) => this.node.contains(document.elementFromPoint(left + width / 2, y));
-    if (!isSeen(top) || !isSeen(bottom)) document.activeElement.scrollIntoView({ block: 'center' });
   }
 }

@@ -36,6 +36,13 @@ export function busy(node, is) {
 
 export const isBusy = (node) => node.getAttribute('aria-disabled') === 'true';
 
+/// Scrolls to a node that is outside the window, or covered by something that is not in `owner`.
+export function reveal(node, owner = node) {
+  const { left, width, top, bottom } = node.getBoundingClientRect();
+  const isSeen = (y) => owner.contains(document.elementFromPoint(left + width / 2, y));
+  if (!isSeen(top + 1) || !isSeen(bottom - 1)) node.scrollIntoView({ block: 'center' });
+}
+
 /// Repeats until the view is left.
 export function every(ms, call, signal) {
   const timer = setInterval(call, ms);

@@ -1,6 +1,6 @@
 // Pieces several views share: the head of an event, a problem, an order, a clock that runs down.
 import { now } from '../client/api.js';
-import { busy, button, el, every, isBusy, say, setText } from './dom.js';
+import { busy, button, el, every, isBusy, reveal, say, setText } from './dom.js';
 import { clock, countdown, date, money, orderLines, spokenTime, t } from './format.js';
 import { explain } from './problems.js';
 
@@ -32,9 +32,7 @@ export function problemBox() {
         ...(extra ? [el('span', { class: 'actions' }, extra)] : []),
       );
       node.hidden = false;
-      const { left, top, bottom } = node.getBoundingClientRect();
-      const isSeen = (y) => node.contains(document.elementFromPoint(left + 20, y));
-      if (!isSeen(top + 4) || !isSeen(bottom - 4)) node.scrollIntoView({ block: 'center' });
+      reveal(node);
     },
     clear() {
       node.hidden = true;
