@@ -116,6 +116,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
       keepOrder(event, answer.body, token);
       unsaveCourses(event, given());
       store.setChange(id, null);
+      say(t`The change is made.`);
       location.replace(address);
     } catch (problem) {
       if (signal.aborted) return;

@@ -414,4 +414,6 @@ export const korean = {
   'Nothing is swapped until you accept that.': '변경 내용을 확인하시기 전에는 자동으로 바뀌지 않습니다.',
   'Only other sections of this course': '같은 과목의 다른 분반만 보기',
   'Category': '등급',
+  'The change is made.': '변경되었습니다.',
+  'You can ask for more time.': '시간 연장을 요청할 수 있습니다.',
 };

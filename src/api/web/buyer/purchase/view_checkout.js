@@ -100,7 +100,7 @@ export async function mount(root, context) {
   const left = timer(t`Held for you for`, signal, () => {
     const isUndecided = store.journey(id).paying && !isBusy(pay); // its answer never came
     return method === 'external' || isUndecided ? look() : lapsed({ code: 'HOLD_LAPSED' });
-  });
+  }, () => (longer.hidden ? '' : `. ${t`You can ask for more time.`}`));
   const card = method === 'card' ? cardForm(isTest) : null;
   const [heading, explanation, payText] = wording(method, held, shop);
   const pay = el('button', { type: 'submit', class: 'main', text: payText, hidden: method === 'external' && !shop });

@@ -176,6 +176,7 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
     } catch (problem) {
       busy(submit, false);
       const isCode = problem.cause === 'ACCESS_CODE';
+      code.setAttribute('aria-invalid', String(isCode));
       if (signal.aborted) return;
       const { rule } = problem.body ?? {};
       const words = isCode ? { text: t`This access code is not known.`, next: needsCode ? t`Check it and try again.` : t`Check it, or join without one.` } : phaseWords(event, problem.body ?? {});

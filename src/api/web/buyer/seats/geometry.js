@@ -78,7 +78,7 @@ export const pointText = (p) => `${+p.x.toFixed(1)} ${+p.y.toFixed(1)}`;
 export const polygonPath = (corners) => `M${corners.map(pointText).join('L')}Z`;
 
 /** @type {(points: Point[]) => string} a path of dots, to be stroked with round caps */
-export const dotsPath = (points) => points.map((p) => `M${pointText(p)}h0`).join('');
+export const dotsPath = (points, shape = 'h0') => points.map((p) => `M${pointText(p)}${shape}`).join('');
 
 /** @type {(box: Box) => Point[]} */
 export const cornersOf = ({ left, top, right, bottom }) => [

@@ -2,6 +2,7 @@
 import { el, setText, svg } from '../ui/dom.js';
 import { count, t } from '../ui/format.js';
 import { dotsPath, grown, overlap, pointText, polygonPath, seatSize, widthOf } from './geometry.js';
+import { shapeOf } from './seat_shape.js';
 import { coversSeats } from './plan.js';
 
 /**
@@ -41,12 +42,12 @@ export class PlaceLayer {
   /**
    * @param {Plan} plan
    * @param {(place: Place) => Offer} offerOf
-   * @param {(seat: import('./plan.js').Seat) => string} classOf of a seat's dot
+   * @param {(seat: import('./plan.js').Seat) => number | null} colourOf of a seat's category; null if the seat is taken
    */
-  constructor(plan, offerOf, classOf) {
+  constructor(plan, offerOf, colourOf) {
     this.plan = plan;
     this.offerOf = offerOf;
-    this.classOf = classOf;
+    this.colourOf = colourOf;
     this.drawn = new Map(
       plan.places.map((place) => {
         const shape = svg('path', { d: outlinePath(place), 'data-place': place.id, role: 'button', tabindex: -1 });
@@ -134,14 +135,15 @@ export class PlaceLayer {
 
   /** @param {Place} place */
   drawDots(place) {
-    /** @type {Map<string, Place['seats']>} */
+    /** @type {Map<number | null, Place['seats']>} */
     const groups = new Map();
     for (const seat of place.seats) {
-      const name = this.classOf(seat);
-      (groups.get(name) ?? groups.set(name, []).get(name)).push(seat);
+      const colour = this.colourOf(seat);
+      (groups.get(colour) ?? groups.set(colour, []).get(colour)).push(seat);
     }
     const one = this.drawn.get(place);
-    one.dots.replaceChildren(...[...groups].map(([name, seats]) => svg('path', { class: name, d: dotsPath(seats) })));
+    const paths = [...groups].map(([colour, seats]) => (colour === null ? { class: 'taken', d: dotsPath(seats) } : { class: `c${colour % 6}`, d: dotsPath(seats, shapeOf(colour)(3.5)) }));
+    one.dots.replaceChildren(...paths.map((path) => svg('path', path)));
     one.hasDots = true;
   }
 

@@ -77,7 +77,7 @@ export class SeatMap {
     this.places = new PlaceLayer(
       plan,
       (place) => this.offerOf(place),
-      (seat) => (this.stock.isAvailableAt(seat.index) ? `c${(this.categories.get(seat.category)?.colour ?? 0) % 6}` : 'taken'),
+      (seat) => (this.stock.isAvailableAt(seat.index) ? (this.categories.get(seat.category)?.colour ?? 0) : null),
     );
     this.seats = new SeatLayer(plan, {
       look: (seat) => this.look(seat),

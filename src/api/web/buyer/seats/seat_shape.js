@@ -1,25 +1,26 @@
 // How a seat looks: the shape is its category, what is done to the shape is its state. Colour comes on top of both.
 import { t } from '../ui/format.js';
 
-const polygon = (corners, r, turn = 0) =>
-  'M' +
-  Array.from({ length: corners }, (_, i) => {
-    const a = ((i / corners) * 2 - 0.5) * Math.PI + turn;
-    return `${(r * Math.cos(a)).toFixed(2)} ${(r * Math.sin(a)).toFixed(2)}`;
-  }).join('L') +
-  'Z';
-const circle = (r) => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
-const square = (r) => `M${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}Z`;
-
+// Shapes are relative to their centre, so that one path can have many.
+function polygon(corners, r) {
+  const at = (i) => (i < 0 ? [0, 0] : [Math.sin, (a) => -Math.cos(a)].map((f) => r * f((2 * Math.PI * i) / corners)));
+  return `m${Array.from({ length: corners }, (_, i) => at(i).map((to, axis) => (to - at(i - 1)[axis]).toFixed(2)).join(' ')).join('l')}Z`;
+}
+const disc = (r) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
+const box = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}Z`;
 const shapes = [
-  circle,
-  (r) => square(r * 0.9),
+  disc,
+  (r) => box(r * 0.9),
   (r) => polygon(4, r * 1.2),
   (r) => polygon(6, r * 1.08),
-  (r) => `M${-r} ${r}V0a${r} ${r} 0 0 1 ${2 * r} 0V${r}Z`,
+  (r) => `m${-r} ${r}v${-r}a${r} ${r} 0 0 1 ${2 * r} 0v${r}Z`,
   (r) => polygon(5, r * 1.12),
 ];
-
+/// Colours repeat with other shapes.
+export const shapeOf = (category) => shapes[(category + Math.floor(category / shapes.length)) % shapes.length];
+const centred = (shape) => (r) => `M0 0${shape(r)}`;
+const circle = centred(disc);
+const square = centred(box);
 const cross = 'M-3 -2L-2 -3L0 -1L2 -3L3 -2L1 0L3 2L2 3L0 1L-2 3L-3 2L-1 0Z';
 const check = 'M-2.6 0.1L-1.7 -0.8L-0.6 0.400L1.9 -2.100L2.8 -1.2L-0.6 2.2Z';
 
@@ -33,7 +34,7 @@ const kindSigns = {
 
 /// The path of a seat within a box of 10 by 10 around the origin; drawn with the even-odd rule.
 export function seatPath(look, category, kind = '') {
-  const shape = shapes[(category + Math.floor(category / shapes.length)) % shapes.length]; // colours repeat with other shapes
+  const shape = centred(shapeOf(category));
   switch (look) {
     case 'free':
       return kind ? square(4.3) + kindSigns[kind] : shape(3.9);

@@ -58,6 +58,8 @@ export function say(text, urgent = false) {
   const node = document.getElementById(urgent ? 'alarm' : 'say');
   // The same words twice would be silent.
   node.textContent = text + (++spoken % 2 ? '' : '\u00a0');
+  const said = node.firstChild;
+  setTimeout(() => said?.remove(), 20_000); // or it is read again later, when it is no longer true
 }
 
 /// A meter drawn by CSS alone.

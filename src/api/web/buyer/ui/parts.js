@@ -120,7 +120,7 @@ export function priceNote({ tax, bookingFee, currency }) {
 }
 
 /// Runs down to a moment on the node's clock; speaks at a minute and at fifteen seconds, not every second.
-export function timer(label, signal, over) {
+export function timer(label, signal, over, advice = () => '') {
   const figure = el('span', { class: 'time', text: '–:––' });
   const node = el('p', { class: 'timer', role: 'timer', 'aria-live': 'off' }, el('span', { text: label }), ' ', figure);
   let ends = null;
@@ -131,7 +131,7 @@ export function timer(label, signal, over) {
     setText(figure, countdown(left));
     node.classList.toggle('short', left < 60_000);
     for (const mark of [60_000, 15_000])
-      if (last > mark && left <= mark && left > 0) say(`${label}: ${spokenTime(left)}`, true);
+      if (last > mark && left <= mark && left > 0) say(`${label}: ${spokenTime(left)}${advice()}`, true);
     last = left;
     if (left <= 0) {
       ends = null;
