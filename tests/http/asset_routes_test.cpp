@@ -30,8 +30,8 @@ TEST_CASE("assets: an event links to them, and its file has them", "[http]") {
 }
 
 TEST_CASE("assets: a picture must be an image, and every node must know the setting", "[http]") {
-  // HTML, the start of a PNG and of a JPEG, and HTML around an SVG
-  for (std::string bytes : {"PGh0bWw+", "iVBORw0KGgo=", "/9j/2gAB", "PGh0bWw+PHN2Zz48L3N2Zz4="})
+  // HTML, the start of a PNG, a JPEG and a WebP, and HTML around an SVG
+  for (std::string bytes : {"PGh0bWw+", "iVBORw0KGgo=", "/9j/2gAB", "UklGRv8AAABXRUJQ", "PGh0bWw+PHN2Zz48L3N2Zz4="})
     CHECK_THROWS_WITH(test_node{}.put_event("show", {}, R"("picture":"data:image/png;base64,)" + bytes + '"'),
                       Catch::Contains("/picture"));
   CHECK_THROWS_WITH(test_node{6}.put_event("show", {}, about), Catch::Contains("level 7"));

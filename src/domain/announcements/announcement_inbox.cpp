@@ -100,7 +100,7 @@ void announcement_inbox::on(const session_context& ctx, const deliver_message& t
     auto generation = reservations.at(id).link_generation;
     if (message.moves.empty()) {
       ctx.record(holder_messaged{ctx.user, id, message.number, message.subject, message.text, generation,
-                                 message.is_after_cancellation});
+                                 message.is_after_cancellation && message.blocks.empty()});
       continue;
     }
     auto told = moves_among(message, reservations);

@@ -21,6 +21,12 @@ bool is_whole_image(std::string_view bytes) {
   auto type = image_type_of(bytes);
   if (type == "image/jpeg") // a thumbnail has markers of its own
     return bytes.find("\xFF\xD9", bytes.rfind("\xFF\xDA")) != std::string_view::npos;
+  if (type == "image/webp") { // its header has the size of what follows it, low byte first
+    std::size_t size = 0;
+    for (std::size_t at = 7; at >= 4; --at)
+      size = size << 8 | static_cast<unsigned char>(bytes[at]);
+    return size + 8 <= bytes.size();
+  }
   if (type == "image/png")
     return bytes.find("IEND") != std::string_view::npos;
   if (type == "image/svg+xml")

@@ -77,7 +77,7 @@ export const pointText = (p) => `${+p.x.toFixed(1)} ${+p.y.toFixed(1)}`;
 /** @type {(corners: Point[]) => string} */
 export const polygonPath = (corners) => `M${corners.map(pointText).join('L')}Z`;
 
-/** @type {(points: Point[]) => string} a path of dots, to be stroked with round caps */
+/** @type {(points: Point[], shape?: string) => string} a shape at each point; by default a dot, to be stroked with round caps */
 export const dotsPath = (points, shape = 'h0') => points.map((p) => `M${pointText(p)}${shape}`).join('');
 
 /** @type {(box: Box) => Point[]} */
