@@ -20,6 +20,7 @@ from readers import letters
 
 sys.path.append(str(REPOSITORY / "tools"))
 import cli_reference  # noqa: E402
+import limits_reference  # noqa: E402
 
 DOCS = REPOSITORY / "docs"
 TUTORIALS = sorted(DOCS.glob("tutorials/**/*.md"))
@@ -84,6 +85,9 @@ class Help(unittest.TestCase):
         for program in self.programs.values():
             path, text = cli_reference.page(program)
             self.assertEqual(path.read_text().splitlines(), text.splitlines(), f"{path} is out of date: run tools/cli_reference.py")
+
+    def test_the_limits_are_those_of_the_code(self):
+        self.assertEqual(limits_reference.PAGE.read_text(), limits_reference.page(), "run tools/limits_reference.py")
 
     def unknown_words(self, text):
         """The subcommands and options of the command lines in `text` that no help has."""
