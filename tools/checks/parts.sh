@@ -3,20 +3,21 @@
 
 list_parts() {
   cat <<'END'
-full        the same as --full
-optimised   the unit tests of the modules without I/O, without sanitizers
-long        the longest end-to-end tests: the nemesis, the alert drill, nginx, Prometheus
-seeds       long simulations and generated requests, with new seeds
-engines     a purchase in WebKit and in Firefox
-releases    upgrades from earlier releases, which are built from git history
-procedures  the manual's procedures on test hosts; needs root
-platforms   the README, the package and the image on fresh Debian 12 and 13; needs root
-planted     the simulators must find each planted bug
-sanitizers  the modules without I/O, with every check of the sanitizers
-threads     ThreadSanitizer
-fuzz        libFuzzer, two minutes for each parser
-clang       a build with clang, file by file, and its unit tests
-tidy        clang-tidy of all source, with the static analyzer
+full           the same as --full
+optimised      the unit tests of the modules without I/O, without sanitizers
+long           the longest end-to-end tests: the nemesis, the alert drill, nginx, Prometheus
+seeds          long simulations and generated requests, with new seeds
+engines        a purchase in WebKit and in Firefox
+releases       upgrades from earlier releases, which are built from git history
+compatibility  the last release's API and CLI suites, against these programs
+procedures     the manual's procedures on test hosts; needs root
+platforms      the README, the package and the image on fresh Debian 12 and 13; needs root
+planted        the simulators must find each planted bug
+sanitizers     the modules without I/O, with every check of the sanitizers
+threads        ThreadSanitizer
+fuzz           libFuzzer, two minutes for each parser
+clang          a build with clang, file by file, and its unit tests
+tidy           clang-tidy of all source, with the static analyzer
 END
 }
 
@@ -86,6 +87,16 @@ check_engines() { main_build engines; }
 check_releases() {
   build_releases
   main_build check e2e
+}
+
+check_compatibility() {
+  local tree=$PWD/build/last-release suites suite
+  main_build check e2e
+  build_strictly build sluiced sluicectl sandbox-provider e2e_programs
+  suites=$(python3 -B tools/checks/compatibility.py "$tree")
+  for suite in $suites; do
+    also "released_$suite" 30 900 env SLUICE_BIN="$PWD/build/bin" SLUICE_TEST_OUTPUT="$output/released_$suite" "$tree/tests/e2e/run" "$suite"
+  done
 }
 
 check_procedures() {
