@@ -236,7 +236,7 @@ config read_command_line(int argc, char** argv) {
       "--login", login_flags,
       "An OpenID Connect provider for buyers and staff, such as campus,issuer=URL,client-id=ID,"
       "client-secret-file=FILE; repeatable. In the configuration file, write a section [login.NAME] instead. "
-      "Further options: label, scope, user-claim, ca-file, console-url, userinfo, lifetime");
+      "Further options: label, scope, user-claim, ca-file, console-url, userinfo, lifetime, trust-email, list-claims");
   app.add_option(
       "--sale-health", c.sale_health,
       "Health check URL (http://HOST:PORT/PATH) of a downstream system; while it does not return 2xx, events with "

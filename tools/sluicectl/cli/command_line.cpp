@@ -274,7 +274,8 @@ void add_event_commands(CLI::App& app, arguments& a) {
   auto* remove = add(event, a, "delete", "Delete an event with its queue, seats and reservations",
                      [&a] { delete_event_or_series(a.common, a.event, a.force, a.yes); });
   add_event_or_series(remove, a);
-  remove->add_flag("--force", a.force, "Delete the event even if seats are held or sold");
+  remove->add_flag("--force", a.force,
+                   "Delete the event even if seats are sold. This forgets cash refunds that are still owed");
   remove->add_flag("--yes", a.yes, "Do not ask for confirmation");
   auto* message =
       add(event, a, "message", "Show a message to everyone in the queue; an empty message removes it",

@@ -293,6 +293,9 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
          ", because ids must be unique and may only contain A-Z a-z 0-9 . _ ~ -");
   if (!made.unused_categories.empty())
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
+  if (d.identity == domain::identity_mode::trusted)
+    tell(
+        "set `identity` in the file or in one that includes it: by default, whoever knows a buyer's user ID gets their bookings");
   if (c.starts_at.empty())
     tell("startsAt was not given; change it in the file or set it in one that includes it; it is now " +
          json::local_text(d.starts_at, d.time_zone));
