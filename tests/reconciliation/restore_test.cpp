@@ -165,6 +165,17 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
   }
 }
 
+TEST_CASE("restore: nobody is told to refund a booking that only the feed has lost", "[reconciliation]") {
+  sale_world w;
+  auto valid = w.buy("ann", 9);
+  w.cluster.facts.clear();
+  w.restore();
+  auto found = w.reconcile().mismatches;
+  auto lost = std::ranges::find(found, id_of("LOST_SALE", valid), &reconciliation::mismatch::id);
+  REQUIRE(lost != found.end());
+  CHECK_THAT(lost->remedy, Catch::Contains("do not refund it"));
+}
+
 TEST_CASE("restore: a second payment does not get a cancelled seat that the event no longer has", "[reconciliation]") {
   sale_world w;
   auto first = w.buy("ann", 9);

@@ -304,6 +304,10 @@ private:
           "them after the backup, return them again with `sluicectl refund create ID --seat SEAT --amount 0 --reason TEXT`, and repair. If "
           "their buyer exchanged them, repeat that with `sluicectl reservation exchange`, and repair. If "
           "they are sold twice, refund one of the two payments at the provider";
+      if (sale_.extra_seats > 0)
+        m.remedy.insert(
+            0,
+            "the feed lacks bookings that the event has, as after `cluster recover`. If `sluicectl reservation show` finds this one, it is valid: do not refund it, and accept the mismatch. Otherwise ");
     }
     add(std::move(m));
   }
