@@ -129,7 +129,7 @@ void refund_as_staff(sale& s, dice& d) {
     body["items"] = items_json(named);
   auto amount = choose_amount(body, named, d);
   bool keeps_off_sale = set_sometimes(body, "keepOffSale", d);
-  bool is_paid_out = c.has_preview && set_sometimes(body, "paidOut", d);
+  bool is_paid_out = c.has_preview && !b->has_moved_online_payment() && set_sometimes(body, "paidOut", d);
   c.on_commit = [=, &s](const committed& made) {
     auto done = b->give_back(is_whole ? b->tickets : named, amount, is_paid_out);
     expect(done.refund == 0 || !b->is_disputed(), "a disputed payment is not refunded", b->id);
@@ -149,7 +149,7 @@ void exchange_tickets(sale& s, dice& d, booking* b, bool is_buyer) {
   c.call.body.insert({{"give", items_json(give)}, {"take", items_json(take)}});
   c.takes_overrides = !is_buyer && c.has_preview;
   bool keeps_off_sale = c.takes_overrides && set_sometimes(c.call.body, "keepOffSale", d);
-  bool is_paid_out = c.takes_overrides && set_sometimes(c.call.body, "paidOut", d);
+  bool is_paid_out = c.takes_overrides && !b->has_moved_online_payment() && set_sometimes(c.call.body, "paidOut", d);
   c.on_refusal = [=, &s](const response& why) { check_refusal(s, why, b->date, take, give); };
   c.on_commit = [=, &s](const committed& made) {
     auto done = b->exchange(give, tickets_in(made.answer["items"]), is_paid_out);
@@ -214,7 +214,7 @@ void rebook_at_counter(sale& s, dice& d, const std::string& payment) {
   if (!is_whole)
     replaces["items"] = items_json(named);
   auto amount = choose_amount(replaces, named, d);
-  bool is_paid_out = set_sometimes(replaces, "paidOut", d);
+  bool is_paid_out = !old->has_moved_online_payment() && set_sometimes(replaces, "paidOut", d);
   auto c = counter_booking(s, d, date, wanted, payment);
   c.call.body["replaces"] = json_object(replaces);
   bool is_for_other = d.chance(15);

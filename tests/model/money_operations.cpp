@@ -76,9 +76,10 @@ void settle_debt(sale& s, dice& d) {
   request resolve{"POST",
                   "/admin/v1/reservations/" + b.id + "/refunds/" + refund["number"].json() + "/resolve",
                   {{"reason", R"("settled")"}}};
-  if (d.chance(40)) {
+  bool can_forward = b.has_moved_online_payment();
+  expect(!can_forward || !s.api.send(resolve).is_ok(), "an online payment is not returned in cash");
+  if (d.chance(40) || can_forward) {
     resolve.body["retry"] = "true";
-    bool can_forward = b.source != nullptr && (b.original().has_provider() || b.original().payment == "external");
     expect_equal(s.api.send(resolve).is_ok(), can_forward || (b.has_provider() && !b.is_disputed()),
                  "money owed can be settled");
     if (can_forward)

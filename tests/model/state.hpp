@@ -44,6 +44,10 @@ struct booking {
 
   const booking& original() const { return source != nullptr ? source->original() : *this; }
 
+  bool has_moved_online_payment() const {
+    return source != nullptr && (original().has_provider() || original().payment == "external");
+  }
+
   /// Refunds this much, or what is left if that is less. Returns the amount.
   std::int64_t refund(std::int64_t due, bool is_paid_out = false);
   /// Without `chosen`, the refund is the tickets' price.

@@ -4,6 +4,7 @@
 #include "domain/billing/apportion.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sluice::domain {
 
@@ -153,10 +154,8 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
       auto back = set_aside.take(-aside - settled.gross(), first);
       other.add(settled, -1);
       other.add(back, -1);
-      if (refund.amount > 0)
-        refunded = back;
-      else
-        left.add(back);
+      refunded = refund.amount < back.gross() ? back.take(refund.amount) : std::exchange(back, {});
+      left.add(back);
     } else if (aside == 0 && refund.amount > 0) {
       if (auto lacking = std::min(refund.amount - left.gross(), set_aside.gross()); lacking > 0) {
         auto advance = set_aside.take(lacking);

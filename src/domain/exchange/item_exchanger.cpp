@@ -5,6 +5,7 @@
 #include "domain/changes/change_rules.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/refund_ledger.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 
 #include <algorithm>
@@ -62,6 +63,8 @@ std::variant<divided_parts, refusal> item_exchanger::split(const exchange_items&
     if (auto why = why_booking_is_fixed(*booking, c.source))
       return std::move(*why);
     if (auto why = why_pinned(ctx_, buyer_, *c.reservation, c.source))
+      return std::move(*why);
+    if (auto why = c.change.is_paid_out ? why_no_payout(*booking) : std::nullopt)
       return std::move(*why);
     parts = &booking->parts;
   }

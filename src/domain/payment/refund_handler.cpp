@@ -60,6 +60,8 @@ std::optional<refusal> record_payout(reservation_handle r, const resolve_refund&
     return refusal{errc::action_not_allowed, "this refund was already paid out, by " + refund.payout->by, {}};
   if (refund.payout)
     return std::nullopt;
+  if (auto why = why_no_payout(*r, refund.failure))
+    return why;
   refund.failure.clear();
   refund.payout = payout_record{r.context().now.wall, clipped(c.by, reason_max), c.request};
   move_refund(r, c.number, refund_state::succeeded, &c);
@@ -151,6 +153,8 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
     if (auto why = why_too_late(checked->deadline, ctx_.now.wall))
       return ctx_.respond(std::move(*why));
   }
+  if (auto why = c.change.is_paid_out ? why_no_payout(*r) : std::nullopt)
+    return ctx_.respond(std::move(*why));
   auto planned = plan_refund(*r, c, ctx_.now.level);
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));

@@ -45,6 +45,16 @@ bool has_original_payment(const reservation& r) {
   return r.box_office && r.box_office->paid_by == tender::moved && !r.box_office->original;
 }
 
+std::optional<refusal> why_no_payout(const reservation& r, std::string_view failure) {
+  bool may_be_repaid = failure.empty() || failure == disputed_failure || failure == code_of(errc::reservation_frozen);
+  if (!has_original_payment(r) || !may_be_repaid)
+    return std::nullopt;
+  return refusal{
+      errc::action_not_allowed,
+      "this booking was first paid online, so hand nothing over; refund it from the original payment (`refund retry`)",
+      {}};
+}
+
 void forward_to_original(reservation_handle r, const resolve_refund& c) {
   const auto& ctx = r.context();
   auto& refund = r->refunds.at(c.number - 1);
@@ -80,12 +90,14 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
       !is_planted(planted::forwards_twice))
     return {};
-  auto due = is_refunded_at_provider(*r, m) ? 0 : m.amount;
+  auto due = is_refunded_at_provider(*r, m)
+                 ? 0
+                 : std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
   if (t.is_frozen && due > 0)
     return std::string{code_of(errc::reservation_frozen)};
   if (r->dispute == dispute_state::open)
     return std::string{disputed_failure};
-  if (m.amount <= 0 || m.amount > moved_to(*r, m.booking) || due > r->amount - refunded_amount(r->refunds))
+  if (m.amount <= 0 || m.amount > moved_to(*r, m.booking))
     return std::string{code_of(errc::refund_too_large)};
   if (r->refunds.size() >= 2 * refunds_max)
     return std::string{code_of(errc::not_refundable)};

@@ -1,5 +1,5 @@
-// Refunds of a booking that was paid with the value of another. Such a refund is OWED until an operator pays it out, or has the
-// old booking refund it. Feature level 7.
+// Refunds of a booking that was paid with the value of another. Such a refund is OWED until an operator has the old booking
+// refund it, or pays it out if no provider or shop has the money. Feature level 7.
 #pragma once
 
 #include "domain/payment/refund_messages.hpp"
@@ -10,6 +10,10 @@ namespace sluice::domain {
 
 /// Whether a provider or a shop has the money that has moved to this booking.
 bool has_original_payment(const reservation& r);
+
+/// Only the old booking knows whether a dispute or a refund at the provider has returned the money already. So it is paid by hand
+/// only if that booking has answered with a `failure` that lasts.
+std::optional<refusal> why_no_payout(const reservation& r, std::string_view failure = {});
 
 /// Asks the old booking to pay a refund, which nobody can pay out meanwhile. A repeat asks again, since a restore can lose the
 /// message.

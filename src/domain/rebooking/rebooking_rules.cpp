@@ -2,6 +2,7 @@
 
 #include "base/core/planted.hpp"
 #include "domain/payment/refund_rules.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>
@@ -67,6 +68,8 @@ refund_source source_of(const replaced_items& old) {
 std::variant<refund_plan, refusal> plan_replacement(const reservation& r, const replaced_items& old,
                                                     std::uint32_t level) {
   if (auto why = old.by.empty() ? why_buyer_cannot_return(r, old.parts) : std::nullopt)
+    return std::move(*why);
+  if (auto why = old.is_paid_out ? why_no_payout(r) : std::nullopt)
     return std::move(*why);
   if (old.moved && r.is_unpaid())
     return refusal{

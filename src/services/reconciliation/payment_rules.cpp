@@ -84,7 +84,9 @@ public:
       add("DISPUTED",
           subject() + (dispute() == domain::dispute_state::open ? " is disputed" : " was lost in a dispute") + round(),
           "answer the dispute at the provider if it is open. If the reservation still has seats, free them with `sluicectl refund "
-          "create ID --all-seats --amount 0 --reason TEXT`. Then accept the mismatch");
+          "create ID --all-seats --amount 0 --reason TEXT`. " +
+              (moved_bookings().empty() ? "" : "It also pays for the tickets of " + moved_bookings() + ". ") +
+              "Then accept the mismatch");
     else if (dispute() == domain::dispute_state::inquiry)
       add("DISPUTED", subject() + " has an inquiry from the buyer's bank" + round(),
           feature_level_ >= domain::appeals_level
@@ -124,11 +126,16 @@ private:
     }
   }
 
-  std::string moved_value_remedy() const {
+  std::string moved_bookings() const {
     std::string bookings;
     for (const auto& r : b_.refunds)
       if (r.moved > 0 && r.rebooked_to)
         bookings += (bookings.empty() ? "" : " or ") + to_text(*r.rebooked_to);
+    return bookings;
+  }
+
+  std::string moved_value_remedy() const {
+    auto bookings = moved_bookings();
     return bookings.empty()
                ? ""
                : ". If the refund was for the moved booking " + bookings +

@@ -213,6 +213,23 @@ TEST_CASE_METHOD(pinning, "moved value: the original payment refunds it once, an
   CHECK(std::tie(split.tickets, split.refunded, split.moved, split.kept) == std::tuple{5'000, 4'000, 1'000, 0});
 }
 
+TEST_CASE_METHOD(pinning, "moved value: after a refund at the provider, the original payment refunds the rest",
+                 "[domain][rebooking]") {
+  auto c = pinning_first_seat();
+  auto next = fresh_id<reservation_id>();
+  auto bought = booking("ann", paid).parts;
+  c.old.moved = 5'000;
+  c.old.refund = 0;
+  get<change_preview>(queue, c);
+  run(queue, replace_items{next, other_date, c.old});
+  run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 7'000, refund_state::succeeded}}}});
+  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000});
+  CHECK(sent<refund_forwarded>().back().failure.empty());
+  auto refunds = booking("ann", paid).refunds;
+  CHECK(refunds.back().amount == 3'000);
+  CHECK(statement_of(bought, 10'000, refunds).refunds.back().gross() == 3'000);
+}
+
 TEST_CASE_METHOD(pinning, "pin: a rebooking that the other date has refused stays refused", "[domain][rebooking]") {
   auto c = wish("ann", {seats(1, {4})});
   auto first = c;
@@ -274,13 +291,16 @@ TEST_CASE_METHOD(pinning, "moved value: nothing is owed unless it has arrived", 
   }
 }
 
-TEST_CASE_METHOD(pinning, "moved value: nobody pays it out while the original payment is asked",
-                 "[domain][rebooking]") {
+TEST_CASE_METHOD(pinning, "moved value: nobody pays it out unless the original payment cannot", "[domain][rebooking]") {
   auto id = moves_here();
   run(queue, replacement_settled{id});
+  auto in_cash = refunding(id, {seats(1, {5})});
+  in_cash.change.is_paid_out = true;
+  CHECK(refused(session_of("bob"), in_cash) == errc::action_not_allowed);
   get<reservation_reply>(session_of("bob"), refunding(id, {seats(1, {5})}));
-  get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
   resolve_refund by_hand{id, 1, false, "paid", "colleague", 2};
+  CHECK(refused(session_of("bob"), by_hand) == errc::action_not_allowed);
+  get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
   CHECK(refused(session_of("bob"), by_hand) == errc::action_not_allowed);
   auto first = sent<forward_refund>().at(0);
   auto attempt = first.attempt;

@@ -1,5 +1,6 @@
 #include "services/delivery/notices/notice_content.hpp"
 
+#include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/refund_messages.hpp"
 
 namespace sluice::delivery {
@@ -16,7 +17,8 @@ notice_cause cause_of(domain::refund_source source, std::int64_t amount) {
 void word_if_forwarded(notice_content& told, const domain::refund_record& refund) {
   if (refund.forwarded_from.empty())
     return;
-  told.phrase = refund.amount > 0 ? &notice_wording::amount_refunded : nullptr;
+  bool pays = refund.amount > 0 && !told.is_from_box_office && !domain::is_settled_by_dispute(refund.failure);
+  told.phrase = pays ? &notice_wording::amount_refunded : nullptr;
   told.parts = {};
 }
 
@@ -61,12 +63,14 @@ notice_content content_of(const domain::reservation_moved& f) {
 /// money waits at the box office.
 notice_content content_of(const domain::refund_moved& f) {
   const auto& r = f.refund;
-  if (r.amount == 0 && r.parts.empty())
+  // A booking between two moves only passes the refund on, and a lost dispute has paid it already.
+  bool pays_nothing = !r.forwarded_from.empty() && (f.is_by_hand || (f.is_new && r.is_owed()));
+  if ((r.amount == 0 && r.parts.empty()) || pays_nothing)
     return {};
   notice_content told{nullptr, f.user, &f.reservation, {}, r.parts, r.amount, f.currency, true};
   told.cause = cause_of(r.source, r.amount);
   told.is_from_box_office = f.is_by_hand;
-  told.receipt = r.state == domain::refund_state::payout_due ? std::nullopt : std::optional{r.number};
+  told.receipt = r.state == domain::refund_state::payout_due || r.is_owed() ? std::nullopt : std::optional{r.number};
   if (f.is_new && r.source == domain::refund_source::event && !r.parts.empty()) {
     told.amount = r.is_owed() ? 0 : r.amount; // a disputed payment is not refunded
     told.phrase = told.amount > 0 ? &notice_wording::event_refunded : &notice_wording::event_cancelled;

@@ -55,8 +55,9 @@ export function settlements(reservationId, refund, sale) {
     /** @type {[string, Action][]} */
     const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, text, t`Record the payout`, { reason: t`Paid out at the counter` })]];
     if (sale?.payment !== 'moved' || sale.originalPayment) return byHand;
+    const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
-    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...byHand];
+    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...(mayBeRepaid ? [] : byHand)];
   }
   const risk =
     refund.state === 'UNCERTAIN'
