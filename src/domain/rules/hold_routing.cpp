@@ -78,6 +78,17 @@ std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<
   return priced;
 }
 
+/// An import gives all sizes of a product another category when their price changes. They stay exchangeable for each other.
+std::vector<line_item> in_present_categories(std::vector<line_item> given, const std::vector<line_item>& taken,
+                                             const event_context& ctx) {
+  for (auto& old : given)
+    if (old.area && ctx.is_active(correction_level))
+      if (auto present = ctx.placed().blocks.at(old.block.value - 1).category;
+          std::ranges::count(taken, present, &line_item::category) > 0)
+        old.category = present;
+  return given;
+}
+
 void waive_above(std::int64_t paid, std::vector<line_item>& items, needed_overrides& needs) {
   if (auto more = price_of(parts_of(items)) - paid; more > 0) {
     items = discounted_to(paid, items);
@@ -266,7 +277,7 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
       item.includes = {};
     }
   if (t.wish.terms.is_booking) {
-    *items = at_paid_prices(std::move(*items), buyer.gives);
+    *items = at_paid_prices(*items, in_present_categories(buyer.gives, *items, ctx));
     if (t.wish.terms.allowed.price)
       waive_above(price_of(t.wish.gives), *items, routed.needs);
     if (auto why = router_.prices().why_tax_differs(buyer.gives, *items))

@@ -67,6 +67,16 @@ TEST_CASE_METHOD(booked_sale, "exchange: a move within a category keeps the pric
   CHECK(why_not({seats(1, {5})}, {seats(1, {7, 8})}) == errc::exchange_costs_more);
 }
 
+TEST_CASE_METHOD(booked_sale, "exchange: areas that have changed their category together keep the paid price",
+                 "[domain][exchange]") {
+  now.level = GENERATE(correction_level - 1, correction_level);
+  id = buys("ann", {one(maths)});
+  file.categories.push_back({"reduced", "Reduced", 500});
+  area_at(maths).category = area_at(art).category = static_cast<std::uint32_t>(file.categories.size() - 1);
+  apply();
+  CHECK(exchanges({one(maths)}, {one(art)}).refunds.empty() == (now.level == correction_level));
+}
+
 TEST_CASE_METHOD(booked_sale, "exchange: a refusal leaves everything as it was", "[domain][exchange]") {
   buys("bob", {seats(1, {5})});
   CHECK(why_not({seats(1, {0, 1})}, {seats(1, {5}), one(art)}) == errc::seat_not_available);
