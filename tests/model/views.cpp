@@ -111,11 +111,13 @@ void check_date(sale& s, const std::string& date) {
   auto debts = s.api.get(event + "/refunds?state=owed")["refunds"].items();
   std::int64_t revenue = 0;
   std::int64_t refunded = 0;
+  std::int64_t disputed = 0;
   for (const auto& b : s.bookings) {
     if (b.date != date)
       continue;
     revenue += b.revenue();
     refunded += b.refunded - b.forwarded;
+    disputed += b.is_disputed() ? b.amount - b.refunded : 0;
     check_listed(s, b, listed, "the list of reservations agrees");
     std::int64_t debt = 0;
     for (const auto& row : where(debts, "reservationId", b.id))
@@ -128,6 +130,7 @@ void check_date(sale& s, const std::string& date) {
   expect_equal(stats["sold"].number(), std::ssize(sold), "the statistics agree", date + ", sold");
   auto sales = s.api.get(event + "/reports/sales?by=category")["rows"].items();
   expect_equal(sum(sales, "revenue"), revenue, "the sales report agrees", date);
+  expect_equal(sum(sales, "disputed"), disputed, "the sales report agrees", date + ", disputed");
   expect_equal(sum(sales, "refunded"), refunded, "the sales report agrees", date + ", refunded");
   for (const auto& [category, price] : s.show.prices)
     expect_equal(sum(where(sales, "category", category), "tickets"), count(sold, category), "the sales report agrees",

@@ -234,8 +234,14 @@ std::vector<domain::issued_ticket> booking_history::valid_tickets() const {
 
 std::vector<movement> booking_history::movements() const {
   auto all = movements_;
-  for (const auto& [of, amount] : revenue_)
-    if (forbids_refunds(view_.dispute) && amount > 0)
+  if (!forbids_refunds(view_.dispute))
+    return all;
+  auto disputed = revenue_;
+  if (auto moved = view_.split().moved; moved > 0) // the other booking does not know of the dispute
+    for (const auto& [of, share] : spread_over(moved, domain::items_of(bought_)))
+      disputed[of] += share;
+  for (const auto& [of, amount] : disputed)
+    if (amount > 0)
       all.push_back({booked_at(), of, {.disputed = amount}});
   return all;
 }

@@ -135,6 +135,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
       if (!is_forbidden(why))
         throw;
       say("sluicectl: the refund goes to a payment for an event that this key does not reach, so its outcome is not shown");
+      wait_seconds = 0;
       break;
     }
   }
@@ -167,10 +168,11 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
   if (auto code = text_in(refund, "failure"); state == "OWED" && !code.empty())
     throw failure{
         exit_code::refused,
-        "the original payment cannot refund it (" + code +
-            "), so it is still owed. Check that payment: if it is "
-            "disputed or refunded, the buyer may have the money. Then retry, or pay in another way and use `sluicectl refund resolve " +
-            id + "`"};
+        "the original payment cannot refund it (" + code + "), so it is still owed. " +
+            (code == "DISPUTED" || code == "RESERVATION_FROZEN"
+                 ? "Retry once that is settled"
+                 : "Check that the buyer has not got the money, pay in another way, and use `sluicectl refund resolve " +
+                       id + "`")};
   if (state == "FAILED" && text_in(refund, "failure").ends_with("DISPUTED"))
     throw failure{
         exit_code::refused,
@@ -237,6 +239,9 @@ void print_reservation(const json::document& r) {
   if (const auto* split = r.find("split"))
     for (const char* name : {"owed", "kept", "moved", "credited", "withheld"})
       row(name, number_in(*split, name) != 0 ? amount_in(*split, name, r) : "");
+  if (const auto* refunds = r.find("refunds"))
+    for (const auto& refund : refunds->items)
+      row("rebooked to", printable(text_in(refund, "rebookedTo")));
   text("dispute", "dispute");
   text("method", "method");
   const auto* sale = r.find("boxOffice");
