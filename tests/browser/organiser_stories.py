@@ -37,6 +37,16 @@ class Organiser(PageTest):
         self.choose()
         self.browser.wait_text("Row 1, seat 1", ".order")
 
+    def test_a_buyer_without_a_timer_decides_again_after_a_new_price(self):
+        self.sell(SMALL, identity="anonymous", admission={**SMALL["admission"], "activeTtlSeconds": 5})
+        self.join()
+        self.pick("room-1-1")
+        self.change(admission=SMALL["admission"], categories=[{**SMALL["categories"][0], "price": 7700}])
+        self.browser.wait(lambda: self.stack.stats(self.event)["activeUsers"] == 0, "the end of the visit")
+        self.browser.click(".basket button.main")
+        self.browser.wait_text("Something has changed meanwhile.")
+        self.assertIn("77.00", self.browser.text(".total"))
+
     def test_the_timer_appears_when_somebody_waits(self):
         self.sell(SMALL)
         self.join()

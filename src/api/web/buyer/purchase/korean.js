@@ -416,4 +416,6 @@ export const korean = {
   'Category': '등급',
   'The change is made.': '변경되었습니다.',
   'You can ask for more time.': '시간 연장을 요청할 수 있습니다.',
+  'Something has changed meanwhile.': '그사이 변경된 내용이 있습니다.',
+  'Check the date, the price and your selection.': '일시와 가격, 선택 내역을 확인해 주세요.',
 };

@@ -58,14 +58,16 @@ export async function mount(root, { id, signal, go, title }) {
   const save = hasCourses(event) ? selectionSaver(event, () => {}) : undefined; // or a later turn would submit what is removed here
   const chooser = visitChooser(event, { signal, box, action, isSending: () => sending || Boolean(store.journey(id).holding) }, save);
 
+  const orderAsSeen = () => ({ ...order(), amount: chooser.choice.amount(), startsAt: event.startsAt, venue: event.venue });
+
   /** @param {object | null} body */
-  async function hold(body) {
+  async function hold(body, isPending = false) {
     if (sending || !body) return;
     box.clear();
     sending = true;
     busy(action, true);
     let { holding } = store.journey(id);
-    if (!holding && body !== pendingOrder && needsNewVisit(event)) return endVisitFor(id, body, signal).then(() => signal.aborted || go({ rejoins: true }));
+    if (!holding && !isPending && needsNewVisit(event)) return endVisitFor(id, orderAsSeen(), signal).then(() => signal.aborted || go({ rejoins: true }));
     const freshUntil = holding ? 0 : api.now() + holdFreshFor; // a repeated request gets its first answer
     try {
       if (JSON.stringify(holding?.body) !== JSON.stringify(body)) {
@@ -136,7 +138,9 @@ export async function mount(root, { id, signal, go, title }) {
   if (moved) return go();
   chooser.show();
   // The page was left while this order was on its way. It is sent again, as the same order.
-  hold(store.journey(id).holding?.body ?? (JSON.stringify(pendingOrder) === JSON.stringify(order()) ? pendingOrder : null));
+  const isPending = JSON.stringify(pendingOrder) === JSON.stringify(orderAsSeen());
+  hold(store.journey(id).holding?.body ?? (isPending ? order() : null), isPending);
+  if (pendingOrder && !isPending && box.node.hidden) box.show({ text: t`Something has changed meanwhile.`, next: t`Check the date, the price and your selection.` });
 
   // Another device may have held something, paid for it, or ended the visit.
   const catchUp = async () => {
