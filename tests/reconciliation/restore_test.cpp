@@ -165,6 +165,20 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
   }
 }
 
+TEST_CASE("restore: a rebuilt booking has the price that was paid", "[reconciliation]") {
+  sale_world w;
+  w.cluster.now.level = w.catalogue.feature_level = correction_level;
+  auto lost = w.lose(3);
+  auto edited = w.placed().definition;
+  edited.categories[0].price += GENERATE(1'000, -1'000);
+  w.cluster.define(edited);
+  w.restore();
+  w.reconcile(true);
+  auto rebuilt = w.booking_of(lost).last;
+  REQUIRE(rebuilt.state == reservation_state::confirmed);
+  CHECK(price_of(rebuilt.parts) == rebuilt.amount);
+}
+
 TEST_CASE("restore: nobody is told to refund a booking that only the feed has lost", "[reconciliation]") {
   sale_world w;
   auto valid = w.buy("ann", 9);

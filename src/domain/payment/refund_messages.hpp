@@ -96,15 +96,17 @@ struct restore_payment {
   provider_ref ref = {};
   std::string order_id = {};
   std::string by = {};
+  bool has_all_items = false; // `amount` is what `parts` cost then
 
   static constexpr std::uint32_t wire_number = 81;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.amount)(5, m.currency)(6, m.method);
-    f.unless(payment_account{}, 7, m.account).unless(provider_ref{}, 8, m.ref)(9, m.order_id)(10, m.by);
+    f.unless(payment_account{}, 7, m.account)
+        .unless(provider_ref{}, 8, m.ref)(9, m.order_id)(10, m.by)(11, m.has_all_items);
   }
 
-  static std::uint32_t level() { return accounts_level; }
+  std::uint32_t level() const { return has_all_items ? correction_level : accounts_level; }
 };
 
 /// Command of an operator: a restored reservation moves to its buyer's session, where it counts toward their limit.

@@ -1,6 +1,7 @@
 #include "domain/payment/restore_handler.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "domain/changes/override_rules.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/payment_saga.hpp"
 #include "domain/payment/provider_calls.hpp"
@@ -140,6 +141,9 @@ void restore_handler::count_reply(const dependencies& d) {
   auto r = add_restored(d.ctx, d.reservations, c);
   r->parts = std::move(replies.priced.empty() ? replies.held : replies.priced);
   std::sort(r->parts.begin(), r->parts.end(), [](const auto& x, const auto& y) { return x.block < y.block; });
+  // The prices may have changed since, and the refund of an item must be what was paid for it.
+  if (auto listed = price_of(r->parts); c.has_all_items && listed > 0 && listed != c.amount)
+    r->parts = parts_of(discounted_to(c.amount, items_of(r->parts)));
   r.confirm_seats();
   d.saga.confirm(r);
   d.quotas.report(d.ctx, d.buyer);

@@ -295,6 +295,7 @@ private:
       m.is_certain = refunded == 0;
       if (refunded == 0)
         stock_.mark_resold(kept);
+      lost.has_all_items = kept == lost.parts && in_.feature_level >= domain::correction_level;
       lost.parts = std::move(kept);
       m.lost_sale = std::move(lost);
     } else {
