@@ -136,11 +136,11 @@ bool raises_a_share(const std::vector<amount_share>& given_up) {
 tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
                            const std::vector<refund_record>& refunds) {
   tax_statement statement{payment_for(bought, paid), {}};
-  auto left = statement.payment;
+  auto& left = statement.left = statement.payment;
   taxed_amount set_aside; // moved or credited
   taxed_amount advanced;  // of that, what the provider has refunded before it came back
   for (const auto& refund : refunds) {
-    auto first = refund.parts.empty() ? refund.given_up : shares_of(refund.parts);
+    auto first = refund.parts.empty() || !refund.given_up.empty() ? refund.given_up : shares_of(refund.parts);
     for (std::size_t i = 0; i < statement.refunds.size(); ++i)
       if (refunds[i].replaced_by == refund.number) {
         left.add(statement.refunds[i]);
@@ -170,6 +170,13 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
     }
   }
   return statement;
+}
+
+std::vector<amount_share> shift_to_match(const taxed_amount& left, const std::vector<priced_part>& kept) {
+  auto shares = left.shares;
+  for (const auto& [key, amount] : share_table_of(kept))
+    shares[key] -= amount;
+  return sum_of(shares) == 0 ? nonzero_shares(shares) : std::vector<amount_share>{};
 }
 
 } // namespace sluice::domain

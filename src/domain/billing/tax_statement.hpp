@@ -46,10 +46,15 @@ struct tax_statement {
   std::vector<taxed_amount> refunds; // one for each record, whether it was paid out or not
   std::vector<taxed_amount> others =
       {}; // likewise: what it moves or credits, or shifts between shares without a refund
+  taxed_amount left = {};
 };
 
 /// `bought`: the items as they were paid for.
 tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
                            const std::vector<refund_record>& refunds);
+
+/// A refund at the provider names no items, so it takes from all shares. If what is `left` is the price of the `kept` items, this
+/// shift gives it their fees and tax. Otherwise it is empty.
+std::vector<amount_share> shift_to_match(const taxed_amount& left, const std::vector<priced_part>& kept);
 
 } // namespace sluice::domain

@@ -1,6 +1,7 @@
 #include "domain/payment/refund_handler.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/billing/tax_statement.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/definition/cancel_policy.hpp"
 #include "domain/exchange/exchange_rules.hpp"
@@ -169,6 +170,10 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   record.state = first_state(*r, c.change.is_paid_out);
   record.amount = plan.amount;
   record.key = c.key;
+  if (plan.amount == 0 && !plan.parts.kept.empty() && ctx_.now.level >= payment_split_level &&
+      std::ranges::count(r->refunds, refund_source::provider, &refund_record::source) > 0)
+    record.given_up = shift_to_match(statement_of(r->bought.empty() ? r->parts : r->bought, r->amount, r->refunds).left,
+                                     plan.parts.kept);
   if (!is_planted(planted::refunds_twice))
     r->digests.push_back({static_cast<std::uint32_t>(r->refunds.size()) + 1, digest});
   make_refund(r, std::move(record), std::move(plan.parts));

@@ -325,6 +325,20 @@ TEST_CASE_METHOD(pinning, "cancellation: a fee that was kept stays kept, also on
   CHECK(split_of(get<reservation_reply>(session_of("ann"), cancel_reservation{paid, true})).kept == 1'500);
 }
 
+TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider corrects its fee", "[domain][refund]") {
+  file.fee.amount = 200;
+  apply();
+  enter("cy");
+  auto id = book("cy", holds("cy", {seats(1, {6, 7})}));
+  auto bought = booking("cy", id);
+  run(session_of("cy"), note_provider_change{id, {.refunds = {{"re_1", 0, 5'200, refund_state::succeeded}}}});
+  auto named = refunding(id, {seats(1, {6})});
+  named.amount = 0;
+  auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("cy"), named).refunds);
+  CHECK(statement.others.back().gross() == 0);
+  CHECK(statement.left.fees() == 200);
+}
+
 TEST_CASE_METHOD(pinning, "invoice: one from feature level 6 counts as paid", "[domain][box_office]") {
   bool is_stored = GENERATE(true, false);
   now.level = is_stored ? counter_level : payment_split_level;
