@@ -166,8 +166,7 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
 }
 
 TEST_CASE("restore: a rebuilt booking has the price that was paid", "[reconciliation]") {
-  sale_world w;
-  w.cluster.now.level = w.catalogue.feature_level = correction_level;
+  sale_world w{{}, correction_level};
   auto lost = w.lose(3);
   auto edited = w.placed().definition;
   edited.categories[0].price += GENERATE(1'000, -1'000);

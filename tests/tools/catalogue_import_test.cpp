@@ -109,6 +109,13 @@ TEST_CASE("catalogue: an unreadable meeting never becomes a room", "[tools][area
   CHECK_THAT(read_class_periods("1,1:00,1:50\n").why().detail, Contains("24-hour"));
 }
 
+TEST_CASE("catalogue: a meeting outside the dates of its line is reported", "[tools][areas]") {
+  CHECK_THAT(
+      said(listed(
+          "Code,Capacity,Times,Start date,End date\nA,1,Fri 15:00-17:00 Sat 09:00-10:00,2026-01-23,2026-01-23\n")),
+      Contains("meetings were left out") && Contains("in lines: 2"));
+}
+
 TEST_CASE("catalogue: unclear times are skipped only on request, and never for lack of an option", "[tools][areas]") {
   const std::string csv = "Code,Capacity,Times\nA,1,13:00-13:50\n";
   auto options = as_catalogue();

@@ -162,7 +162,7 @@ private:
   std::string renaming_advice(const area_definition& gone) const {
     auto is_alike = [&gone](const area_definition* area) {
       return (!gone.name.empty() && area->name == gone.name) ||
-             (area->capacity == gone.capacity && area->slots == gone.slots);
+             (area->capacity == gone.capacity && area->slots == gone.slots && area->groups == gone.groups);
     };
     auto twin = std::ranges::find_if(added_, is_alike);
     return twin == added_.end()

@@ -66,6 +66,8 @@ result<meetings> section_times::read(const area_cells& cells, int line) {
       }
       if (auto [earliest, latest] = slot.starts(); earliest <= latest) // a short course need not have all its weekdays
         all.slots.push_back(slot);
+      else
+        shortened_lines_.insert(line);
     }
     if (all.slots.size() == before && !found->slots.empty())
       return time_cell_error(times, text, "never falls between its first and last day: correct the dates or the days");
@@ -153,14 +155,19 @@ std::string section_times::term_error(const std::string& heading) const {
 
 std::vector<std::string> section_times::notes() const {
   std::vector<std::string> all;
-  all.reserve(notes_.size() + 2);
+  all.reserve(notes_.size() + 3);
   for (const auto& [kind, note] : notes_)
     all.push_back(note);
-  std::string lines;
-  for (auto line : unclear_lines_)
-    lines.append(lines.empty() ? "" : ", ").append(std::to_string(line));
-  if (!lines.empty())
-    all.push_back("unclear times, which are only shown in the description and clash with nothing, in lines: " + lines);
+  auto note_lines = [&all](std::string note, const std::set<int>& lines) {
+    for (auto line : lines)
+      note.append(line == *lines.begin() ? ", in lines: " : ", ").append(std::to_string(line));
+    if (!lines.empty())
+      all.push_back(std::move(note));
+  };
+  note_lines("unclear times, which are only shown in the description and clash with nothing", unclear_lines_);
+  note_lines(
+      "meetings were left out, because their weekday is not between the first and last day; give a meeting with other dates a line of its own",
+      shortened_lines_);
   if (terms_.size() > 1)
     all.push_back("the sections belong to " + std::to_string(terms_.size()) +
                   " terms, and limits and credits count over all of them; --only HEADING=VALUE imports one");

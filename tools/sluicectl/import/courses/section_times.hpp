@@ -35,6 +35,7 @@ private:
   std::map<std::string, std::string> terms_; // of lines with times, by `match_key`
   std::set<std::string> undated_terms_;
   std::set<int> unclear_lines_;
+  std::set<int> shortened_lines_;            // a weekday of theirs is not between their dates
   std::map<std::string, std::string> notes_; // the first example of each kind
 };
 

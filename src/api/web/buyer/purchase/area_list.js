@@ -72,6 +72,9 @@ export function areaList(selection, replaced) {
     if (query.value) indexMore(Infinity);
     const matches = matcher(query.value);
     found = entries.filter(({ areas }, i) => (!query.value || matches(index[i])) && (!sameCourse.checked || alternatives.has(areas[0])) && (!fitting.checked || areas.some(fits)));
+    const hasPhrase = matcher(query.value.replace(/\s/g, ''));
+    const exact = new Set(/\S\s+\S/.test(query.value) ? entries.filter((_, i) => hasPhrase(index[i])) : []);
+    found.sort((a, b) => Number(exact.has(b)) - Number(exact.has(a)));
     page = 0;
     draw();
   }
