@@ -48,7 +48,8 @@ TEST_CASE_METHOD(component_fixture, "schedule_announcement: a new date reaches a
     room.join("user " + std::to_string(i), now.log, false);
   raffle_state no_raffle;
   owner_directory owners;
-  schedule_announcement::sources from{event_phase::paused, false, true, room, no_raffle, owners};
+  waiting_lists lists;
+  schedule_announcement::sources from{event_phase::paused, false, true, room, no_raffle, owners, lists};
   auto before = definition;
   definition.starts_at += 24h;
   schedule_announcement announcement;
