@@ -129,6 +129,20 @@ class OwnGate(PageTest):
         self.browser.wait_text("Lamps", "h1")
         self.assertTrue(self.browser.run("return location.pathname") == "/one")
 
+    def test_a_waiting_visitor_enters_a_gate_that_fails_open(self):
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="renewed", gateWhenDown="open",
+                             admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 60})
+        self.stack.enter("shop", None)
+        self.browser.open(f"http://127.0.0.1:{self.front.port}/lamps")
+        self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
+        self.stack.node.kill()
+        try:
+            self.browser.wait_text("The site may be open meanwhile.", seconds=40)
+            self.browser.click(".to-site a")
+            self.browser.wait_text("How many", "body")
+        finally:
+            self.stack.node.start()
+
     def test_the_way_back_stays_on_the_site(self):
         other = f"127.0.0.1:{self.site.server_port}"  # another origin than the gate's
         for to in (f"/.//{other}/", f"%2Fa%2F..%2F%2F{other}"):

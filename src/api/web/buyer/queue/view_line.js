@@ -115,11 +115,14 @@ export async function mount(root, context) {
   const prepare = sells ? preparation(event, signal) : null;
   const saved = savedCourses(event, prepare, signal);
   const lists = el('a', { class: 'button', href: `#/waiting/${encodeURIComponent(id)}`, text: t`Go to the waiting list`, hidden: true });
+  // A gate that fails open lets everybody in while the queue cannot be reached.
+  const toSite = el('div', { class: 'to-site', hidden: true }, el('p', { text: t`The site may be open meanwhile.` }), wayOn(id));
   const waiting = el(
     'section',
     { class: 'card waiting' },
     el('p', { class: 'big' }, place, label),
     why,
+    toSite,
     lists,
     bar,
     prepare && button(t`Prepare your selection`, () => (prepare.open ? prepare.scrollIntoView() : prepare.firstChild.click())),
@@ -171,7 +174,7 @@ export async function mount(root, context) {
     following.abort();
     const withPhase = state === 'EXPIRED' && event.saleWindow?.phases && (await checkEndOfPhase(event, signal));
     if (signal.aborted) return;
-    const closed = phaseWord === 'CLOSED' || withPhase === 'EVENT_CLOSED';
+    const closed = phaseWord === 'CLOSED' || withPhase === 'EVENT_CLOSED' || problem?.code === 'EVENT_UNKNOWN';
     const unknown = ['TOKEN_INVALID', 'TICKET_UNKNOWN'].includes(problem?.code) && explain(problem);
     const [what, text] = unknown
       ? [unknown.text, t`If you came by a link from another device, copy it there once more.`]
@@ -208,6 +211,7 @@ export async function mount(root, context) {
     if (signal.aborted || following.signal.aborted) return;
     seen = v;
     isStale = false;
+    toSite.hidden = true;
     note.show(v.message);
     if (ends()[v.state]) return end(v.state, v.phase);
     notePhase(event);
@@ -263,6 +267,7 @@ export async function mount(root, context) {
     if (waiting.hidden || isStale) return;
     const reason = t`Reconnecting. You keep your position in line.`;
     isStale = true;
+    toSite.hidden = event.categories.length > 0 || !event.gate || !store.isPlaceStored(id);
     for (const figure of [place, ahead, estimate, behind]) setText(figure, '…');
     why.hidden = false;
     setText(why, reason);

@@ -330,4 +330,5 @@ export const korean = {
   '{0} begins in': '{0} 시작까지',
   'Access code': '입장 코드',
   'Check it and try again.': '코드를 확인한 뒤 다시 시도하세요.',
+  'The site may be open meanwhile.': '그동안 사이트에 바로 접속될 수도 있습니다.',
 };
