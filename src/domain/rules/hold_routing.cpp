@@ -57,13 +57,26 @@ std::optional<refusal> why_reserved(const event_context& ctx, const inventory& s
   return std::nullopt;
 }
 
+/// An import gives all sizes of a product, which are areas of one group, another category when their price changes.
+bool is_same_category(const event_context& ctx, const line_item& bought, const line_item& taken) {
+  if (bought.category == taken.category)
+    return true;
+  if (!bought.area || !taken.area || !ctx.is_active(correction_level))
+    return false;
+  const auto* one = area_at(ctx.placed(), bought.block);
+  const auto* other = area_at(ctx.placed(), taken.block);
+  return one != nullptr && other != nullptr && one->category == other->category && !one->groups.empty() &&
+         one->groups == other->groups;
+}
+
 /// A booked item that moves within its category and ticket type keeps the price that was paid.
-std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<line_item> given) {
+std::vector<line_item> at_paid_prices(const event_context& ctx, std::vector<line_item> taken,
+                                      std::vector<line_item> given) {
   std::ranges::stable_sort(given, std::greater{}, &line_item::price);
   std::vector<line_item> priced;
   for (auto& item : taken) {
     for (auto& old : given) {
-      if (old.category != item.category || old.type != item.type || old.quantity == 0 || item.quantity == 0)
+      if (!is_same_category(ctx, old, item) || old.type != item.type || old.quantity == 0 || item.quantity == 0)
         continue;
       auto& moved = priced.emplace_back(item);
       moved.quantity = std::min(old.quantity, item.quantity);
@@ -76,17 +89,6 @@ std::vector<line_item> at_paid_prices(std::vector<line_item> taken, std::vector<
       priced.push_back(std::move(item));
   }
   return priced;
-}
-
-/// An import gives all sizes of a product another category when their price changes. They stay exchangeable for each other.
-std::vector<line_item> in_present_categories(std::vector<line_item> given, const std::vector<line_item>& taken,
-                                             const event_context& ctx) {
-  for (auto& old : given)
-    if (old.area && ctx.is_active(correction_level))
-      if (auto present = ctx.placed().blocks.at(old.block.value - 1).category;
-          std::ranges::count(taken, present, &line_item::category) > 0)
-        old.category = present;
-  return given;
 }
 
 void waive_above(std::int64_t paid, std::vector<line_item>& items, needed_overrides& needs) {
@@ -277,7 +279,7 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
       item.includes = {};
     }
   if (t.wish.terms.is_booking) {
-    *items = at_paid_prices(*items, in_present_categories(buyer.gives, *items, ctx));
+    *items = at_paid_prices(ctx, std::move(*items), buyer.gives);
     if (t.wish.terms.allowed.price)
       waive_above(price_of(t.wish.gives), *items, routed.needs);
     if (auto why = router_.prices().why_tax_differs(buyer.gives, *items))

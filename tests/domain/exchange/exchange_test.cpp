@@ -71,10 +71,14 @@ TEST_CASE_METHOD(booked_sale, "exchange: areas that have changed their category 
                  "[domain][exchange]") {
   now.level = GENERATE(correction_level - 1, correction_level);
   id = buys("ann", {one(maths)});
+  bool is_one_product = GENERATE(false, true);
+  file.groups.push_back({"shirt", "Shirt", 0});
+  area_at(maths).groups = {"shirt"};
+  area_at(is_one_product ? art : lab).groups = {"shirt"};
   file.categories.push_back({"reduced", "Reduced", 500});
   area_at(maths).category = area_at(art).category = static_cast<std::uint32_t>(file.categories.size() - 1);
   apply();
-  CHECK(exchanges({one(maths)}, {one(art)}).refunds.empty() == (now.level == correction_level));
+  CHECK(exchanges({one(maths)}, {one(art)}).refunds.empty() == (is_one_product && now.level == correction_level));
 }
 
 TEST_CASE_METHOD(booked_sale, "exchange: a refusal leaves everything as it was", "[domain][exchange]") {
