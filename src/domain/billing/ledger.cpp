@@ -15,6 +15,11 @@ taxed_amount negated(const taxed_amount& amount) {
   return negative;
 }
 
+/// It changes only fees and tax.
+bool is_shift(const refund_record& refund) {
+  return refund.deducted() == 0 && raises_a_share(refund.given_up);
+}
+
 class ledger_writer {
 public:
   ledger_writer(const reservation_reply& booking, const std::vector<priced_part>& bought)
@@ -62,6 +67,9 @@ private:
   }
 
   ledger_line dispute_line(const payout& paid, taxed_amount balance) {
+    for (std::size_t i = 0; i < booking_.refunds.size(); ++i)
+      if (const auto& refund = booking_.refunds[i]; is_shift(refund) && refund.created < paid.at)
+        balance.add(statement_.others[i], -1);
     if (!paid.is_reversal)
       disputed_ = balance.take(paid.amount > 0 ? paid.amount : balance.gross());
     return {.at = paid.at,
@@ -91,7 +99,7 @@ private:
   std::optional<ledger_line> line_without_money(const refund_record& refund, const taxed_amount& amount) const {
     if (refund.moved != 0)
       return ledger_line{refund.created, "move", word_of(tender::moved), negated(amount), refund.by, refund.number};
-    if (refund.deducted() == 0 && raises_a_share(refund.given_up))
+    if (is_shift(refund))
       return ledger_line{refund.created, "exchange", payment_, negated(amount), refund.by, refund.number};
     return std::nullopt;
   }

@@ -1,5 +1,6 @@
 // Pinned items and moved value. The test plays the other date, event 2.
 #include "base/core/text/text_id.hpp"
+#include "domain/billing/ledger.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/exchange/upgrade_sale.hpp"
 
@@ -337,6 +338,10 @@ TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider c
   auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("cy"), named).refunds);
   CHECK(statement.others.back().gross() == 0);
   CHECK(statement.left.fees() == 200);
+  auto lines =
+      ledger_of(booking("cy", id), bought.parts, now.wall, {{now.wall, 1}, {now.wall + std::chrono::hours{1}, 0}});
+  CHECK(lines.back().kind == "dispute");
+  CHECK(lines.back().amount.fees() == -200);
 }
 
 TEST_CASE_METHOD(pinning, "invoice: one from feature level 6 counts as paid", "[domain][box_office]") {
