@@ -1,4 +1,4 @@
-// Compares forecasts with what then happened in simulated sales. `service_tests "[backtest]"` prints the table of
+// Compares forecasts with what then happened in simulated sales. `service_tests "[backtest]"` prints the figures of
 // docs/explanation/forecast.md.
 #include "analytics/simulated_sale.hpp"
 

@@ -262,6 +262,7 @@ class Day(ConsoleTest):
             self.press("Refund", f".card:has(a[href*='{self.saturday}'])")
             self.press("Select all", TOP)
             self.preview()
+            self.assertEqual(self.browser.all("[name=paidOut]"), [])
             self.commit(reason="still ill")
             self.reads("The box office owes {0}.", "€40.00")
             self.go(f"/events/{self.saturday}/bookings")

@@ -1,4 +1,4 @@
-"""The five failures of docs/how-to/operate/troubleshooting.md, on real processes."""
+"""Five failures during a sale, on real processes."""
 import http.server
 import json
 import secrets

@@ -26,6 +26,7 @@ async function previewOf(/** @type {string} */ target, /** @type {object} */ bod
 
 function refundText(/** @type {Preview} */ { refund, currency, refundBy }) {
   const amount = money(refund, currency);
+  if (refundBy === 'original') return t`${amount}, owed until you refund it from the original payment`;
   if (refundBy === 'boxOffice') return t`${amount}, which the box office pays out`;
   return refundBy === 'shop' ? t`${amount}, which you must refund in your shop` : t`${amount}, through the payment provider`;
 }
@@ -84,6 +85,7 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {boolean} [change.needsReason] also without an override
  * @param {import('../frame/parts.js').Content[][]} [change.details] of the request, which the preview does not repeat
  * @param {boolean} [change.isCourses]
+ * @param {boolean} [change.isMoved] the booking is refunded from its original payment
  * @param {HTMLElement} [change.warning] a field to tick
  * @param {string} change.target of the commit
  * @param {object} change.body of the preview
@@ -91,10 +93,11 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
  * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
  */
-export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, warning, target, body, check, commit }) {
+export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, isMoved = false, warning, target, body, check, commit }) {
   const preview = await previewOf(target, body);
   await check?.();
   const returned = preview?.replaces ?? preview;
+  if (isMoved && returned?.refundBy) returned.refundBy = 'original';
   const fields = [
     warning,
     preview && overrideFields(preview),

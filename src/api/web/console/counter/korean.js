@@ -283,4 +283,5 @@ export const korean = {
   'Choose the courses to drop.': '취소할 과목을 선택하세요.',
   'Swap': '수강 정정',
   'Make this swap?': '이대로 정정할까요?',
+  '{0}, owed until you refund it from the original payment': '{0} (최초 결제 건에서 환불할 때까지 미환불로 남습니다)',
 };

@@ -11,6 +11,9 @@ import { t } from './words.js';
 
 export const isOwed = (/** @type {{state: string}} */ { state }) => ['OWED', 'FAILED', 'UNCERTAIN'].includes(state);
 
+/** Whether its value has moved from a payment that a provider or a shop has. */
+export const hasOriginalPayment = (/** @type {BoxOfficeSale | undefined} */ sale) => sale?.payment === 'moved' && !sale.originalPayment;
+
 /** Why a refund is still owed after it was sent to the original payment. */
 function forwardingText(/** @type {OwedRefund} */ { failure }) {
   if (!failure) return t`The original booking has not answered yet. Pay out nothing, and look again in a moment.`;
@@ -54,7 +57,7 @@ export function settlements(reservationId, refund, sale) {
     const text = t`Record it first, and then hand over ${amount}. If a colleague has paid it out already, this is refused.`;
     /** @type {[string, Action][]} */
     const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, text, t`Record the payout`, { reason: t`Paid out at the counter` })]];
-    if (sale?.payment !== 'moved' || sale.originalPayment) return byHand;
+    if (!hasOriginalPayment(sale)) return byHand;
     const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
     return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...(mayBeRepaid ? [] : byHand)];
