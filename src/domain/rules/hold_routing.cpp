@@ -63,8 +63,11 @@ bool is_same_category(const event_context& ctx, const line_item& bought, const l
     return true;
   if (!bought.area || !taken.area || !ctx.is_active(correction_level))
     return false;
-  const auto* one = area_at(ctx.placed(), bought.block);
-  const auto* other = area_at(ctx.placed(), taken.block);
+  auto area_of = [&ctx](const line_item& item) {
+    return find_by_id(ctx.definition().areas, ctx.placed().blocks.at(item.block.value - 1).id);
+  };
+  const auto* one = area_of(bought);
+  const auto* other = area_of(taken);
   return one != nullptr && other != nullptr && one->category == other->category && !one->groups.empty() &&
          one->groups == other->groups;
 }
