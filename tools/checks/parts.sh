@@ -91,7 +91,7 @@ check_releases() {
 
 check_compatibility() {
   local tree=$PWD/build/last-release suites suite
-  main_build check e2e
+  main_build check e2e long
   build_strictly build sluiced sluicectl sandbox-provider e2e_programs
   suites=$(python3 -B tools/checks/compatibility.py "$tree")
   for suite in $suites; do
