@@ -47,7 +47,7 @@ bool has_original_payment(const reservation& r) {
 
 std::optional<refusal> why_no_payout(const reservation& r, std::string_view failure) {
   bool may_be_repaid = failure.empty() || failure == disputed_failure || failure == code_of(errc::reservation_frozen);
-  if (!has_original_payment(r) || !may_be_repaid)
+  if (r.amount == 0 || !has_original_payment(r) || !may_be_repaid)
     return std::nullopt;
   return refusal{
       errc::action_not_allowed,
