@@ -70,6 +70,8 @@ TEST_CASE_METHOD(booked_sale, "exchange: a move within a category keeps the pric
 TEST_CASE_METHOD(booked_sale, "exchange: areas that have changed their category together keep the paid price",
                  "[domain][exchange]") {
   now.level = GENERATE(correction_level - 1, correction_level);
+  area_at(maths).category = 0;
+  apply();
   id = buys("ann", {one(maths)});
   bool is_one_product = GENERATE(false, true);
   file.groups.push_back({"shirt", "Shirt", 0});

@@ -327,19 +327,21 @@ TEST_CASE_METHOD(pinning, "cancellation: a fee that was kept stays kept, also on
 }
 
 TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider corrects its fee", "[domain][refund]") {
+  file.limit_per_user = 10;
   file.fee.amount = 200;
   apply();
-  enter("cy");
-  auto id = book("cy", holds("cy", {seats(1, {6, 7})}));
-  auto bought = booking("cy", id);
-  run(session_of("cy"), note_provider_change{id, {.refunds = {{"re_1", 0, 5'200, refund_state::succeeded}}}});
+  leave("ann");
+  enter("ann");
+  auto id = book("ann", holds("ann", {seats(1, {6, 7})}));
+  auto bought = booking("ann", id);
+  run(session_of("ann"), note_provider_change{id, {.refunds = {{"re_1", 0, 5'200, refund_state::succeeded}}}});
   auto named = refunding(id, {seats(1, {6})});
   named.amount = 0;
-  auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("cy"), named).refunds);
+  auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("ann"), named).refunds);
   CHECK(statement.others.back().gross() == 0);
   CHECK(statement.left.fees() == 200);
   auto lines =
-      ledger_of(booking("cy", id), bought.parts, now.wall, {{now.wall, 1}, {now.wall + std::chrono::hours{1}, 0}});
+      ledger_of(booking("ann", id), bought.parts, now.wall, {{now.wall, 1}, {now.wall + std::chrono::hours{1}, 0}});
   CHECK(lines.back().kind == "dispute");
   CHECK(lines.back().amount.fees() == -200);
 }
