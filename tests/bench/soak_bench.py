@@ -77,7 +77,7 @@ def soak(cluster, backup, arguments):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=int, default=120)
-    parser.add_argument("--rate", type=int, default=10, help="visitors a second")
+    parser.add_argument("--rate", type=int, default=100, help="visitors a second")
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="sluice-soak-") as name, contextlib.ExitStack() as stack:
         folder = pathlib.Path(name)
