@@ -212,13 +212,14 @@ struct reservation_moved {
   std::optional<refund_record> refund = std::nullopt;
   std::optional<box_office_sale> box_office = std::nullopt;
   std::uint32_t link_generation = 0; // see `reservation`
+  bool has_paid_prices = false;      // likewise
 
   static constexpr std::uint32_t wire_number = 8;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.user)(4, m.state)(5, m.seats)(6, m.amount)(7, m.reason)(8, m.currency);
     f(9, m.parts)(10, m.method).unless(payment_account{}, 11, m.account).unless(provider_ref{}, 12, m.ref);
-    f(13, m.order_id)(14, m.restored)(15, m.refund)(215, m.box_office)(241, m.link_generation);
+    f(13, m.order_id)(14, m.restored)(15, m.refund)(215, m.box_office)(241, m.link_generation)(251, m.has_paid_prices);
   }
 };
 

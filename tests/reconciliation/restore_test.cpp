@@ -178,6 +178,17 @@ TEST_CASE("restore: a rebuilt booking has the price that was paid", "[reconcilia
   CHECK(price_of(rebuilt.parts) == rebuilt.amount);
 }
 
+TEST_CASE("restore: each item gets the price that its payment records", "[reconciliation]") {
+  sale_world w{{}, correction_level};
+  std::vector<priced_part> paid{{{1}, false, {{3, 0, 1'000}, {4, 0, 1'000}, {5, 0, 3'000}}}};
+  auto lost = w.lose(3);
+  w.change(lost).metadata = payment_metadata(w.sale(), w.placed(), paid) + time_metadata({}) + price_metadata(paid);
+  CHECK(w.change(lost).metadata.ends_with("; prices=1000*2,3000"));
+  w.restore();
+  w.reconcile(true);
+  CHECK(items_of(w.booking_of(lost).last.parts) == items_of(paid));
+}
+
 TEST_CASE("restore: nobody is told to refund a booking that only the feed has lost", "[reconciliation]") {
   sale_world w;
   auto valid = w.buy("ann", 9);

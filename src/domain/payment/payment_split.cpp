@@ -7,11 +7,11 @@
 namespace sluice::domain {
 
 payment_split split_payment(std::int64_t amount, reservation_state state, const std::vector<priced_part>& parts,
-                            const std::vector<refund_record>& refunds) {
+                            const std::vector<refund_record>& refunds, bool has_paid_prices) {
   payment_split split;
   if (state != reservation_state::confirmed && refunds.empty())
     return split;
-  // A restored booking has the prices of the day of its restore, and its buyer may have paid more.
+  // A restored booking can have the prices of the day of its restore, and its buyer may have paid more.
   auto surplus = amount - price_of(parts);
   for (const auto& refund : refunds) {
     if (refund.replaced_by == 0)
@@ -25,7 +25,8 @@ payment_split split_payment(std::int64_t amount, reservation_state state, const 
   }
   auto rest = amount - split.refunded - split.owed - split.moved - split.credited - split.withheld;
   if (state == reservation_state::confirmed)
-    split.tickets = std::clamp<std::int64_t>(rest, 0, price_of(parts) + std::max<std::int64_t>(surplus, 0));
+    split.tickets =
+        std::clamp<std::int64_t>(rest, 0, price_of(parts) + (has_paid_prices ? 0 : std::max<std::int64_t>(surplus, 0)));
   split.kept = rest - split.tickets;
   return split;
 }

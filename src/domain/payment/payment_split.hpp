@@ -25,12 +25,12 @@ struct payment_split {
 /// An amount that is refunded without tickets comes from kept fees first, whichever was earlier. Everything is zero for a purchase
 /// that is not complete, and for a cancellation from below feature level 5.
 payment_split split_payment(std::int64_t amount, reservation_state state, const std::vector<priced_part>& parts,
-                            const std::vector<refund_record>& refunds);
+                            const std::vector<refund_record>& refunds, bool has_paid_prices);
 
 /// Of a `reservation` or a `reservation_reply`.
 template <class Booking>
 payment_split split_of(const Booking& b) {
-  return split_payment(b.amount, b.state, b.parts, b.refunds);
+  return split_payment(b.amount, b.state, b.parts, b.refunds, b.has_paid_prices);
 }
 
 } // namespace sluice::domain

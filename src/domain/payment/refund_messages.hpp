@@ -96,17 +96,18 @@ struct restore_payment {
   provider_ref ref = {};
   std::string order_id = {};
   std::string by = {};
-  bool has_all_items = false; // `amount` is what `parts` cost then
+  bool has_all_items = false;         // `amount` is what `parts` cost then
+  std::vector<priced_part> paid = {}; // what each item cost, if that is known; only items, types and prices are read
 
   static constexpr std::uint32_t wire_number = 81;
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.amount)(5, m.currency)(6, m.method);
     f.unless(payment_account{}, 7, m.account)
-        .unless(provider_ref{}, 8, m.ref)(9, m.order_id)(10, m.by)(11, m.has_all_items);
+        .unless(provider_ref{}, 8, m.ref)(9, m.order_id)(10, m.by)(11, m.has_all_items)(12, m.paid);
   }
 
-  std::uint32_t level() const { return has_all_items ? correction_level : accounts_level; }
+  std::uint32_t level() const { return has_all_items || !paid.empty() ? correction_level : accounts_level; }
 };
 
 /// Command of an operator: a restored reservation moves to its buyer's session, where it counts toward their limit.

@@ -48,6 +48,27 @@ reservation_handle add_restored(const session_context& ctx, reservation_table& r
   return r;
 }
 
+/// Empty unless `paid` has a valid price for every item.
+std::vector<priced_part> with_paid_prices(const std::vector<priced_part>& parts, std::vector<line_item> paid) {
+  std::vector<line_item> priced;
+  for (auto item : items_of(parts)) {
+    for (auto& old : paid) {
+      if (std::tie(old.block, old.seat, old.type) != std::tie(item.block, item.seat, item.type) || old.price < 0 ||
+          old.price > amount_max / std::max(count_of(parts), 1U))
+        continue;
+      auto& added = priced.emplace_back(item);
+      added.quantity = std::min(item.quantity, old.quantity);
+      added.price = old.price;
+      added.includes.fee = std::min(item.includes.fee, old.price);
+      item.quantity -= added.quantity;
+      old.quantity -= added.quantity;
+    }
+    if (item.quantity > 0)
+      return {};
+  }
+  return parts_of(std::move(priced));
+}
+
 /// A backup can have a hold, but lack its payment. The blocks free its seats before the payment's owner asks for them.
 void end_paid_hold(const restore_handler::dependencies& d, const restore_payment& c) {
   auto paid = std::ranges::find_if(d.holds, [&](const auto& hold) {
@@ -142,7 +163,11 @@ void restore_handler::count_reply(const dependencies& d) {
   r->parts = std::move(replies.priced.empty() ? replies.held : replies.priced);
   std::sort(r->parts.begin(), r->parts.end(), [](const auto& x, const auto& y) { return x.block < y.block; });
   // The prices may have changed since, and the refund of an item must be what was paid for it.
-  if (auto listed = price_of(r->parts); c.has_all_items && listed > 0 && listed != c.amount)
+  auto as_paid = with_paid_prices(r->parts, items_of(c.paid));
+  r->has_paid_prices = !as_paid.empty();
+  if (r->has_paid_prices)
+    r->parts = std::move(as_paid);
+  else if (auto listed = price_of(r->parts); c.has_all_items && listed > 0 && listed != c.amount)
     r->parts = parts_of(discounted_to(c.amount, items_of(r->parts)));
   r.confirm_seats();
   d.saga.confirm(r);

@@ -161,6 +161,7 @@ struct reservation {
   std::optional<rebooking> replaces = std::nullopt;
   std::uint32_t link_generation = 0;          // counts its reissues; only the link with this number opens it
   std::optional<item_pin> pin = std::nullopt; // of a purchase in another session; since feature level 7
+  bool has_paid_prices = false;               // although it is restored; likewise
 
   std::uint32_t count() const;
 
@@ -217,7 +218,8 @@ struct reservation {
     f(40, m.order_id)(41, m.refunds)(42, m.digests)(43, m.cancelled_by)(44, m.bought)(45, m.dispute)(46, m.restored);
     f(47, m.refunds_reviewed)(48, m.confirmed);
     f.unless(ticket_ledger{}, 160, m.tickets).unless(buyer_contact{}, 161, m.contact)(162, m.resends);
-    f(215, m.box_office).fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation)(250, m.pin);
+    f(215, m.box_office)
+        .fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation)(250, m.pin)(251, m.has_paid_prices);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;

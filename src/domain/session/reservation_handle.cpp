@@ -22,6 +22,7 @@ reservation_reply describe_reservation(const reservation_id& id, const reservati
   described.refunds = r.refunds;
   described.dispute = r.dispute;
   described.restored = r.restored;
+  described.has_paid_prices = r.has_paid_prices;
   described.box_office = r.box_office;
   described.replaces = r.replaces;
   if (described.replaces)
@@ -44,6 +45,7 @@ void reservation_handle::move_to(reservation_state state) const {
     moved.ref = r.pay.ref;
     moved.order_id = r.order_id;
     moved.restored = r.restored;
+    moved.has_paid_prices = r.has_paid_prices;
     moved.box_office = r.box_office;
     auto last = std::find_if(r.refunds.rbegin(), r.refunds.rend(),
                              [](const auto& refund) { return refund.source != refund_source::provider; });

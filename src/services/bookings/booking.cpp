@@ -101,7 +101,8 @@ domain::reservation_reply booking::describe() const {
           .refunds = refunds,
           .dispute = dispute,
           .restored = last.restored,
-          .box_office = last.box_office};
+          .box_office = last.box_office,
+          .has_paid_prices = last.has_paid_prices};
 }
 
 const reservation_id* reservation_in(const domain::fact& f) {

@@ -24,7 +24,9 @@ struct booking {
   /// Takes the reservation's records in order.
   void take(wall_time at, const domain::fact& f);
 
-  domain::payment_split split() const { return split_payment(last.amount, last.state, last.parts, refunds); }
+  domain::payment_split split() const {
+    return split_payment(last.amount, last.state, last.parts, refunds, last.has_paid_prices);
+  }
 
   /// As its session describes it, as far as the feed says that.
   domain::reservation_reply describe() const;

@@ -296,6 +296,8 @@ private:
       if (refunded == 0)
         stock_.mark_resold(kept);
       lost.has_all_items = kept == lost.parts && in_.feature_level >= domain::correction_level;
+      if (in_.feature_level >= domain::correction_level)
+        lost.paid = places_.value().paid_in(p.metadata);
       lost.parts = std::move(kept);
       m.lost_sale = std::move(lost);
     } else {

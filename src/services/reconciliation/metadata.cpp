@@ -125,6 +125,53 @@ std::vector<domain::wanted_part> place_finder::parts_in(std::string_view metadat
   return parts;
 }
 
+std::vector<domain::priced_part> place_finder::paid_in(std::string_view metadata) const {
+  std::vector<domain::line_item> items;
+  auto area = std::string{value_in(metadata, "area")};
+  if (!area.empty())
+    area.append("*").append(value_in(metadata, "quantity"));
+  for (auto rest : {value_in(metadata, "items"), value_in(metadata, "seats"), std::string_view{area}})
+    while (!rest.empty()) {
+      std::vector<domain::wanted_part> one;
+      auto entry = take_until(rest, ',');
+      if (!add_item(entry, one))
+        return {};
+      take_until(entry, '@');
+      const auto& part = one.front();
+      items.push_back(
+          {part.block, part.area, part.area ? seat_index{} : part.seats.front(), part.count(), 0, std::string{entry}});
+    }
+  std::ranges::stable_sort(items, {}, &domain::line_item::area);
+  auto next = items.begin();
+  for (auto rest = value_in(metadata, "prices"); !rest.empty();) {
+    auto run = take_until(rest, ',');
+    auto digits = take_until(run, '*');
+    std::int64_t price = -1;
+    std::from_chars(digits.data(), digits.data() + digits.size(), price);
+    for (auto left = run.empty() ? 1 : quantity_in(run); left > 0; --left) {
+      if (next == items.end() || price < 0)
+        return {};
+      next++->price = price;
+    }
+  }
+  return next == items.end() ? domain::parts_of(std::move(items)) : std::vector<domain::priced_part>{};
+}
+
+std::string price_metadata(const std::vector<domain::priced_part>& parts) {
+  constexpr std::size_t prices_bytes_max = 400;
+  auto items = domain::items_of(parts);
+  std::ranges::stable_sort(items, {}, &domain::line_item::area);
+  std::string text;
+  for (auto first = items.begin(); first != items.end();) {
+    auto end = std::find_if(first, items.end(), [&](const auto& item) { return item.price != first->price; });
+    text.append(text.empty() ? "; prices=" : ",").append(std::to_string(first->price));
+    if (end - first > 1)
+      text.append("*").append(std::to_string(end - first));
+    first = end;
+  }
+  return text.size() <= prices_bytes_max ? text : std::string{};
+}
+
 std::string time_metadata(wall_time began) {
   return "; at=" + std::to_string(to_ms(began) / 1'000);
 }

@@ -25,6 +25,9 @@ bool is_of_sale(std::string_view metadata, const std::string& sale);
 constexpr std::uint32_t payment_time_level = 7;
 /// "; at=1900000000", which follows the rest.
 std::string time_metadata(wall_time began);
+/// "; prices=5050*2,8150", which follows the time: one price for each entry of `payment_metadata`, those of seats first. Empty if
+/// it would be too long.
+std::string price_metadata(const std::vector<domain::priced_part>& parts);
 /// Zero: it has none.
 wall_time time_in(std::string_view metadata);
 /// Without the sale and the time.
@@ -37,6 +40,8 @@ public:
 
   /// Empty if it names nothing, or something that the event does not have.
   std::vector<domain::wanted_part> parts_in(std::string_view metadata) const;
+  /// The same items with their prices. Empty also if it has none.
+  std::vector<domain::priced_part> paid_in(std::string_view metadata) const;
 
 private:
   /// False: the event does not have it.

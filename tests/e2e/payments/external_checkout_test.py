@@ -149,6 +149,7 @@ class Example(ShopCase):
             self.assertEqual(self.ok(shop.staff().post("/resend", {"key": new_key})), {"sent": 3})
         restored = self.node.admin("GET", "/reservations/" + shop.order(after_backup)["reservation"])
         self.assertEqual((restored["state"], restored["orderId"], restored["restored"], restored["userId"]), ("CONFIRMED", after_backup, True, buyer))
+        self.assertEqual((restored["split"]["tickets"], restored["split"]["kept"]), (10000, 1000))
         # A shop must not choose a hold's id: it could name one that is in use.
         self.assertNotEqual(restored["holdId"], incomplete["reservationId"])
         [mismatch] = self.node.act("show", "reconcile")["mismatches"]

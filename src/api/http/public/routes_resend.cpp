@@ -9,6 +9,7 @@
 #include "domain/money.hpp"
 #include "domain/rules/hold_router.hpp"
 #include "domain/session/reservation.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>
 
@@ -43,6 +44,35 @@ std::vector<domain::priced_part> priced_items(const call_ptr& c, const std::vect
   domain::hold_router router;
   router.prepare({c->plan, &c->plan->placed()}, 0);
   return router.price_sold(parts);
+}
+
+/// The request's valid `items` at its `prices`.
+std::vector<domain::priced_part> read_paid_prices(const views::plan_view& plan, const json::document& body,
+                                                  json::object_reader& r, bool has_valid_items) {
+  const auto* prices = r.take("prices", json::document::kind::array);
+  const auto* listed = body.find("items");
+  if (prices == nullptr || !has_valid_items)
+    return {};
+  auto is_price = [](const json::document& one) {
+    constexpr std::int64_t places_max = 1'000;
+    return one.is == json::document::kind::integer && one.integer >= 0 &&
+           one.integer <= domain::amount_max / places_max;
+  };
+  if (listed == nullptr || listed->items.size() != prices->items.size() ||
+      !std::ranges::all_of(prices->items, is_price)) {
+    r.fail("prices", "must have one price in minor units for each element of `items`");
+    return {};
+  }
+  std::vector<json::document_error> none;
+  std::vector<domain::line_item> items;
+  for (auto& named : views::read_items(*listed, "/items", none)) {
+    bool is_area = named.seat.empty();
+    auto [block, seat] =
+        is_area ? std::pair{plan.find_place(named.area)->number, seat_index{}} : plan.find_seat(named.seat).value();
+    items.push_back(
+        {block, is_area, seat, named.quantity, 0, std::move(named.type), prices->items[items.size()].integer});
+  }
+  return domain::parts_of(std::move(items));
 }
 
 /// The refund that turns the reservation into the order; empty if they agree.
@@ -86,7 +116,8 @@ void assign_resent(bridge& b, const call_ptr& c, const shop_session& session, co
 void restore_resent(bridge& b, const call_ptr& c, const resent_order& order) {
   if (order.payment.parts.empty())
     return answer_done(b, c, domain::done{});
-  if (auto why = unexplained_amount(order, priced_items(c, order.payment.parts)))
+  if (auto why = unexplained_amount(order, order.payment.paid.empty() ? priced_items(c, order.payment.parts)
+                                                                      : order.payment.paid))
     return b.fail(c, *why);
   auto session = entity_ref::of_session(c->event->number(), domain::restored_owner(order.payment.reservation));
   b.partitions().propose(session, order.payment, [&b, c, session, order](const domain::reply& reply, log_index) {
@@ -140,6 +171,9 @@ void resend_order(bridge& b, const call_ptr& c) {
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
   auto parts = read_order_parts(*c->plan, *body, r, mistakes);
+  auto paid = read_paid_prices(*c->plan, *body, r, parts && mistakes.empty());
+  if (b.services().models.catalogue()->feature_level >= domain::correction_level)
+    order.payment.paid = std::move(paid);
   std::string reservation;
   bool is_cancelled = false;
   read_order_id(r, order.payment.order_id);

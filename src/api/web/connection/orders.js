@@ -9,6 +9,20 @@ import { keyed, pathOf } from './transport.js';
  * @typedef {import('./transport.js').KeyedOptions} KeyedOptions
  */
 
+const itemsMax = 100; // of one request
+
+/**
+ * Empty if their prices are not known.
+ * @param {Reservation} booked
+ * @returns {(WantedItem & {category: string, price: number})[]}
+ */
+function pricedItems(booked) {
+  const { items, seats, area, quantity = 0, refunds = [] } = booked;
+  if (items) return items;
+  if (!area) return seats.map(({ id, price }) => ({ seat: id, category: '', price }));
+  return refunds.every((refund) => refund.quantity) ? [{ area, quantity, category: '', price: Math.floor(priceOf(booked) / quantity) }] : [];
+}
+
 /**
  * The price of the items that a reservation still has.
  * @param {Reservation} booked
@@ -89,6 +103,12 @@ export class Orders {
     }
     const places = items ? { items } : area ? { area, quantity } : { seats: seats.map((seat) => seat.id) };
     const fees = amount - priceOf(booked); // that were kept when items were returned
-    return this.call('POST', ['orders'], { signal, body: { ...order, ...places, ...(fees > 0 && { extraAmount: fees }) } });
+    const send = (/** @type {object} */ what) => this.call('POST', ['orders'], { signal, body: { ...order, ...what, ...(fees > 0 && { extraAmount: fees }) } });
+    const paid = pricedItems(booked);
+    if (!paid.length || paid.length > itemsMax) return send(places);
+    return send({ items: paid, prices: paid.map((item) => item.price) }).catch((problem) => {
+      if (problem.code !== 'UNKNOWN_FIELD') throw problem;
+      return send(places); // version 0.4
+    });
   }
 }
