@@ -172,11 +172,21 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
   return statement;
 }
 
-std::vector<amount_share> shift_to_match(const taxed_amount& left, const std::vector<priced_part>& kept) {
-  auto shares = left.shares;
-  for (const auto& [key, amount] : share_table_of(kept))
-    shares[key] -= amount;
-  return sum_of(shares) == 0 ? nonzero_shares(shares) : std::vector<amount_share>{};
+std::vector<amount_share> shift_for_return(const tax_statement& statement, const std::vector<refund_record>& refunds,
+                                           const std::vector<priced_part>& returned,
+                                           const std::vector<priced_part>& kept) {
+  auto difference = [](share_table shares, const share_table& less) {
+    for (const auto& [key, amount] : less)
+      shares[key] -= amount;
+    return nonzero_shares(shares);
+  };
+  if (statement.left.gross() == price_of(kept))
+    return difference(statement.left.shares, share_table_of(kept));
+  // An earlier return without money may have explained the refunds before it.
+  for (auto i = refunds.size(); i-- > 0 && (refunds[i].amount > 0 || refunds[i].parts.empty());)
+    if (refunds[i].source == refund_source::provider && refunds[i].amount == price_of(returned))
+      return difference(share_table_of(returned), statement.refunds[i].shares);
+  return {};
 }
 
 } // namespace sluice::domain

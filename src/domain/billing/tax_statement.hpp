@@ -53,8 +53,10 @@ struct tax_statement {
 tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
                            const std::vector<refund_record>& refunds);
 
-/// A refund at the provider names no items, so it takes from all shares. If what is `left` is the price of the `kept` items, this
-/// shift gives it their fees and tax. Otherwise it is empty.
-std::vector<amount_share> shift_to_match(const taxed_amount& left, const std::vector<priced_part>& kept);
+/// A refund at the provider names no items, so it takes from all shares. This shift corrects that when items are returned without
+/// money. It is empty unless the rest is the price of the `kept` items, or such a refund is the price of the `returned` ones.
+std::vector<amount_share> shift_for_return(const tax_statement& statement, const std::vector<refund_record>& refunds,
+                                           const std::vector<priced_part>& returned,
+                                           const std::vector<priced_part>& kept);
 
 } // namespace sluice::domain

@@ -172,8 +172,8 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   record.key = c.key;
   if (plan.amount == 0 && !plan.parts.kept.empty() && ctx_.now.level >= payment_split_level &&
       std::ranges::count(r->refunds, refund_source::provider, &refund_record::source) > 0)
-    record.given_up = shift_to_match(statement_of(r->bought.empty() ? r->parts : r->bought, r->amount, r->refunds).left,
-                                     plan.parts.kept);
+    record.given_up = shift_for_return(statement_of(r->bought.empty() ? r->parts : r->bought, r->amount, r->refunds),
+                                       r->refunds, plan.parts.returned, plan.parts.kept);
   if (!is_planted(planted::refunds_twice))
     r->digests.push_back({static_cast<std::uint32_t>(r->refunds.size()) + 1, digest});
   make_refund(r, std::move(record), std::move(plan.parts));

@@ -335,6 +335,8 @@ TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider c
   auto id = book("ann", holds("ann", {seats(1, {6, 7})}));
   auto bought = booking("ann", id);
   run(session_of("ann"), note_provider_change{id, {.refunds = {{"re_1", 0, 5'200, refund_state::succeeded}}}});
+  if (GENERATE(false, true)) // goodwill
+    run(session_of("ann"), note_provider_change{id, {.refunds = {{"re_2", 0, 1'000, refund_state::succeeded}}}});
   auto named = refunding(id, {seats(1, {6})});
   named.amount = 0;
   auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("ann"), named).refunds);
