@@ -68,6 +68,22 @@ TEST_CASE_METHOD(counter_sale, "preview: a file or a cancellation that has gone 
   }
 }
 
+TEST_CASE_METHOD(counter_sale, "overrides: nobody is booked into a course that they are being offered",
+                 "[domain][counter]") {
+  now.level = correction_level;
+  area_at(lab).limit_per_user = 1;
+  apply();
+  buys("bob", {one(lab)});
+  auto entry = lists("ann", {"lab", {}, 1});
+  area_at(lab).capacity = 3;
+  apply();
+  settles();
+  REQUIRE(state(entry) == waiting_state::offered);
+  auto c = selling({one(lab)});
+  c.sale.ignores_limits = true;
+  CHECK(refused(session_of("ann"), c) == errc::action_not_allowed);
+}
+
 TEST_CASE_METHOD(counter_sale, "overrides: a house seat stays one", "[domain][counter]") {
   auto id = buys("ann", {seats(1, {0})});
   CHECK(refused(session_of("ann"), swap(id, {seats(1, {0})}, {seats(1, {9})})) == errc::seat_not_available);
