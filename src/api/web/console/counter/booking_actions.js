@@ -3,7 +3,6 @@ import { hasCourses, itemsOf } from '../../buyer/items.js';
 import { actions, api, button, confirmAction, el, field, hasFreeCourses, inform, moment, money, note, path, problemNote, reaches, toMinor } from '../frame/index.js';
 import { book, paymentField } from './box_office.js';
 import { previewAndCommit, reasonField } from './change_dialog.js';
-import { hasOriginalPayment } from './owed.js';
 import { Hall } from './hall.js';
 import { bookedItemFields, requestItems, stockFields } from './item_fields.js';
 import { ticketsIn } from './item_words.js';
@@ -107,7 +106,7 @@ async function changeBooking(booking, change) {
   }
   /** @type {typeof change.commit} */
   const commit = (terms, preview) => change.commit(terms, preview).catch(blameColleague);
-  const answer = await previewAndCommit({ ...change, needsReason: true, isMoved: hasOriginalPayment(booking.boxOffice), check, commit }).catch(blameColleague);
+  const answer = await previewAndCommit({ ...change, needsReason: true, sale: booking.boxOffice, check, commit }).catch(blameColleague);
   if (!answer) throw new DOMException('The clerk went back', 'AbortError');
   return answer;
 }

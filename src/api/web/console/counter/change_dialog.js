@@ -1,6 +1,7 @@
 // Preview, then commit: shows what a booking, an exchange or a refund will do, and does exactly that.
 import { api, confirmAction, el, facts, field, money, note } from '../frame/index.js';
 import { coursesText, itemsText } from './item_words.js';
+import { hasOriginalPayment, payoutAdvice } from './owed.js';
 import { t } from './words.js';
 
 /**
@@ -85,7 +86,7 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {boolean} [change.needsReason] also without an override
  * @param {import('../frame/parts.js').Content[][]} [change.details] of the request, which the preview does not repeat
  * @param {boolean} [change.isCourses]
- * @param {boolean} [change.isMoved] the booking is refunded from its original payment
+ * @param {import('./owed.js').BoxOfficeSale} [change.sale] of the booking that is changed
  * @param {HTMLElement} [change.warning] a field to tick
  * @param {string} change.target of the commit
  * @param {object} change.body of the preview
@@ -93,16 +94,16 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
  * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
  */
-export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, isMoved = false, warning, target, body, check, commit }) {
+export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, sale, warning, target, body, check, commit }) {
   const preview = await previewOf(target, body);
   await check?.();
   const returned = preview?.replaces ?? preview;
-  if (isMoved && returned?.refundBy) returned.refundBy = 'original';
+  if (hasOriginalPayment(sale) && returned?.refundBy) returned.refundBy = 'original';
   const fields = [
     warning,
     preview && overrideFields(preview),
     returned?.refundBy === 'boxOffice' &&
-      field(t`I am paying it out now`, { name: 'paidOut', type: 'checkbox', hint: t`Otherwise it is listed as owed until somebody records the payout.` }),
+      field(t`I am paying it out now`, { name: 'paidOut', type: 'checkbox', hint: [t`Otherwise it is listed as owed until somebody records the payout.`, payoutAdvice(sale)].join(' ').trim() }),
     preview?.gives.length > 0 && field(isCourses ? t`Give the place to nobody else` : t`Keep what is given back off sale`, { name: 'keepOffSale', type: 'checkbox' }),
     reasonField(Boolean(needsReason || preview?.overrides)),
   ];

@@ -111,7 +111,7 @@ function quantities(hall, givenTypes, category, area) {
       if (!lines.length) throw new Error(t`Enter a quantity.`);
       if (area) return { items: lines.map((line) => ({ area, ...line })) };
       const ticketTypes = sold.length ? Object.fromEntries(lines.map((line) => [line.ticketType, line.quantity])) : undefined;
-      return { items: [], best: { category, quantity: lines.reduce((sum, line) => sum + line.quantity, 0), ticketTypes } };
+      return { items: [], best: { category, quantity: lines.reduce((sum, line) => sum + line.quantity, 0), ticketTypes, allowSplit: true } };
     },
   };
 }

@@ -284,4 +284,6 @@ export const korean = {
   'Swap': '수강 정정',
   'Make this swap?': '이대로 정정할까요?',
   '{0}, owed until you refund it from the original payment': '{0} (최초 결제 건에서 환불할 때까지 미환불로 남습니다)',
+  'Refund it on the card terminal, not in cash.': '현금이 아닌 카드 단말기로 환불하세요.',
+  'Refund it by bank transfer, not in cash.': '현금이 아닌 계좌이체로 환불하세요.',
 };

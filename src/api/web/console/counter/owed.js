@@ -14,6 +14,12 @@ export const isOwed = (/** @type {{state: string}} */ { state }) => ['OWED', 'FA
 /** Whether its value has moved from a payment that a provider or a shop has. */
 export const hasOriginalPayment = (/** @type {BoxOfficeSale | undefined} */ sale) => sale?.payment === 'moved' && !sale.originalPayment;
 
+/** The ledger has a payout under the booking's own way of payment. */
+export function payoutAdvice(/** @type {BoxOfficeSale | undefined} */ sale) {
+  const payment = sale?.originalPayment ?? sale?.payment;
+  return payment === 'terminal' ? t`Refund it on the card terminal, not in cash.` : payment === 'invoice' ? t`Refund it by bank transfer, not in cash.` : '';
+}
+
 /** Why a refund is still owed after it was sent to the original payment. */
 function forwardingText(/** @type {OwedRefund} */ { failure }) {
   if (!failure) return t`The original booking has not answered yet. Pay out nothing, and look again in a moment.`;
@@ -56,7 +62,7 @@ export function settlements(reservationId, refund, sale) {
   if (refund.state === 'OWED') {
     const text = t`Record it first, and then hand over ${amount}. If a colleague has paid it out already, this is refused.`;
     /** @type {[string, Action][]} */
-    const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, text, t`Record the payout`, { reason: t`Paid out at the counter` })]];
+    const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, `${payoutAdvice(sale)} ${text}`.trim(), t`Record the payout`, { reason: t`Paid out at the counter` })]];
     if (!hasOriginalPayment(sale)) return byHand;
     const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
