@@ -2,6 +2,7 @@
 import { newKey } from '../../connection/request.js';
 import * as api from '../client/api.js';
 import { claimsOf } from '../client/claims.js';
+import { offerConflicts } from '../courses/held_terms.js';
 import { hasCourses } from '../items.js';
 import { busy, button, el, isBusy } from '../ui/dom.js';
 import { t } from '../ui/format.js';
@@ -31,7 +32,7 @@ async function accept(holdId, { event: id, token, signal, box, seen }) {
   if (isBusyElsewhere)
     return box.show({ text: t`You have another order in progress.`, next: t`Complete or release it first.` }, el('a', { class: 'button', href: address, text: t`Continue to payment` }));
   const [event, hold] = await Promise.all([api.event(id, { signal }), api.ownHold(id, holdId, token, { signal })]);
-  const isKnown = seen || !hasCourses(event); // otherwise the checkout shows the course's times first
+  const isKnown = !hasCourses(event) || (seen && !offerConflicts(event, hold).length); // otherwise the checkout shows the course's times first
   const paying = isKnown && hold.amount === 0 && !event.contact && !event.buyerName && event.payment?.method !== 'external' ? { key: newKey(), hold: holdId } : undefined;
   const { sub, adr } = claimsOf(token);
   if (claimsOf(own.token).sub !== sub) store.update(id, { token, isForOffer: true, admission: undefined });

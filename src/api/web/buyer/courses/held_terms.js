@@ -2,9 +2,9 @@
 import * as store from '../client/store.js';
 import { byId, hasCourses, itemsOf } from '../items.js';
 import { areaFacts } from '../purchase/area_row.js';
-import { clashesAmong } from '../purchase/rules.js';
+import { clashesAmong, creditCap, creditsOf } from '../purchase/rules.js';
 import { el } from '../ui/dom.js';
-import { t } from '../ui/format.js';
+import { count, t } from '../ui/format.js';
 import { changeWords } from './change_notice.js';
 import { changesIn, currentTerms } from './seen_terms.js';
 
@@ -26,16 +26,20 @@ export function heldTerms(event, hold) {
 }
 
 /**
- * An offer may have moved since it was made, even onto another of the student's courses.
- * @type {(event: import('../items.js').Sale, hold: import('../client/server_state.js').Hold) => HTMLElement[]}
+ * An offer may have changed since it was made, and even clash with another of the student's courses.
+ * @type {(event: import('../items.js').Sale, hold: import('../client/server_state.js').Hold) => string[]}
  */
-export function offerTerms(event, hold) {
+export function offerConflicts(event, hold) {
   const [item] = itemsOf(hold);
-  const course = hold.offer && hasCourses(event) && byId(event.areas, item.area);
+  const all = [item, ...store.itemsAt(event.id)];
+  const [credits, cap] = [creditsOf(event, all), creditCap(event, store.journey(event.id).buyerGroups)];
+  const clashes = clashesAmong(event, all).filter(([first]) => first.id === item.area);
+  return [...clashes.map(([a, b]) => t`${a.name || a.id} clashes with ${b.name || b.id}.`), ...(cap && credits > cap ? [t`${count(credits)} of ${count(cap)} credits`] : [])];
+}
+
+/** @type {(event: import('../items.js').Sale, hold: import('../client/server_state.js').Hold) => HTMLElement[]} */
+export function offerTerms(event, hold) {
+  const course = hold.offer && hasCourses(event) && byId(event.areas, itemsOf(hold)[0].area);
   if (!course) return [];
-  const clashes = clashesAmong(event, [item, ...store.itemsAt(event.id)]).filter(([first]) => first.id === course.id);
-  return [
-    el('p', { class: 'muted small', text: areaFacts(course).join(' · ') }),
-    ...clashes.map(([a, b]) => el('p', { class: 'conflict', text: t`${a.name || a.id} clashes with ${b.name || b.id}.` })),
-  ];
+  return [el('p', { class: 'muted small', text: areaFacts(course).join(' · ') }), ...offerConflicts(event, hold).map((text) => el('p', { class: 'conflict', text }))];
 }
