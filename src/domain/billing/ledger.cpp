@@ -88,7 +88,7 @@ private:
     if (refund->is_forwarded) {
       line.kind = "move";
     } else if (paid.is_by_hand || has_moved_value()) {
-      line.payment = has_moved_value() ? word_of(sale_.original.value_or(tender::cash)) : "other";
+      line.payment = sale_.original ? word_of(*sale_.original) : "other";
     } else {
       line.receipt = receipt(paid.refund);
       line.provider_id = refund->provider_id;

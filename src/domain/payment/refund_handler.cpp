@@ -47,7 +47,8 @@ bool may_be_frozen(const session_context& ctx, const reservation& r, refund_sour
 
 std::optional<refusal> record_payout(reservation_handle r, const resolve_refund& c) {
   auto& refund = r->refunds[c.number - 1];
-  if (c.retry && has_original_payment(*r) && (refund.is_forwarded || !refund.payout)) {
+  if ((c.retry || refund.failure == maybe_refunded_failure) && has_original_payment(*r) &&
+      (refund.is_forwarded || !refund.payout)) {
     forward_to_original(r, c);
     return std::nullopt;
   }

@@ -29,14 +29,15 @@ std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
   return sum;
 }
 
-/// Whether the provider has refunded this amount since the move, and no returned ticket explains that: in its dashboard, or for a
+/// Whether the provider has refunded as much since the move, and no returned ticket explains that: in its dashboard, or for a
 /// request that a restore has lost.
 bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
   auto move = std::ranges::find(r.refunds, std::optional{m.booking}, &refund_record::rebooked_to);
   auto shortfall = (r.cancelled_by == 0 ? price_of(r.parts) : 0) - split_of(r).revenue();
-  return shortfall >= m.amount && std::any_of(move, r.refunds.end(), [&m](const refund_record& refund) {
-           return refund.source == refund_source::provider && refund.amount == m.amount;
-         });
+  std::int64_t refunded = 0;
+  for (auto refund = move; refund != r.refunds.end(); ++refund)
+    refunded += refund->source == refund_source::provider ? refund->amount : 0;
+  return std::min(shortfall, refunded) >= m.amount;
 }
 
 } // namespace
@@ -58,6 +59,9 @@ std::optional<refusal> why_no_payout(const reservation& r, std::string_view fail
 void forward_to_original(reservation_handle r, const resolve_refund& c) {
   const auto& ctx = r.context();
   auto& refund = r->refunds.at(c.number - 1);
+  bool is_asked = refund.failure == maybe_refunded_failure;
+  if (is_asked && c.retry && c.request == refund.failed_request)
+    return; // a repeat is no decision
   if (!refund.is_forwarded) {
     refund.is_forwarded = true;
     refund.failure.clear();
@@ -73,7 +77,7 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
       note{entity_ref::of_event(old.event),
            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
                           refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts),
-                          attempt_of(refund.payout.value())}});
+                          attempt_of(refund.payout.value()), is_asked ? std::optional{!c.retry} : std::nullopt}});
 }
 
 void moved_value_handler::on(const relayed<forward_refund>& t) {
@@ -90,9 +94,12 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
       !is_planted(planted::forwards_twice))
     return {};
-  auto due = is_refunded_at_provider(*r, m)
-                 ? 0
-                 : std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
+  auto due = std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
+  bool may_be_paid = is_refunded_at_provider(*r, m);
+  if (due > 0 && (may_be_paid ? !m.is_paid.has_value() : m.is_paid.value_or(false)))
+    return std::string{maybe_refunded_failure};
+  if (m.is_paid.value_or(false))
+    due = 0;
   if (t.is_frozen && due > 0)
     return std::string{code_of(errc::reservation_frozen)};
   if (r->dispute == dispute_state::open)
@@ -130,6 +137,7 @@ void moved_value_handler::on(const relayed<refund_forwarded>& t) {
   if (!m.failure.empty() && (!refund->payout || m.attempt != attempt_of(*refund->payout)))
     return;
   resolve_refund by_operator{.reservation = m.booking, .by = refund->payout ? refund->payout->by : ""};
+  refund->failed_request = m.failure.empty() ? 0 : refund->payout.value().request;
   refund->is_forwarded = m.failure.empty();
   refund->failure = clipped(m.failure, reason_max);
   refund->payout = refund->is_forwarded ? std::optional{payout_record{ctx_.now.wall, by_operator.by}} : std::nullopt;

@@ -8,6 +8,9 @@
 
 namespace sluice::domain {
 
+/// The provider has made a refund that may be this one. Staff decide: another retry pays, and resolving it pays nothing.
+constexpr std::string_view maybe_refunded_failure = "REFUNDED_AT_PROVIDER";
+
 /// Whether a provider or a shop has the money that has moved to this booking.
 bool has_original_payment(const reservation& r);
 

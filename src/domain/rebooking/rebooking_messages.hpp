@@ -78,11 +78,14 @@ struct forward_refund {
   std::string by = {};
   std::vector<amount_share> shares = {}; // of what that booking has returned
   std::uint64_t attempt = 0;             // the reply repeats it
+  /// Whether staff say that a refund at the provider was this one. Empty: they were not asked.
+  std::optional<bool> is_paid = std::nullopt;
 
   static constexpr std::uint32_t wire_number = 254;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares)(8, m.attempt);
+    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares)(8, m.attempt)(
+        9, m.is_paid);
   }
 };
 

@@ -138,8 +138,7 @@ private:
     auto bookings = moved_bookings();
     return bookings.empty()
                ? ""
-               : ". If the refund was for the moved booking " + bookings +
-                     ", refund that by the same amount, and use `sluicectl refund retry`, which then pays nothing";
+               : ". If the refund was for the moved booking " + bookings + ", return its tickets with `--amount 0`";
   }
 
   void add_not_paid() {

@@ -205,8 +205,16 @@ TEST_CASE_METHOD(pinning, "moved value: the original payment refunds it once, an
   c.old.refund = 1'000;
   get<change_preview>(queue, c);
   run(queue, replace_items{next, other_date, c.old});
-  if (GENERATE(false, true)) // the provider has it already
-    run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 3'000, refund_state::succeeded}}}});
+  if (GENERATE(false, true)) { // the provider has it already
+    run(session_of("ann"), note_provider_change{paid,
+                                                {.refunds = {{"re_1", 0, 2'800, refund_state::succeeded},
+                                                             {"re_2", 0, 200, refund_state::succeeded}}}});
+    forward_refund asked{paid, next, other_date, to_text(next) + "-1", 3'000};
+    run(queue, asked);
+    CHECK(sent<refund_forwarded>().back().failure == "REFUNDED_AT_PROVIDER");
+    asked.is_paid = true;
+    run(queue, asked);
+  }
   for (const char* refund : {"-1", "-1", "-2"})
     run(queue, forward_refund{paid, next, other_date, to_text(next) + refund, 3'000});
   CHECK(sent<refund_forwarded>().back().failure == "REFUND_TOO_LARGE");
@@ -224,7 +232,7 @@ TEST_CASE_METHOD(pinning, "moved value: after a refund at the provider, the orig
   get<change_preview>(queue, c);
   run(queue, replace_items{next, other_date, c.old});
   run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 7'000, refund_state::succeeded}}}});
-  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000});
+  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000, {}, {}, 0, false});
   CHECK(sent<refund_forwarded>().back().failure.empty());
   auto refunds = booking("ann", paid).refunds;
   CHECK(refunds.back().amount == 3'000);
@@ -314,6 +322,21 @@ TEST_CASE_METHOD(pinning, "moved value: nobody pays it out unless the original p
   run(queue, refund_forwarded{id, first.refund, "EVENT_UNKNOWN", attempt});
   CHECK(get<reservation_reply>(session_of("bob"), by_hand).state == reservation_state::refunded);
   CHECK(board().payouts_due == 0);
+}
+
+TEST_CASE_METHOD(pinning, "moved value: staff decide whether a refund at the provider was this one",
+                 "[domain][rebooking]") {
+  auto id = moves_here();
+  run(queue, replacement_settled{id});
+  get<reservation_reply>(session_of("bob"), refunding(id, {seats(1, {5})}));
+  resolve_refund retry{id, 1, true, "asked", "clerk", 1};
+  get<reservation_reply>(session_of("bob"), retry);
+  auto first = sent<forward_refund>().at(0);
+  run(queue, refund_forwarded{id, first.refund, "REFUNDED_AT_PROVIDER", first.attempt});
+  CHECK_FALSE(get<reservation_reply>(session_of("bob"), retry).refunds.at(0).is_forwarded);
+  bool was_this_one = GENERATE(false, true);
+  get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, !was_this_one, "checked", "clerk", 2});
+  CHECK(sent<forward_refund>().back().is_paid == was_this_one);
 }
 
 TEST_CASE_METHOD(pinning, "cancellation: a fee that was kept stays kept, also one from feature level 6",

@@ -165,13 +165,18 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
              refund.find("paidOutAt") == nullptr)
       put_line("Sluice only records this refund: return the money at the box office");
   }
+  if (state == "OWED" && text_in(refund, "failure") == "REFUNDED_AT_PROVIDER")
+    throw failure{
+        exit_code::refused,
+        "nothing was paid, because the original payment has a refund that was made at the provider. If that was this refund, use `sluicectl refund resolve " +
+            id + "`. Otherwise, retry once more"};
   if (auto code = text_in(refund, "failure"); state == "OWED" && !code.empty())
     throw failure{
         exit_code::refused,
         "the original payment cannot refund it (" + code + "), so it is still owed. " +
             (code == "DISPUTED" || code == "RESERVATION_FROZEN"
                  ? "Retry once that is settled"
-                 : "Check that the buyer has not got the money, pay in another way, and use `sluicectl refund resolve " +
+                 : "Check that the buyer has not got the money, pay by bank transfer, and use `sluicectl refund resolve " +
                        id + "`")};
   if (state == "FAILED" && text_in(refund, "failure").ends_with("DISPUTED"))
     throw failure{

@@ -17,7 +17,7 @@ export const hasOriginalPayment = (/** @type {BoxOfficeSale | undefined} */ sale
 /** The ledger has a payout under the booking's own way of payment. */
 export function payoutAdvice(/** @type {BoxOfficeSale | undefined} */ sale) {
   const payment = sale?.originalPayment ?? sale?.payment;
-  return payment === 'terminal' ? t`Refund it on the card terminal, not in cash.` : payment === 'invoice' ? t`Refund it by bank transfer, not in cash.` : '';
+  return payment === 'terminal' ? t`Refund it on the card terminal, not in cash.` : ['invoice', 'moved'].includes(payment) ? t`Refund it by bank transfer, not in cash.` : '';
 }
 
 /** Why a refund is still owed after it was sent to the original payment. */
@@ -29,6 +29,7 @@ function forwardingText(/** @type {OwedRefund} */ { failure }) {
     ['EVENT_UNKNOWN', t`Its booking no longer exists.`],
     ['RESERVATION_FROZEN', t`Its booking is frozen after a restore.`],
     ['REFUND_TOO_LARGE', t`Too little of it is left.`],
+    ['REFUNDED_AT_PROVIDER', t`It has a refund that was made at the provider. If that was this one, mark it as paid. Otherwise, close this and refund it again.`],
   ]);
   return `${t`The original payment could not be refunded.`} ${known.get(failure) ?? failure}`;
 }
@@ -59,6 +60,9 @@ export function settlements(reservationId, refund, sale) {
       done: t`Done.`,
     };
   };
+  const records = t`This records that the buyer has received ${amount}. It moves no money, and the refund cannot be sent again afterwards.`;
+  /** @type {[string, Action]} */
+  const markAsPaid = [t`Mark as paid…`, resolve(t`Mark this refund as paid?`, records, t`Mark as paid`, {})];
   if (refund.state === 'OWED') {
     const text = t`Record it first, and then hand over ${amount}. If a colleague has paid it out already, this is refused.`;
     /** @type {[string, Action][]} */
@@ -66,17 +70,16 @@ export function settlements(reservationId, refund, sale) {
     if (!hasOriginalPayment(sale)) return byHand;
     const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
-    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...(mayBeRepaid ? [] : byHand)];
+    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...(refund.failure === 'REFUNDED_AT_PROVIDER' ? [markAsPaid] : mayBeRepaid ? [] : byHand)];
   }
   const risk =
     refund.state === 'UNCERTAIN'
       ? t`The provider may have paid the first attempt. Check there first, or the buyer may get the money twice.`
       : t`If you have paid the buyer in another way, they get the money twice.`;
   const sends = `${t`This pays ${amount} to the buyer, and cannot be undone.`} ${risk}`;
-  const records = t`This records that the buyer has received ${amount}. It moves no money, and the refund cannot be sent again afterwards.`;
   return [
     [t`Send again…`, resolve(t`Send this refund again?`, sends, t`Send ${amount}`, { retry: true })],
-    [t`Mark as paid…`, resolve(t`Mark this refund as paid?`, records, t`Mark as paid`, {})],
+    markAsPaid,
   ];
 }
 
