@@ -80,6 +80,8 @@ void settle_debt(sale& s, dice& d) {
   expect(!can_forward || !s.api.send(resolve).is_ok(), "an online payment is not returned in cash");
   if (d.chance(40) || can_forward) {
     resolve.body["retry"] = "true";
+    if (can_forward) // refunds in the dashboard were goodwill
+      resolve.body["payAnyway"] = "true";
     expect_equal(s.api.send(resolve).is_ok(), can_forward || (b.has_provider() && !b.is_disputed()),
                  "money owed can be settled");
     if (can_forward)

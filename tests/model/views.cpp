@@ -158,7 +158,7 @@ void check_whole_ledger(sale& s, const rows& of_series) {
   std::int64_t cash = 0;
   for (const auto& b : s.bookings) {
     const auto& first = b.original().payment;
-    bool pays_out_cash = first == "cash" || (b.payment == "moved" && first != "terminal" && first != "invoice");
+    bool pays_out_cash = first == "cash";
     cash += (b.payment == "cash" ? b.amount : 0) - (pays_out_cash ? b.paid_by_hand : 0);
   }
   expect_equal(sum(s.api.get("/admin/v1/reports/ledger?payment=cash")["totals"].items(), "amount"), cash,

@@ -211,14 +211,13 @@ struct refund_record {
   std::optional<reservation_id> rebooked_to = std::nullopt; // the booking that has replaced `parts`
   // The rest since feature level 7. These three are part of the items' value beside `amount`. Each is negative in a record that
   // turns such money into a refund after all.
-  std::int64_t moved = 0;           // pays for `rebooked_to`
-  std::int64_t credited = 0;        // had not been paid, and is no longer due
-  std::int64_t withheld = 0;        // a lost dispute has returned it already
-  wall_time paid_at{};              // when it first succeeded; zero: it has not, or below that level
-  bool is_paid_by_hand = false;     // it had failed, and an operator says that the buyer has got it
-  bool is_forwarded = false;        // of moved value: the booking that this came from refunds it, or is being asked to
-  std::string forwarded_from = {};  // the id of such a refund
-  std::uint64_t failed_request = 0; // the last one to forward it
+  std::int64_t moved = 0;          // pays for `rebooked_to`
+  std::int64_t credited = 0;       // had not been paid, and is no longer due
+  std::int64_t withheld = 0;       // a lost dispute has returned it already
+  wall_time paid_at{};             // when it first succeeded; zero: it has not, or below that level
+  bool is_paid_by_hand = false;    // it had failed, and an operator says that the buyer has got it
+  bool is_forwarded = false;       // of moved value: the booking that this came from refunds it, or is being asked to
+  std::string forwarded_from = {}; // the id of such a refund
 
   /// How much it lowers the booking's revenue.
   std::int64_t deducted() const { return amount + moved + credited; }
@@ -234,7 +233,7 @@ struct refund_record {
     f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);
     f(15, m.given_up)(16, m.payout)(17, m.rebooked_to);
     f(18, m.moved)(19, m.credited)(20, m.withheld)(21, m.paid_at)(22, m.is_paid_by_hand)(23, m.is_forwarded);
-    f(24, m.forwarded_from)(25, m.failed_request);
+    f(24, m.forwarded_from);
   }
 
   friend bool operator==(const refund_record&, const refund_record&) = default;

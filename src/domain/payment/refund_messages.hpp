@@ -46,14 +46,17 @@ struct resolve_refund {
   std::string reason = {};
   std::string by = {};
   std::uint64_t request = 0; // of a payout: another request for the same refund is refused
+  bool pays_anyway = false;  // see `maybe_refunded_failure`
 
   static constexpr std::uint32_t wire_number = 79;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.number)(3, m.retry)(4, m.reason)(5, m.by).fixed(6, m.request);
+    f(1, m.reservation)(2, m.number)(3, m.retry)(4, m.reason)(5, m.by).fixed(6, m.request)(7, m.pays_anyway);
   }
 
-  std::uint32_t level() const { return request != 0 ? counter_level : accounts_level; }
+  std::uint32_t level() const {
+    return pays_anyway ? payment_split_level : request != 0 ? counter_level : accounts_level;
+  }
 };
 
 /// Command of a node: the reconciler read the payment. The session records refunds that it did not make, refunds that

@@ -59,9 +59,7 @@ std::optional<refusal> why_no_payout(const reservation& r, std::string_view fail
 void forward_to_original(reservation_handle r, const resolve_refund& c) {
   const auto& ctx = r.context();
   auto& refund = r->refunds.at(c.number - 1);
-  bool is_asked = refund.failure == maybe_refunded_failure;
-  if (is_asked && c.retry && c.request == refund.failed_request)
-    return; // a repeat is no decision
+  bool is_decided = c.retry ? c.pays_anyway : refund.failure == maybe_refunded_failure;
   if (!refund.is_forwarded) {
     refund.is_forwarded = true;
     refund.failure.clear();
@@ -77,7 +75,7 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
       note{entity_ref::of_event(old.event),
            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
                           refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts),
-                          attempt_of(refund.payout.value()), is_asked ? std::optional{!c.retry} : std::nullopt}});
+                          attempt_of(refund.payout.value()), is_decided ? std::optional{!c.retry} : std::nullopt}});
 }
 
 void moved_value_handler::on(const relayed<forward_refund>& t) {
@@ -120,7 +118,11 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   }
   make_refund(r, std::move(refund), {});
   if (has_original_payment(*r)) // the value had moved before
-    forward_to_original(r, {.reservation = r.id(), .number = r->refunds.back().number, .by = m.by});
+    forward_to_original(r, {.reservation = r.id(),
+                            .number = r->refunds.back().number,
+                            .retry = true,
+                            .by = m.by,
+                            .pays_anyway = !m.is_paid.value_or(true)});
   return {};
 }
 
@@ -137,7 +139,6 @@ void moved_value_handler::on(const relayed<refund_forwarded>& t) {
   if (!m.failure.empty() && (!refund->payout || m.attempt != attempt_of(*refund->payout)))
     return;
   resolve_refund by_operator{.reservation = m.booking, .by = refund->payout ? refund->payout->by : ""};
-  refund->failed_request = m.failure.empty() ? 0 : refund->payout.value().request;
   refund->is_forwarded = m.failure.empty();
   refund->failure = clipped(m.failure, reason_max);
   refund->payout = refund->is_forwarded ? std::optional{payout_record{ctx_.now.wall, by_operator.by}} : std::nullopt;

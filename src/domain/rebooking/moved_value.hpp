@@ -8,7 +8,7 @@
 
 namespace sluice::domain {
 
-/// The provider has made a refund that may be this one. Staff decide: another retry pays, and resolving it pays nothing.
+/// The provider has made a refund that may be this one. Staff decide: they retry with `pays_anyway`, or resolve it.
 constexpr std::string_view maybe_refunded_failure = "REFUNDED_AT_PROVIDER";
 
 /// Whether a provider or a shop has the money that has moved to this booking.

@@ -138,7 +138,8 @@ private:
     auto bookings = moved_bookings();
     return bookings.empty()
                ? ""
-               : ". If the refund was for the moved booking " + bookings + ", return its tickets with `--amount 0`";
+               : ". If the refund was for the moved booking " + bookings +
+                     ", refund that by the same amount, and use `sluicectl refund retry`. If that stops with REFUNDED_AT_PROVIDER, use `refund resolve`";
   }
 
   void add_not_paid() {

@@ -333,9 +333,11 @@ TEST_CASE_METHOD(pinning, "moved value: staff decide whether a refund at the pro
   get<reservation_reply>(session_of("bob"), retry);
   auto first = sent<forward_refund>().at(0);
   run(queue, refund_forwarded{id, first.refund, "REFUNDED_AT_PROVIDER", first.attempt});
-  CHECK_FALSE(get<reservation_reply>(session_of("bob"), retry).refunds.at(0).is_forwarded);
+  get<reservation_reply>(session_of("bob"), retry);
+  CHECK_FALSE(sent<forward_refund>().back().is_paid.has_value()); // a repeat is no decision
+  run(queue, refund_forwarded{id, first.refund, "REFUNDED_AT_PROVIDER", first.attempt});
   bool was_this_one = GENERATE(false, true);
-  get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, !was_this_one, "checked", "clerk", 2});
+  get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, !was_this_one, "checked", "clerk", 2, !was_this_one});
   CHECK(sent<forward_refund>().back().is_paid == was_this_one);
 }
 

@@ -67,8 +67,8 @@ void change_checker::end_entry(const entry_stamp& at, event_number event, const 
 }
 
 void change_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::resolve_refund& m,
-                              const domain::reservation_reply&) {
-  if (m.request == 0 || m.retry)
+                              const domain::reservation_reply& r) {
+  if (m.request == 0 || m.retry || r.refunds.at(m.number - 1).is_forwarded) // these replies tell nobody to pay out
     return;
   auto [first, is_new] = payouts_.try_emplace({m.reservation, m.number}, m.request);
   run_.counts[deed::paid_out] += is_new ? 1 : 0;

@@ -169,7 +169,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
     throw failure{
         exit_code::refused,
         "nothing was paid, because the original payment has a refund that was made at the provider. If that was this refund, use `sluicectl refund resolve " +
-            id + "`. Otherwise, retry once more"};
+            id + "`. Otherwise, retry with --pay-anyway"};
   if (auto code = text_in(refund, "failure"); state == "OWED" && !code.empty())
     throw failure{
         exit_code::refused,
@@ -433,6 +433,7 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   api_fields f;
   f.texts["reason"] = a.reason;
   f.flags["retry"] = retries;
+  f.flags["payAnyway"] = a.pays_anyway;
   api.set_idempotency_key(hex(crypto::random_bytes<12>())); // tells a repeat from a colleague's payout
   report_refund(s, api,
                 post_with_retries(api, path + "/refunds/" + a.subject.substr(hyphen + 1) + "/resolve", f.json(),

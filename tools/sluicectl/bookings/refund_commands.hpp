@@ -14,6 +14,7 @@ struct refund_arguments {
   std::uint32_t quantity = 0;
   std::string ticket_type; // of the places in `area`
   bool all_seats = false;
+  bool pays_anyway = false;
   std::vector<std::string> give; // items as SEAT or AREA:QUANTITY, each with an optional @TYPE
   std::vector<std::string> take;
   std::string category;

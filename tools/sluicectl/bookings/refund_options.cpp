@@ -162,6 +162,7 @@ void refund_options::add_to(CLI::App& app) {
               "Send the amount of a failed or uncertain refund again, or refund moved value from its original payment",
               "refund", [this] { settle_refund(common_, given_, true); });
   add_wait(retry);
+  retry.add_flag("--pay-anyway", given_.pays_anyway, "After REFUNDED_AT_PROVIDER: that refund was for something else");
   auto& resolve =
       command(refund, "resolve",
               "Record that a refund was paid out at the box office, or that a failed one was paid in another way",

@@ -195,7 +195,9 @@ void resolve_for_operator(bridge& b, const call_ptr& c) {
   bool has_stamp = read.ptr != number.data() + number.size();
   if (read.ec != std::errc{} || (has_stamp && *read.ptr != '_'))
     return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
-  if (!read_with_reason(b, c, command.reason, [&](auto& r) { r.read("retry", command.retry); }))
+  if (!read_with_reason(b, c, command.reason,
+                        [&](auto& r) { r.read("retry", command.retry).read("payAnyway", command.pays_anyway); }) ||
+      !b.is_active(c, command.level()))
     return;
   if (b.services().models.catalogue()->feature_level >= domain::counter_level)
     command.request = request_hash(c);

@@ -29,7 +29,7 @@ function forwardingText(/** @type {OwedRefund} */ { failure }) {
     ['EVENT_UNKNOWN', t`Its booking no longer exists.`],
     ['RESERVATION_FROZEN', t`Its booking is frozen after a restore.`],
     ['REFUND_TOO_LARGE', t`Too little of it is left.`],
-    ['REFUNDED_AT_PROVIDER', t`It has a refund that was made at the provider. If that was this one, mark it as paid. Otherwise, close this and refund it again.`],
+    ['REFUNDED_AT_PROVIDER', t`It has a refund that was made at the provider. If that was this one, mark it as paid. Otherwise, refund it anyway.`],
   ]);
   return `${t`The original payment could not be refunded.`} ${known.get(failure) ?? failure}`;
 }
@@ -42,6 +42,7 @@ function forwardingText(/** @type {OwedRefund} */ { failure }) {
  */
 export function settlements(reservationId, refund, sale) {
   const amount = money(refund.amount, refund.currency);
+  const mayBePaid = refund.failure === 'REFUNDED_AT_PROVIDER';
   /** @type {(title: string, text: string, confirm: string, options: {retry?: boolean, reason?: string}) => Action} */
   const resolve = (title, text, confirm, { retry = false, reason: value }) => () => {
     const post = postOnce();
@@ -53,7 +54,7 @@ export function settlements(reservationId, refund, sale) {
       fields: [field(t`Reason`, { name: 'reason', required: true, maxlength: 160, value })],
       async run({ reason }) {
         /** @type {{refunds: OwedRefund[]}} */
-        const { refunds } = await post(path`/reservations/${reservationId}/refunds/${refund.number}/resolve`, { reason, retry });
+        const { refunds } = await post(path`/reservations/${reservationId}/refunds/${refund.number}/resolve`, { reason, retry, payAnyway: (retry && mayBePaid) || undefined });
         const now = refunds.find((one) => one.number === refund.number);
         if (now?.state === 'OWED') throw new Error(forwardingText(now));
       },
@@ -70,7 +71,7 @@ export function settlements(reservationId, refund, sale) {
     if (!hasOriginalPayment(sale)) return byHand;
     const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
-    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, forwards, t`Refund`, { retry: true })], ...(refund.failure === 'REFUNDED_AT_PROVIDER' ? [markAsPaid] : mayBeRepaid ? [] : byHand)];
+    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, mayBePaid ? `${forwardingText(refund)} ${forwards}` : forwards, t`Refund`, { retry: true })], ...(mayBePaid ? [markAsPaid] : mayBeRepaid ? [] : byHand)];
   }
   const risk =
     refund.state === 'UNCERTAIN'
