@@ -58,6 +58,11 @@ class Gate(PageTest):
         self.browser.open(self.url + "/basket")
         self.assertIn("the shop: GET /basket", self.browser.text("body"))
 
+    def test_the_address_in_a_refused_forms_answer_joins_the_queue(self):
+        self.stack.enter("shop", None)
+        self.browser.open(self.url + "/line/?event=shop")
+        self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
+
     def test_others_wait_and_come_back_to_where_they_wanted(self):
         token, _ = self.stack.enter("shop", None)
         self.browser.open(self.url + "/lamps?colour=green")

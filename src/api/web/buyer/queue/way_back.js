@@ -3,6 +3,7 @@ import * as store from '../client/store.js';
 import { el } from '../ui/dom.js';
 import { t } from '../ui/format.js';
 import { wording } from '../ui/wording.js';
+import { isUnderGate } from './view_gate.js';
 
 /// Takes `?to=` out of the address, and keeps it with the event. The server that sent people here may not have encoded it, so it
 /// is all that follows.
@@ -22,9 +23,11 @@ export function noteWayBack(event, fragment = '') {
 /// A gate names the event in the query, and the browser keeps the fragment of the address that the visitor asked for. Older gates
 /// and proxies put the event's own address there.
 export function arriveFromGate() {
-  const event = location.search.match(/^(.*?)[?&]to=/)?.[1].match(/[?&]event=([\w.~-]+)(&|$)/)?.[1];
-  if (!event) return;
+  const event = location.search.split(/[?&]to=/)[0].match(/[?&]event=([\w.~-]+)(&|$)/)?.[1];
+  const hasTarget = /[?&]to=/.test(location.search);
+  if (!event || !(hasTarget || isUnderGate())) return;
   const address = `#/event/${event}`;
+  if (!hasTarget) store.setWayBack(event, wayBack(event)); // as in the proxy samples' refusals
   noteWayBack(event, location.hash === address ? '' : location.hash);
   history.replaceState(history.state, '', location.pathname + address);
 }
