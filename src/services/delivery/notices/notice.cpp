@@ -67,6 +67,8 @@ void append_advice(std::string& text, const notice_content& told, const notice_w
   }
   if (told.awaited != nullptr && told.awaited->pauses_exchange)
     text.append(" ").append(words.exchange_paused);
+  if (told.is_invoiced)
+    text.append(" ").append(words.invoiced);
   if (told.is_reissue)
     text.append(" ").append(words.reissued);
   if (told.is_refunded_by_hand)
@@ -92,7 +94,8 @@ void add_details(notice_section& to, const notice_content& told, const domain::p
     line(words.begins, format.start_time(change.starts_at));
     line(words.previous_start, change.start_moved() ? format.start_time(change.starts_before) : "");
     line(words.previous_venue, change.venue_before);
-    line(words.sale_opens, moved->ticket && change.opens_at ? format.time(*change.opens_at) : "");
+    line(words.sale_opens,
+         moved->ticket && change.opens_at && !moved->is_on_waiting_list ? format.time(*change.opens_at) : "");
     line(words.booking, moved->reservation ? domain::booking_number_of(*moved->reservation) : "");
     return;
   }

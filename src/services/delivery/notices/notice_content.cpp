@@ -32,6 +32,7 @@ notice_content content_of(const domain::reservation_moved& f) {
   told.is_from_box_office = f.box_office.has_value();
   if (f.state == state::confirmed) {
     told.phrase = &notice_wording::confirmed;
+    told.is_invoiced = f.box_office && f.box_office->paid_by == domain::tender::invoice && f.box_office->is_unpaid;
     told.has_tickets = true;
     told.receipt = 0;
     told.cause = f.box_office ? notice_cause::organiser : f.amount > 0 ? notice_cause::payment : notice_cause::buyer;

@@ -30,6 +30,7 @@ struct notice_content {
   const domain::items_exchanged* exchange = nullptr;
   const domain::awaited_area_changed* awaited = nullptr;
   const domain::waiting_wish* closed_list = nullptr;
+  bool is_invoiced = false;
 
   bool is_about_waiting_list() const {
     return cause == notice_cause::offer || awaited != nullptr || closed_list != nullptr ||

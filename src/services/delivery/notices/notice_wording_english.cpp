@@ -86,6 +86,7 @@ constexpr notice_wording tickets_in_english{
     .credits = "Credits",
     .previous_credits = "Previous credits",
     .list_link = "Your waiting lists",
+    .invoiced = "Please pay the amount as the organiser's invoice says.",
     .reissued = "Earlier links and tickets of this booking are no longer valid.",
     .booking_link = "Your booking",
     .tickets_link = "Booking and tickets",

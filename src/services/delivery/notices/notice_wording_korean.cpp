@@ -85,6 +85,7 @@ constexpr notice_wording tickets_in_korean{
     .credits = "학점",
     .previous_credits = "변경 전 학점",
     .list_link = "대기 신청 내역",
+    .invoiced = "금액은 청구서의 안내에 따라 결제해 주세요.",
     .reissued = "이 예매의 이전 링크와 티켓은 더 이상 사용할 수 없습니다.",
     .booking_link = "예매 내역",
     .tickets_link = "예매 내역 및 티켓",
