@@ -14,6 +14,9 @@ namespace sluice::domain {
 
 namespace {
 
+/// Otherwise impatient repeats would lengthen the backlog that delays their answer.
+constexpr std::chrono::seconds repeat_interval{10};
+
 /// Identifies the latest request. Staff can ask again, since a restore may have lost it.
 std::uint64_t attempt_of(const payout_record& payout) {
   return payout.request + payout.repeats;
@@ -67,7 +70,11 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
     move_refund(r, c.number, refund_state::payout_due, &c);
     advance_refunds(r);
   } else if (refund.state == refund_state::payout_due) {
-    ++refund.payout.value().repeats;
+    auto& asked = refund.payout.value();
+    if (std::chrono::abs(ctx.now.wall - asked.at) < repeat_interval)
+      return;
+    asked.at = ctx.now.wall;
+    ++asked.repeats;
   }
   const auto& old = r->replaces.value().old;
   // A note also within one event, so that a long chain of moves takes no more supersteps.

@@ -315,6 +315,9 @@ TEST_CASE_METHOD(pinning, "moved value: nobody pays it out unless the original p
   auto attempt = first.attempt;
   if (GENERATE(false, true)) { // a second request is on its way when the first one fails
     get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
+    CHECK(sent<forward_refund>().empty());
+    pass(std::chrono::seconds{10});
+    get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, true, "asked", "clerk", 1});
     run(queue,
         refund_forwarded{id, first.refund, "DISPUTED", std::exchange(attempt, sent<forward_refund>().back().attempt)});
     CHECK(refused(session_of("bob"), by_hand) == errc::action_not_allowed);
