@@ -98,7 +98,7 @@ void record_entry(event_context& ctx, waiting_entry_moved moved) {
   ctx.mark_board_changed();
 }
 
-void record_closing(event_context& ctx, const waiting_entry& entry, bool is_cancelled, std::string by = {}) {
+void record_end(event_context& ctx, const waiting_entry& entry, std::string by, bool is_cancelled = false) {
   auto moved = moved_record(entry);
   moved.by = std::move(by);
   moved.is_event_cancelled = is_cancelled && ctx.is_active(correction_level);
@@ -359,9 +359,7 @@ void event_waitlists::withdraw(event_context& ctx, const std::string& user) {
 }
 
 void event_waitlists::end_entry(event_context& ctx, entry_number number, waiting_state state, std::string by) {
-  auto moved = moved_record(state_.lists.end(number, state));
-  moved.by = std::move(by);
-  record_entry(ctx, std::move(moved));
+  record_end(ctx, state_.lists.end(number, state), std::move(by));
 }
 
 waiting_list_reply event_waitlists::entries(const ask_waiting_list& q, event_phase phase) const {
@@ -399,7 +397,7 @@ void event_waitlists::advance(event_context& ctx, event_phase phase, const waiti
   if (auto due = lists().due(makes_offers(phase)); !due || now < *due)
     return;
   for (auto number : state_.lists.close_orphans(now))
-    record_closing(ctx, *lists().find(number), is_cancelled);
+    record_end(ctx, *lists().find(number), {}, is_cancelled);
   for (auto number : state_.lists.take_notifications()) {
     const auto& e = *lists().find(number);
     bool pauses_exchange = e.state == waiting_state::waiting && e.effective_wish() != e.wish;
@@ -431,7 +429,7 @@ void event_waitlists::end_offer(event_context& ctx, const offer_ended& t, bool i
     return ctx.send_to_self(offer_ended{t.entry, t.state, t.by, true});
   const auto& list = lists().find(t.entry)->list;
   if (t.state == waiting_state::expired && !lists().exists(list))
-    return record_closing(ctx, state_.lists.end(t.entry, waiting_state::closed), is_cancelled, t.by);
+    return record_end(ctx, state_.lists.end(t.entry, waiting_state::closed), t.by, is_cancelled);
   end_entry(ctx, t.entry, t.state, t.by);
 }
 
