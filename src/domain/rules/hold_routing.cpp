@@ -5,6 +5,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
+#include "domain/placed_lookups.hpp"
 #include "domain/schedule/sale_schedule.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/waitlist/offer_rules.hpp"
@@ -63,11 +64,8 @@ bool is_same_category(const event_context& ctx, const line_item& bought, const l
     return true;
   if (!bought.area || !taken.area || !ctx.is_active(correction_level))
     return false;
-  auto area_of = [&ctx](const line_item& item) {
-    return find_by_id(ctx.definition().areas, ctx.placed().blocks.at(item.block.value - 1).id);
-  };
-  const auto* one = area_of(bought);
-  const auto* other = area_of(taken);
+  const auto* one = area_at(ctx.placed(), bought.block);
+  const auto* other = area_at(ctx.placed(), taken.block);
   return one != nullptr && other != nullptr && one->category == other->category && !one->groups.empty() &&
          one->groups == other->groups;
 }
@@ -79,7 +77,7 @@ std::vector<line_item> at_paid_prices(const event_context& ctx, std::vector<line
   std::vector<line_item> priced;
   for (auto& item : taken) {
     for (auto& old : given) {
-      if (!is_same_category(ctx, old, item) || old.type != item.type || old.quantity == 0 || item.quantity == 0)
+      if (old.quantity == 0 || item.quantity == 0 || old.type != item.type || !is_same_category(ctx, old, item))
         continue;
       auto& moved = priced.emplace_back(item);
       moved.quantity = std::min(old.quantity, item.quantity);

@@ -5,6 +5,7 @@
 #include "domain/definition/lookups.hpp"
 #include "domain/money.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "domain/placed_lookups.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/waitlist/list_name.hpp"
 #include "formats/tickets/document_words.hpp"

@@ -2,6 +2,7 @@
 
 #include "domain/definition/credits.hpp"
 #include "domain/definition/lookups.hpp"
+#include "domain/placed_lookups.hpp"
 #include "domain/seating/places.hpp"
 
 #include <algorithm>
@@ -23,11 +24,6 @@ std::string area_name(const domain::area_definition& area) {
 }
 
 } // namespace
-
-const domain::area_definition* area_at(const domain::placed_event& event, block_number block) {
-  bool is_known = block && block.value <= event.blocks.size();
-  return is_known ? domain::find_by_id(event.definition.areas, event.blocks[block.value - 1].id) : nullptr;
-}
 
 std::vector<std::string> item_texts(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                                     const notice_wording& words) {

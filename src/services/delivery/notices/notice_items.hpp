@@ -10,9 +10,6 @@
 
 namespace sluice::delivery {
 
-/// Null if the block is no area of the current definition.
-const domain::area_definition* area_at(const domain::placed_event& event, block_number block);
-
 /// "Stalls, row A, seat 1 (Child)" or "Parking × 1"; a course is "Algebra · Mon 09:00-10:15".
 std::vector<std::string> item_texts(std::span<const domain::priced_part> parts, const domain::placed_event& event,
                                     const notice_wording& words);
