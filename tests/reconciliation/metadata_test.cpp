@@ -17,6 +17,7 @@ TEST_CASE("payment metadata: names every area and ticket type, and is read back"
     auto parts = parts_of(std::move(items));
     auto text = reconciliation::payment_metadata("s.1", placed, parts);
     CHECK(finder.parts_in(text) == wanted_of(parts));
+    CHECK(finder.paid_in(text + reconciliation::price_metadata(parts)) == parts);
     return text;
   };
   CHECK(text_of({{{1}, false, 0}, {{1}, false, 1}}) == "sale=s.1; seats=A-1,A-2");

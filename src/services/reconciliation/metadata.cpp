@@ -83,64 +83,49 @@ place_finder::place_finder(const domain::placed_event& placed) {
   }
 }
 
-bool place_finder::add_item(std::string_view text, std::vector<domain::wanted_part>& parts) const {
+std::optional<domain::line_item> place_finder::item_of(std::string_view text) const {
   constexpr std::uint32_t places_max = 1'000; // of one hold
   auto what = take_until(text, '@');
   std::string type{text};
   if (!type.empty() && !is_valid_name(type))
-    return false;
-  if (auto seat = seats_.find(what); seat != seats_.end()) {
-    domain::add_wanted(parts, {seat->second.first, false, seat->second.second, 1, 0, std::move(type)});
-    return true;
-  }
+    return std::nullopt;
+  if (auto seat = seats_.find(what); seat != seats_.end())
+    return domain::line_item{seat->second.first, false, seat->second.second, 1, 0, std::move(type)};
   auto area = areas_.find(take_until(what, '*'));
   auto quantity = quantity_in(what);
   if (area == areas_.end() || quantity == 0 || quantity > places_max)
-    return false;
-  domain::add_wanted(parts, {area->second, true, 0, quantity, 0, std::move(type)});
-  return true;
+    return std::nullopt;
+  return domain::line_item{area->second, true, 0, quantity, 0, std::move(type)};
 }
 
-std::vector<domain::wanted_part> place_finder::parts_in(std::string_view metadata) const {
-  std::vector<domain::wanted_part> parts;
-  for (auto rest = value_in(metadata, "items"); !rest.empty();)
-    if (!add_item(take_until(rest, ','), parts))
-      return {};
-  for (auto rest = value_in(metadata, "seats"); !rest.empty();) {
-    auto seat = seats_.find(take_until(rest, ','));
-    if (seat == seats_.end())
-      return {};
-    auto block = seat->second.first;
-    auto part = std::ranges::find(parts, block, &domain::wanted_part::block);
-    (part != parts.end() ? *part : parts.emplace_back(domain::wanted_part{block, false, {}, 0}))
-        .seats.push_back(seat->second.second);
-  }
+std::vector<domain::line_item> place_finder::listed_in(std::string_view metadata) const {
+  std::vector<domain::line_item> items;
+  for (auto rest : {value_in(metadata, "items"), value_in(metadata, "seats")})
+    while (!rest.empty()) {
+      auto item = item_of(take_until(rest, ','));
+      if (!item)
+        return {};
+      items.push_back(std::move(*item));
+    }
   if (auto id = value_in(metadata, "area"); !id.empty()) {
     auto area = areas_.find(id);
     auto quantity = quantity_in(value_in(metadata, "quantity"));
     if (area == areas_.end() || quantity == 0)
       return {};
-    parts.push_back({area->second, true, {}, quantity});
+    items.push_back({area->second, true, 0, quantity});
   }
+  return items;
+}
+
+std::vector<domain::wanted_part> place_finder::parts_in(std::string_view metadata) const {
+  std::vector<domain::wanted_part> parts;
+  for (const auto& item : listed_in(metadata))
+    domain::add_wanted(parts, item);
   return parts;
 }
 
 std::vector<domain::priced_part> place_finder::paid_in(std::string_view metadata) const {
-  std::vector<domain::line_item> items;
-  auto area = std::string{value_in(metadata, "area")};
-  if (!area.empty())
-    area.append("*").append(value_in(metadata, "quantity"));
-  for (auto rest : {value_in(metadata, "items"), value_in(metadata, "seats"), std::string_view{area}})
-    while (!rest.empty()) {
-      std::vector<domain::wanted_part> one;
-      auto entry = take_until(rest, ',');
-      if (!add_item(entry, one))
-        return {};
-      take_until(entry, '@');
-      const auto& part = one.front();
-      items.push_back(
-          {part.block, part.area, part.area ? seat_index{} : part.seats.front(), part.count(), 0, std::string{entry}});
-    }
+  auto items = listed_in(metadata);
   std::ranges::stable_sort(items, {}, &domain::line_item::area);
   auto next = items.begin();
   for (auto rest = value_in(metadata, "prices"); !rest.empty();) {

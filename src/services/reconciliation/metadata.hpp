@@ -5,6 +5,7 @@
 #include "domain/stock/parts.hpp"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,8 +45,9 @@ public:
   std::vector<domain::priced_part> paid_in(std::string_view metadata) const;
 
 private:
-  /// False: the event does not have it.
-  bool add_item(std::string_view text, std::vector<domain::wanted_part>& parts) const;
+  /// Empty: the event does not have it.
+  std::optional<domain::line_item> item_of(std::string_view text) const;
+  std::vector<domain::line_item> listed_in(std::string_view metadata) const;
 
   std::map<std::string_view, std::pair<block_number, seat_index>> seats_;
   std::map<std::string_view, block_number> areas_;
