@@ -64,14 +64,9 @@ std::vector<domain::priced_part> read_paid_prices(const views::plan_view& plan, 
     return {};
   }
   std::vector<json::document_error> none;
-  std::vector<domain::line_item> items;
-  for (auto& named : views::read_items(*listed, "/items", none)) {
-    bool is_area = named.seat.empty();
-    auto [block, seat] =
-        is_area ? std::pair{plan.find_place(named.area)->number, seat_index{}} : plan.find_seat(named.seat).value();
-    items.push_back(
-        {block, is_area, seat, named.quantity, 0, std::move(named.type), prices->items[items.size()].integer});
-  }
+  auto items = *views::listed_items(plan, *listed, "/items", none);
+  for (std::size_t i = 0; i < items.size(); ++i)
+    items[i].price = prices->items[i].integer;
   return domain::parts_of(std::move(items));
 }
 

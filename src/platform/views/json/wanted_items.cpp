@@ -87,13 +87,13 @@ std::vector<named_item> read_items(const json::document& array, const std::strin
   return items;
 }
 
-result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const json::document& array,
-                                                      const std::string& pointer,
-                                                      std::vector<json::document_error>& mistakes) {
+result<std::vector<domain::line_item>> listed_items(const plan_view& plan, const json::document& array,
+                                                    const std::string& pointer,
+                                                    std::vector<json::document_error>& mistakes) {
   auto items = read_items(array, pointer, mistakes);
   if (!mistakes.empty())
     return first_of(mistakes);
-  std::vector<domain::wanted_part> parts;
+  std::vector<domain::line_item> found;
   for (std::size_t i = 0; i < items.size(); ++i) {
     auto& item = items[i];
     auto unknown = [&](errc why, const char* what) { return error{why, pointer + '/' + std::to_string(i) + what}; };
@@ -101,14 +101,26 @@ result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, con
       const auto* place = plan.find_place(item.area);
       if (place == nullptr || !place->area)
         return unknown(errc::area_unknown, ": the event has no such area");
-      domain::add_wanted(parts, {place->number, true, 0, item.quantity, 0, std::move(item.type)});
+      found.push_back({place->number, true, 0, item.quantity, 0, std::move(item.type)});
     } else {
       auto seat = plan.find_seat(item.seat);
       if (!seat)
         return unknown(errc::seat_unknown, ": the event has no seat of that id");
-      domain::add_wanted(parts, {seat->first, false, seat->second, 1, 0, std::move(item.type)});
+      found.push_back({seat->first, false, seat->second, 1, 0, std::move(item.type)});
     }
   }
+  return found;
+}
+
+result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const json::document& array,
+                                                      const std::string& pointer,
+                                                      std::vector<json::document_error>& mistakes) {
+  auto items = listed_items(plan, array, pointer, mistakes);
+  if (!items)
+    return items.why();
+  std::vector<domain::wanted_part> parts;
+  for (const auto& item : *items)
+    domain::add_wanted(parts, item);
   for (auto& part : parts)
     domain::sort_seats(part);
   return parts;

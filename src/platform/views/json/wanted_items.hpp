@@ -23,6 +23,11 @@ struct named_item {
 std::vector<named_item> read_items(const json::document& array, const std::string& pointer,
                                    std::vector<json::document_error>& mistakes);
 
+/// The items in the order of the request, without prices.
+result<std::vector<domain::line_item>> listed_items(const plan_view& plan, const json::document& array,
+                                                    const std::string& pointer,
+                                                    std::vector<json::document_error>& mistakes);
+
 /// The items by block. Whether their ticket types exist is for the event to say.
 result<std::vector<domain::wanted_part>> wanted_items(const plan_view& plan, const json::document& array,
                                                       const std::string& pointer,
