@@ -29,7 +29,8 @@ def replace(path: pathlib.Path, old: str, new: str) -> None:
 def main() -> None:
     folder = pathlib.Path(sys.argv[1])
     listed = tomllib.loads(DIFFERENCES.read_text())
-    extract(listed["commit"], folder)
+    _, commit, _ = (REPOSITORY / "tools" / "releases").read_text().splitlines()[-1].split()
+    extract(commit, folder)
     suites = folder / "tests" / "e2e"
     for difference in listed["difference"]:
         if difference["kind"] not in KINDS or not difference["reason"]:
