@@ -54,19 +54,6 @@ std::optional<refusal> add_replaced(const box_office_handler::dependencies& d, c
   return std::nullopt;
 }
 
-/// An offer counts toward the limits, so overriding them would give the buyer the same place twice.
-std::optional<refusal> why_offered(const buyer_view& buyer, const std::vector<priced_part>& parts) {
-  for (const auto& [id, hold] : buyer.holds)
-    for (const auto& offered : hold.parts)
-      if (buyer.offers.contains(id) && offered.area &&
-          std::ranges::count(parts, offered.block, &priced_part::block) > 0)
-        return refusal{
-            errc::action_not_allowed,
-            "this person has an open offer for it from the waiting list; let them accept that, or remove their entry first",
-            {}};
-  return std::nullopt;
-}
-
 /// Pays for the new items with the value of the old ones. The rest is refunded, unless the operator keeps some.
 std::optional<refusal> move_value(replaced_items& old, change_preview& outcome) {
   auto rest = old.refund - outcome.charge;
@@ -125,8 +112,6 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
                          .method = payment_method::box_office,
                          .needs = needs};
   auto why = held.replaces && held.replaces->moved ? move_value(*held.replaces, outcome) : std::nullopt;
-  if (!why && needs.which.limits && ctx.now.level >= correction_level)
-    why = why_offered(d.buyer, held.parts);
   if (auto answer = why ? std::optional<reply>{*why} : stop_before_commit(c.change, std::move(outcome))) {
     d.placer.release(settled.spec, held.parts);
     return answer_keyed(ctx, key_of(c), std::move(*answer));

@@ -11,6 +11,23 @@
 
 namespace sluice::domain {
 
+namespace {
+
+/// An offer counts toward the limits, so overriding them would give the buyer the same place twice.
+std::optional<refusal> why_offered(const buyer_view& buyer, const std::vector<priced_part>& parts) {
+  for (const auto& [id, hold] : buyer.holds)
+    for (const auto& offered : hold.parts)
+      if (buyer.offers.contains(id) && offered.area &&
+          std::ranges::count(parts, offered.block, &priced_part::block) > 0)
+        return refusal{
+            errc::action_not_allowed,
+            "this person has an open offer for it from the waiting list; let them accept that, or remove their entry first",
+            {}};
+  return std::nullopt;
+}
+
+} // namespace
+
 void hold_placer::place(const request_hold& c, std::vector<priced_part> replaced) const {
   // A hold never outlives the visit: its expiry is a promise, and after the visit nobody could pay for it.
   auto deadline = std::min(ctx_.now.log + visit_->terms.hold_ttl, visit_->expires);
@@ -111,6 +128,9 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   }
   if (is_routed && !p.held.empty() && p.currency != p.routed.currency)
     return refusal{errc::node_not_ready, "the event has just changed its currency; try again", {}};
+  if (p.spec.needs.which.limits && ctx_.now.level >= correction_level)
+    if (auto why = why_offered(buyer_, p.routed.parts))
+      return std::move(*why);
   session_hold h;
   h.parts = std::move(is_routed ? p.routed.parts : p.held);
   const auto& currency = is_routed ? p.routed.currency : p.currency;

@@ -74,6 +74,7 @@ TEST_CASE_METHOD(counter_sale, "overrides: nobody is booked into a course that t
   area_at(lab).limit_per_user = 1;
   apply();
   buys("bob", {one(lab)});
+  auto other = buys("ann", {one(maths)});
   auto entry = lists("ann", {"lab", {}, 1});
   area_at(lab).capacity = 3;
   apply();
@@ -82,6 +83,9 @@ TEST_CASE_METHOD(counter_sale, "overrides: nobody is booked into a course that t
   auto c = selling({one(lab)});
   c.sale.ignores_limits = true;
   CHECK(refused(session_of("ann"), c) == errc::action_not_allowed);
+  auto exchange = moving(other, {one(maths)}, {one(lab)});
+  exchange.change.overrides = override_set{.limits = true};
+  CHECK(refused(session_of("ann"), exchange) == errc::action_not_allowed);
 }
 
 TEST_CASE_METHOD(counter_sale, "overrides: a house seat stays one", "[domain][counter]") {
