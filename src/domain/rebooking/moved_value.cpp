@@ -22,6 +22,12 @@ std::uint64_t attempt_of(const payout_record& payout) {
   return payout.request + payout.repeats;
 }
 
+provider_refund_is decision_of(const resolve_refund& c, const refund_record& refund) {
+  if (c.retry)
+    return c.pays_anyway ? provider_refund_is::another : provider_refund_is::undecided;
+  return refund.failure == maybe_refunded_failure ? provider_refund_is::this_one : provider_refund_is::undecided;
+}
+
 /// What has moved to this booking, and has not come back.
 std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
   auto id = to_text(booking);
@@ -62,7 +68,7 @@ std::optional<refusal> why_no_payout(const reservation& r, std::string_view fail
 void forward_to_original(reservation_handle r, const resolve_refund& c) {
   const auto& ctx = r.context();
   auto& refund = r->refunds.at(c.number - 1);
-  bool is_decided = c.retry ? c.pays_anyway : refund.failure == maybe_refunded_failure;
+  auto decision = decision_of(c, refund);
   if (!refund.is_forwarded) {
     refund.is_forwarded = true;
     refund.failure.clear();
@@ -82,7 +88,7 @@ void forward_to_original(reservation_handle r, const resolve_refund& c) {
       note{entity_ref::of_event(old.event),
            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
                           refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts),
-                          attempt_of(refund.payout.value()), is_decided ? std::optional{!c.retry} : std::nullopt}});
+                          attempt_of(refund.payout.value()), decision}});
 }
 
 void moved_value_handler::on(const relayed<forward_refund>& t) {
@@ -101,9 +107,9 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
     return {};
   auto due = std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
   bool may_be_paid = is_refunded_at_provider(*r, m);
-  if (due > 0 && (may_be_paid ? !m.is_paid.has_value() : m.is_paid.value_or(false)))
+  if (due > 0 && m.decision == (may_be_paid ? provider_refund_is::undecided : provider_refund_is::this_one))
     return std::string{maybe_refunded_failure};
-  if (m.is_paid.value_or(false))
+  if (m.decision == provider_refund_is::this_one)
     due = 0;
   if (t.is_frozen && due > 0)
     return std::string{code_of(errc::reservation_frozen)};
@@ -129,7 +135,7 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
                             .number = r->refunds.back().number,
                             .retry = true,
                             .by = m.by,
-                            .pays_anyway = !m.is_paid.value_or(true)});
+                            .pays_anyway = m.decision == provider_refund_is::another});
   return {};
 }
 

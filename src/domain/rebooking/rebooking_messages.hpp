@@ -68,6 +68,9 @@ struct replacement_settled {
   static void fields(auto& m, auto& f) { f(1, m.booking)(2, m.failure)(3, m.refunded)(4, m.original); }
 };
 
+/// What staff say of a refund at the provider that may be the one that they ask for.
+enum class provider_refund_is : std::uint8_t { undecided = 0, this_one = 1, another = 2 };
+
 /// To the old event: refund value that has moved from this reservation. A repeat refunds nothing more.
 struct forward_refund {
   reservation_id reservation;
@@ -78,14 +81,13 @@ struct forward_refund {
   std::string by = {};
   std::vector<amount_share> shares = {}; // of what that booking has returned
   std::uint64_t attempt = 0;             // the reply repeats it
-  /// Whether staff say that a refund at the provider was this one. Empty: they were not asked.
-  std::optional<bool> is_paid = std::nullopt;
+  provider_refund_is decision = provider_refund_is::undecided;
 
   static constexpr std::uint32_t wire_number = 254;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares)(8, m.attempt)(
-        9, m.is_paid);
+    f(1, m.reservation)(2, m.booking)(3, m.event)(4, m.refund)(5, m.amount)(6, m.by)(7, m.shares)(8, m.attempt);
+    f(9, m.decision);
   }
 };
 

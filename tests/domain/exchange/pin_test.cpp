@@ -212,7 +212,7 @@ TEST_CASE_METHOD(pinning, "moved value: the original payment refunds it once, an
     forward_refund asked{paid, next, other_date, to_text(next) + "-1", 3'000};
     run(queue, asked);
     CHECK(sent<refund_forwarded>().back().failure == "REFUNDED_AT_PROVIDER");
-    asked.is_paid = true;
+    asked.decision = provider_refund_is::this_one;
     run(queue, asked);
   }
   for (const char* refund : {"-1", "-1", "-2"})
@@ -232,7 +232,8 @@ TEST_CASE_METHOD(pinning, "moved value: after a refund at the provider, the orig
   get<change_preview>(queue, c);
   run(queue, replace_items{next, other_date, c.old});
   run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 7'000, refund_state::succeeded}}}});
-  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000, {}, {}, 0, false});
+  run(queue,
+      forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000, {}, {}, 0, provider_refund_is::another});
   CHECK(sent<refund_forwarded>().back().failure.empty());
   auto refunds = booking("ann", paid).refunds;
   CHECK(refunds.back().amount == 3'000);
@@ -337,11 +338,12 @@ TEST_CASE_METHOD(pinning, "moved value: staff decide whether a refund at the pro
   auto first = sent<forward_refund>().at(0);
   run(queue, refund_forwarded{id, first.refund, "REFUNDED_AT_PROVIDER", first.attempt});
   get<reservation_reply>(session_of("bob"), retry);
-  CHECK_FALSE(sent<forward_refund>().back().is_paid.has_value()); // a repeat is no decision
+  CHECK(sent<forward_refund>().back().decision == provider_refund_is::undecided); // a repeat is no decision
   run(queue, refund_forwarded{id, first.refund, "REFUNDED_AT_PROVIDER", first.attempt});
   bool was_this_one = GENERATE(false, true);
   get<reservation_reply>(session_of("bob"), resolve_refund{id, 1, !was_this_one, "checked", "clerk", 2, !was_this_one});
-  CHECK(sent<forward_refund>().back().is_paid == was_this_one);
+  CHECK(sent<forward_refund>().back().decision ==
+        (was_this_one ? provider_refund_is::this_one : provider_refund_is::another));
 }
 
 TEST_CASE_METHOD(pinning, "cancellation: a fee that was kept stays kept, also one from feature level 6",
