@@ -3,6 +3,7 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/planted.hpp"
 #include "base/core/wire/wire_format.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/session/session_context.hpp"
 
@@ -40,7 +41,8 @@ change_preview preview_of_return(const reservation& r, const divided_parts& part
           .refunds_before = static_cast<std::uint32_t>(r.refunds.size()),
           .voids_check_in = !parts.returned.empty() && r.tickets.would_void_used(r.parts, parts.kept),
           .email = r.contact.muted ? std::string{} : r.contact.email,
-          .credited = r.is_unpaid() ? amount : 0};
+          .credited = r.is_unpaid() ? amount : 0,
+          .has_original_payment = has_original_payment(r)};
 }
 
 void keep_off_sale(const session_context& ctx, const std::vector<priced_part>& parts, const std::string& by) {

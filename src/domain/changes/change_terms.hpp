@@ -50,9 +50,10 @@ struct change_preview {
   bool voids_check_in = false; // of a ticket that is given
   // Of these two, the fingerprint has only the broken rules and the amount that is waived.
   needed_overrides needs = {};
-  std::string email = {};    // of the booking
-  std::int64_t credited = 0; // instead of `refund`, of an unpaid invoice
-  std::int64_t moved = 0;    // instead of `charge`; `refund` is then that of the replaced booking
+  std::string email = {};            // of the booking
+  std::int64_t credited = 0;         // instead of `refund`, of an unpaid invoice
+  std::int64_t moved = 0;            // instead of `charge`; `refund` is then that of the replaced booking
+  bool has_original_payment = false; // which has to make the refund
 
   static constexpr std::uint32_t wire_number = 240;
 
@@ -61,6 +62,7 @@ struct change_preview {
   static void fields(auto& m, auto& f) {
     f(1, m.gives)(2, m.takes)(3, m.keeps)(4, m.charge)(5, m.refund)(6, m.currency)(7, m.method)(8, m.refunds_before);
     f(9, m.voids_check_in).unless(needed_overrides{}, 10, m.needs)(11, m.email)(12, m.credited)(13, m.moved);
+    f(14, m.has_original_payment);
   }
 
   friend bool operator==(const change_preview&, const change_preview&) = default;

@@ -51,13 +51,20 @@ bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
 
 } // namespace
 
+settlement settlement_of(const std::optional<box_office_sale>& sale, std::string_view failure) {
+  if (!sale || sale->paid_by != tender::moved || sale->original)
+    return settlement::payout;
+  if (failure.empty() || failure == disputed_failure || failure == code_of(errc::reservation_frozen))
+    return settlement::retry;
+  return failure == maybe_refunded_failure ? settlement::retry_or_confirm : settlement::retry_or_payout;
+}
+
 bool has_original_payment(const reservation& r) {
-  return r.box_office && r.box_office->paid_by == tender::moved && !r.box_office->original;
+  return settlement_of(r.box_office) != settlement::payout;
 }
 
 std::optional<refusal> why_no_payout(const reservation& r, std::string_view failure) {
-  bool may_be_repaid = failure.empty() || failure == disputed_failure || failure == code_of(errc::reservation_frozen);
-  if (r.amount == 0 || !has_original_payment(r) || !may_be_repaid)
+  if (r.amount == 0 || settlement_of(r.box_office, failure) != settlement::retry)
     return std::nullopt;
   return refusal{
       errc::action_not_allowed,

@@ -47,11 +47,11 @@ std::string previewed_items(const json::document& preview, std::string_view name
 
 std::string refund_way(const json::document& preview, const change_options& options) {
   auto by = text_in(preview, "refundBy");
-  return by == "shop"        ? ", which the shop must return"
-         : by != "boxOffice" ? ", through the payment provider"
-         : options.is_paid_out
-             ? ", which you hand over now"
-             : ", owed until you record the payout with `sluicectl refund resolve`, or refund moved value with `refund retry`";
+  return by == "shop"          ? ", which the shop must return"
+         : by == "original"    ? ", owed until you refund it from the original payment with `sluicectl refund retry`"
+         : by != "boxOffice"   ? ", through the payment provider"
+         : options.is_paid_out ? ", which you hand over now"
+                               : ", owed until you record the payout with `sluicectl refund resolve`";
 }
 
 bool is_given(const change_options& options, const std::string& word) {

@@ -49,12 +49,6 @@ bool is_unpaid(const json::document& reservation) {
   return sale != nullptr && flag_in(*sale, "unpaid");
 }
 
-/// Whether its value has moved here from a payment that a provider or a shop has.
-bool has_original_payment(const json::document& reservation) {
-  const auto* sale = reservation.find("boxOffice");
-  return sale != nullptr && text_in(*sale, "payment") == "moved" && sale->find("originalPayment") == nullptr;
-}
-
 table refund_table(const std::string& time_zone) {
   return table{
       {"REFUND", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "AMOUNT", "PLACES", "SOURCE", "BY", "REASON"}};
@@ -67,7 +61,7 @@ void add_refund(table& to, const json::document& refund, const json::document& o
     state += " (" + code + ")";
   if (flag_in(refund, "forwarded"))
     state += " (from the original payment)";
-  else if (state == "OWED" && has_original_payment(of))
+  else if (refund.find("settleBy") != nullptr)
     state += " (moved: use refund retry)";
   auto amount = amount_in(refund, "amount", of);
   for (const char* name : {"moved", "credited", "withheld"})
@@ -141,6 +135,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
   }
   const auto& refund = refund_called(told.body, id);
   auto state = text_in(refund, "state");
+  auto settle_by = text_in(refund, "settleBy");
   if (s.json) {
     put_line(told.text);
   } else {
@@ -154,9 +149,9 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
       put_line("the invoice is unpaid, so nothing is paid out; " + amount_in(told.body, "refundableAmount", told.body) +
                " is still due");
     if (const auto* old = told.body.find("replaces"); old != nullptr && flag_in(refund, "forwarded"))
-      put_line("the original payment refunds it; see: sluicectl reservation show " +
+      put_line("the original booking takes it over; for what that pays, see: sluicectl reservation show " +
                printable(text_in(*old, "reservationId")));
-    else if (state == "OWED" && has_original_payment(told.body) && refund.find("failure") == nullptr)
+    else if (settle_by == "retry" && refund.find("failure") == nullptr)
       put_line("to refund it from the original payment, run: sluicectl refund retry " + printable(id) +
                " --reason TEXT");
     else if (state == "OWED" && refund.find("failure") == nullptr)
@@ -165,7 +160,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
              refund.find("paidOutAt") == nullptr)
       put_line("Sluice only records this refund: return the money at the box office");
   }
-  if (state == "OWED" && text_in(refund, "failure") == "REFUNDED_AT_PROVIDER")
+  if (settle_by == "retryOrConfirm")
     throw failure{
         exit_code::refused,
         "nothing was paid, because the original payment has a refund that was made at the provider. If that was this refund, use `sluicectl refund resolve " +
@@ -174,7 +169,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
     throw failure{
         exit_code::refused,
         "the original payment cannot refund it (" + code + "), so it is still owed. " +
-            (code == "DISPUTED" || code == "RESERVATION_FROZEN"
+            (settle_by == "retry"
                  ? "Retry once that is settled"
                  : "Check that the buyer has not got the money, pay by bank transfer, and use `sluicectl refund resolve " +
                        id + "`")};
@@ -423,7 +418,7 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
         reservation_summary(before) +
             (!retries ? "This records that the buyer has got " + amount +
                             ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
-             : has_original_payment(before) ? "This refunds " + amount + " from the original payment."
+             : refund.find("settleBy") != nullptr ? "This refunds " + amount + " from the original payment."
              : text_in(refund, "state") == "UNCERTAIN"
                  ? "This sends " + amount +
                        " again. If the provider has paid the first attempt, the buyer gets it twice."

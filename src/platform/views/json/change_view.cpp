@@ -71,7 +71,7 @@ void write_preview(json::json_writer& w, const plan_view& plan, const domain::ch
   if (preview.credited > 0)
     w.field("credited", preview.credited);
   if (preview.refund > 0)
-    w.field("refundBy", refund_payer(preview.method));
+    w.field("refundBy", preview.has_original_payment ? "original" : refund_payer(preview.method));
   w.field("cancels", !preview.gives.empty() && preview.takes.empty() && preview.keeps.empty());
   w.field("voidsCheckIn", preview.voids_check_in);
   write_overrides(w, preview.needs);

@@ -6,6 +6,7 @@
 #include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/payment/payment_outcome.hpp"
+#include "domain/rebooking/moved_value.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
@@ -15,6 +16,7 @@
 #include "platform/views/json/sale_window_view.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 namespace sluice::views {
@@ -549,7 +551,8 @@ void write_other_amounts(json::json_writer& w, const domain::refund_record& refu
 }
 
 void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
-                  const domain::refund_record& refund, detail_level level) {
+                  const std::optional<domain::box_office_sale>& sale, const domain::refund_record& refund,
+                  detail_level level) {
   w.begin_object().field("id", domain::refund_id(reservation, refund));
   w.field("number", refund.number).field("amount", refund.amount);
   w.field("state", word_of(refund.state)).field("source", word_of(refund.source));
@@ -567,6 +570,10 @@ void write_refund(json::json_writer& w, const plan_view& plan, const reservation
     write_unless_empty(w, "reason", refund.reason);
     write_unless_empty(w, "by", refund.by);
     write_unless_empty(w, "failure", refund.failure);
+    constexpr std::array<std::string_view, 4> settlements{"payout", "retry", "retryOrPayout", "retryOrConfirm"};
+    if (auto way = settlement_of(sale, refund.failure);
+        refund.state == domain::refund_state::payout_due && way != domain::settlement::payout)
+      w.field("settleBy", settlements.at(static_cast<std::size_t>(way)));
     write_unless_empty(w, "providerId", refund.provider_id);
   }
   w.field("createdAt", json::to_text(refund.created)).end_object();
@@ -613,7 +620,7 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
   if (!r.refunds.empty()) {
     w.field("refundedAmount", split_of(r).refunded).key("refunds").begin_array();
     for (const auto& refund : r.refunds)
-      write_refund(w, plan, r.reservation, refund, level);
+      write_refund(w, plan, r.reservation, r.box_office, refund, level);
     w.end_array();
   }
   if (r.dispute != domain::dispute_state::none)

@@ -85,7 +85,8 @@ void write_reservation(json::json_writer& w, const plan_view& plan, const domain
 void write_reservation_fields(json::json_writer& w, const plan_view& plan, const domain::reservation_reply& r,
                               detail_level level);
 void write_refund(json::json_writer& w, const plan_view& plan, const reservation_id& reservation,
-                  const domain::refund_record& refund, detail_level level);
+                  const std::optional<domain::box_office_sale>& sale, const domain::refund_record& refund,
+                  detail_level level);
 
 /// The counts of all blocks and areas together, each as `plan_view::listed` gives them.
 domain::stock_counts stock_of(const event_view& event, const plan_view& plan);

@@ -33,7 +33,7 @@ void write_listed_refund(json::json_writer& w, const bookings::booking& b, const
   w.field("updatedAt", json::to_text(b.changed));
   if (r.box_office)
     views::write_box_office(w, *r.box_office, views::detail_level::operators);
-  views::write_refund(w.key("refund"), plan, r.reservation, refund, views::detail_level::operators);
+  views::write_refund(w.key("refund"), plan, r.reservation, r.box_office, refund, views::detail_level::operators);
   w.end_object();
 }
 

@@ -1,7 +1,7 @@
 // Preview, then commit: shows what a booking, an exchange or a refund will do, and does exactly that.
 import { api, confirmAction, el, facts, field, money, note } from '../frame/index.js';
 import { coursesText, itemsText } from './item_words.js';
-import { hasOriginalPayment, payoutAdvice } from './owed.js';
+import { payoutAdvice } from './owed.js';
 import { t } from './words.js';
 
 /**
@@ -98,7 +98,6 @@ export async function previewAndCommit({ title, confirm, danger, needsReason, de
   const preview = await previewOf(target, body);
   await check?.();
   const returned = preview?.replaces ?? preview;
-  if (hasOriginalPayment(sale) && returned?.refundBy) returned.refundBy = 'original';
   const fields = [
     warning,
     preview && overrideFields(preview),

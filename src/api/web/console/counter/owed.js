@@ -4,15 +4,12 @@ import { postOnce } from './once.js';
 import { t } from './words.js';
 
 /**
- * @typedef {{number: number, state: string, amount: number, currency: string, failure?: string, forwarded?: boolean}} OwedRefund
+ * @typedef {{number: number, state: string, amount: number, currency: string, failure?: string, forwarded?: boolean, settleBy?: string}} OwedRefund
  * @typedef {{payment: string, unpaid?: boolean, originalPayment?: string}} BoxOfficeSale
  * @typedef {() => Parameters<typeof import('../frame/index.js').confirmAction>[0]} Action
  */
 
 export const isOwed = (/** @type {{state: string}} */ { state }) => ['OWED', 'FAILED', 'UNCERTAIN'].includes(state);
-
-/** Whether its value has moved from a payment that a provider or a shop has. */
-export const hasOriginalPayment = (/** @type {BoxOfficeSale | undefined} */ sale) => sale?.payment === 'moved' && !sale.originalPayment;
 
 /** The ledger has a payout under the booking's own way of payment. */
 export function payoutAdvice(/** @type {BoxOfficeSale | undefined} */ sale) {
@@ -42,7 +39,7 @@ function forwardingText(/** @type {OwedRefund} */ { failure }) {
  */
 export function settlements(reservationId, refund, sale) {
   const amount = money(refund.amount, refund.currency);
-  const mayBePaid = refund.failure === 'REFUNDED_AT_PROVIDER';
+  const mayBePaid = refund.settleBy === 'retryOrConfirm';
   /** @type {(title: string, text: string, confirm: string, options: {retry?: boolean, reason?: string}) => Action} */
   const resolve = (title, text, confirm, { retry = false, reason: value }) => () => {
     const post = postOnce();
@@ -67,11 +64,10 @@ export function settlements(reservationId, refund, sale) {
   if (refund.state === 'OWED') {
     const text = t`Record it first, and then hand over ${amount}. If a colleague has paid it out already, this is refused.`;
     /** @type {[string, Action][]} */
-    const byHand = refund.forwarded ? [] : [[t`Pay out…`, resolve(t`Pay out this refund?`, `${payoutAdvice(sale)} ${text}`.trim(), t`Record the payout`, { reason: t`Paid out at the counter` })]];
-    if (!hasOriginalPayment(sale)) return byHand;
-    const mayBeRepaid = [undefined, 'DISPUTED', 'RESERVATION_FROZEN'].includes(refund.failure);
+    const byHand = [[t`Pay out…`, resolve(t`Pay out this refund?`, `${payoutAdvice(sale)} ${text}`.trim(), t`Record the payout`, { reason: t`Paid out at the counter` })]];
+    if (!refund.settleBy) return byHand;
     const forwards = t`This refunds ${amount} on the booking that was first paid for, and cannot be undone. If your shop took that payment, return the money there.`;
-    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, mayBePaid ? `${forwardingText(refund)} ${forwards}` : forwards, t`Refund`, { retry: true })], ...(mayBePaid ? [markAsPaid] : mayBeRepaid ? [] : byHand)];
+    return [[t`Refund from the original payment…`, resolve(t`Make this refund?`, mayBePaid ? `${forwardingText(refund)} ${forwards}` : forwards, t`Refund`, { retry: true })], ...(mayBePaid ? [markAsPaid] : refund.settleBy === 'retryOrPayout' ? byHand : [])];
   }
   const risk =
     refund.state === 'UNCERTAIN'
