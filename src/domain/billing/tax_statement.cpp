@@ -36,6 +36,12 @@ std::vector<amount_share> positive_shares(const share_table& table) {
   return shares;
 }
 
+share_table difference_of(share_table shares, const share_table& less) {
+  for (const auto& [key, amount] : less)
+    shares[key] -= amount;
+  return shares;
+}
+
 taxed_amount payment_for(const std::vector<priced_part>& bought, std::int64_t paid) {
   auto weights = share_table_of(bought);
   taxed_amount payment{sum_of(weights) > 0 ? apportion(paid, std::move(weights)) : share_table{{{}, paid}}, {}};
@@ -119,9 +125,7 @@ std::vector<amount_share> shares_of(const std::vector<priced_part>& parts) {
 
 std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took,
                                           std::uint32_t level) {
-  auto shares = share_table_of(gave);
-  for (const auto& [key, amount] : share_table_of(took))
-    shares[key] -= amount;
+  auto shares = difference_of(share_table_of(gave), share_table_of(took));
   if (auto all = nonzero_shares(shares); level >= payment_split_level && raises_a_share(all))
     return all;
   if (std::ranges::all_of(items_of(gave), [](const line_item& item) { return item.includes == price_breakdown{}; }))
@@ -172,21 +176,34 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
   return statement;
 }
 
+std::int64_t unexplained_refunds(std::span<const refund_record> refunds) {
+  std::int64_t sum = 0;
+  for (const auto& refund : refunds) {
+    if (refund.source == refund_source::provider) {
+      if (!refund.is_owed() && std::ranges::count(refunds, refund.number, &refund_record::replaced_by) == 0)
+        sum += refund.amount - price_of(refund.parts);
+    } else if (refund.deducted() <= 0) {
+      sum += refund.deducted() - price_of(refund.parts);
+    }
+    sum = std::max<std::int64_t>(sum, 0);
+  }
+  return sum;
+}
+
 std::vector<amount_share> shift_for_return(const tax_statement& statement, const std::vector<refund_record>& refunds,
                                            const std::vector<priced_part>& returned,
                                            const std::vector<priced_part>& kept) {
-  auto difference = [](share_table shares, const share_table& less) {
-    for (const auto& [key, amount] : less)
-      shares[key] -= amount;
-    return nonzero_shares(shares);
-  };
   if (statement.left.gross() == price_of(kept))
-    return difference(statement.left.shares, share_table_of(kept));
-  // An earlier return without money may have explained the refunds before it.
-  for (auto i = refunds.size(); i-- > 0 && (refunds[i].amount > 0 || refunds[i].parts.empty());)
-    if (refunds[i].source == refund_source::provider && refunds[i].amount == price_of(returned))
-      return difference(share_table_of(returned), statement.refunds[i].shares);
-  return {};
+    return nonzero_shares(difference_of(statement.left.shares, share_table_of(kept)));
+  auto price = price_of(returned);
+  const taxed_amount* closest = nullptr;
+  for (std::size_t i = 0; i < refunds.size(); ++i)
+    if (refunds[i].source == refund_source::provider && refunds[i].amount >= price &&
+        (closest == nullptr || refunds[i].amount <= closest->gross()))
+      closest = &statement.refunds[i];
+  if (closest == nullptr || unexplained_refunds(refunds) < price)
+    return {};
+  return nonzero_shares(difference_of(share_table_of(returned), taxed_amount{*closest}.take(price).shares));
 }
 
 } // namespace sluice::domain

@@ -42,11 +42,7 @@ std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
 /// request that a restore has lost.
 bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
   auto move = std::ranges::find(r.refunds, std::optional{m.booking}, &refund_record::rebooked_to);
-  auto shortfall = (r.cancelled_by == 0 ? price_of(r.parts) : 0) - split_of(r).revenue();
-  std::int64_t refunded = 0;
-  for (auto refund = move; refund != r.refunds.end(); ++refund)
-    refunded += refund->source == refund_source::provider ? refund->amount : 0;
-  return std::min(shortfall, refunded) >= m.amount;
+  return unexplained_refunds({move, r.refunds.end()}) >= m.amount;
 }
 
 } // namespace

@@ -378,6 +378,42 @@ TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider c
   CHECK(lines.back().amount.fees() == -200);
 }
 
+TEST_CASE_METHOD(pinning, "refund: each seat that the provider has refunded returns its fee, and no other does",
+                 "[domain][refund]") {
+  file.limit_per_user = 10;
+  file.fee.amount = 200;
+  apply();
+  leave("ann");
+  enter("ann");
+  auto id = book("ann", holds("ann", {seats(1, {4, 5, 6, 7})}));
+  auto bought = booking("ann", id);
+  run(session_of("ann"), note_provider_change{id,
+                                              {.refunds = {{"re_1", 0, 10'400, refund_state::succeeded},
+                                                           {"re_2", 0, 1'000, refund_state::succeeded}}}});
+  auto fees_after_returning = [&](seat_index seat) {
+    auto named = refunding(id, {seats(1, {seat})});
+    named.amount = 0;
+    return statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("ann"), named).refunds)
+        .left.fees();
+  };
+  CHECK(fees_after_returning(4) == 600);
+  CHECK(fees_after_returning(5) == 400);
+  CHECK(fees_after_returning(6) == 400);
+}
+
+TEST_CASE_METHOD(pinning, "moved value: a fee that was kept does not hide a refund at the provider",
+                 "[domain][rebooking]") {
+  auto c = pinning_first_seat();
+  auto next = fresh_id<reservation_id>();
+  c.old.moved = 4'000;
+  c.old.amount = c.old.refund = 0;
+  get<change_preview>(queue, c);
+  run(queue, replace_items{next, other_date, c.old});
+  run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 4'000, refund_state::succeeded}}}});
+  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 4'000});
+  CHECK(sent<refund_forwarded>().back().failure == "REFUNDED_AT_PROVIDER");
+}
+
 TEST_CASE_METHOD(pinning, "invoice: one from feature level 6 counts as paid", "[domain][box_office]") {
   bool is_stored = GENERATE(true, false);
   now.level = is_stored ? counter_level : payment_split_level;
