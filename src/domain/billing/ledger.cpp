@@ -15,9 +15,17 @@ taxed_amount negated(const taxed_amount& amount) {
   return negative;
 }
 
-/// It changes only fees and tax.
-bool is_shift(const refund_record& refund) {
-  return refund.deducted() == 0 && raises_a_share(refund.given_up);
+bool is_zero(const taxed_amount& amount) {
+  auto has_none = [](const auto& entry) { return entry.second == 0; };
+  return std::ranges::all_of(amount.shares, has_none) && std::ranges::all_of(amount.taxes, has_none);
+}
+
+/// Puts a line without money before the payouts of its own record and later ones.
+void insert_line(std::vector<ledger_line>& lines, ledger_line line) {
+  line.at = std::max(line.at, lines.front().at);
+  auto is_later = [&](const ledger_line& other) { return other.at > line.at || other.refund >= line.refund; };
+  auto place = std::ranges::find_if(lines, is_later);
+  lines.insert(place, std::move(line));
 }
 
 class ledger_writer {
@@ -34,13 +42,14 @@ public:
       lines.push_back(paid.refund == 0 ? dispute_line(paid, balance) : refund_line(paid));
       balance.add(lines.back().amount);
     }
-    for (std::size_t i = 0; i < booking_.refunds.size(); ++i)
-      if (auto line = line_without_money(booking_.refunds[i], statement_.others[i])) {
-        line->at = std::max(line->at, lines.front().at);
-        auto is_later = [&](const ledger_line& other) { return other.at > line->at || other.refund >= line->refund; };
-        auto place = std::ranges::find_if(lines, is_later);
-        lines.insert(place, std::move(*line));
-      }
+    for (std::size_t i = 0; i < booking_.refunds.size(); ++i) {
+      const auto& refund = booking_.refunds[i];
+      if (const auto& shift = statement_.shifts[i]; !is_zero(shift))
+        insert_line(lines, {refund.created, "exchange", payment_, negated(shift), refund.by, refund.number});
+      if (refund.moved != 0)
+        insert_line(lines, {refund.created, "move", word_of(tender::moved), negated(statement_.others[i]), refund.by,
+                            refund.number});
+    }
     return lines;
   }
 
@@ -68,8 +77,8 @@ private:
 
   ledger_line dispute_line(const payout& paid, taxed_amount balance) {
     for (std::size_t i = 0; i < booking_.refunds.size(); ++i)
-      if (const auto& refund = booking_.refunds[i]; is_shift(refund) && refund.created < paid.at)
-        balance.add(statement_.others[i], -1);
+      if (booking_.refunds[i].created < paid.at)
+        balance.add(statement_.shifts[i], -1);
     if (!paid.is_reversal)
       disputed_ = balance.take(paid.amount > 0 ? paid.amount : balance.gross());
     return {.at = paid.at,
@@ -94,14 +103,6 @@ private:
       line.provider_id = refund->provider_id;
     }
     return line;
-  }
-
-  std::optional<ledger_line> line_without_money(const refund_record& refund, const taxed_amount& amount) const {
-    if (refund.moved != 0)
-      return ledger_line{refund.created, "move", word_of(tender::moved), negated(amount), refund.by, refund.number};
-    if (is_shift(refund))
-      return ledger_line{refund.created, "exchange", payment_, negated(amount), refund.by, refund.number};
-    return std::nullopt;
   }
 
   const reservation_reply& booking_;

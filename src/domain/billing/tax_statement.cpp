@@ -152,12 +152,16 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
       }
     auto& refunded = statement.refunds.emplace_back();
     auto& other = statement.others.emplace_back();
+    auto& shift = statement.shifts.emplace_back();
     auto aside = refund.moved + refund.credited;
     if (aside < 0) {
-      auto settled = advanced.take(std::min(-aside - refund.amount, advanced.gross()));
-      auto back = set_aside.take(-aside - settled.gross(), first);
-      other.add(settled, -1);
+      set_aside.add(advanced);
+      auto back = set_aside.take(-aside, first);
       other.add(back, -1);
+      auto settled = advanced.take(std::min(-aside - refund.amount, advanced.gross()));
+      set_aside.add(advanced, -1);
+      shift = back.take(settled.gross(), nonzero_shares(settled.shares));
+      shift.add(settled, -1);
       refunded = refund.amount < back.gross() ? back.take(refund.amount) : std::exchange(back, {});
       left.add(back);
     } else if (aside == 0 && refund.amount > 0) {
@@ -167,10 +171,12 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
         left.add(advance);
       }
       refunded = left.take(refund.amount, first);
+    } else if (aside == 0) {
+      shift = left.take(0, first);
     } else {
       other = left.take(refund.deducted(), first);
       refunded = other.take(refund.amount);
-      set_aside.add(other, aside > 0 ? 1 : 0);
+      set_aside.add(other);
     }
   }
   return statement;

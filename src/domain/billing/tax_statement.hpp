@@ -44,9 +44,9 @@ bool raises_a_share(const std::vector<amount_share>& given_up);
 
 struct tax_statement {
   taxed_amount payment;
-  std::vector<taxed_amount> refunds; // one for each record, whether it was paid out or not
-  std::vector<taxed_amount> others =
-      {}; // likewise: what it moves or credits, or shifts between shares without a refund
+  std::vector<taxed_amount> refunds;     // one for each record, whether it was paid out or not
+  std::vector<taxed_amount> others = {}; // likewise: what it moves or credits
+  std::vector<taxed_amount> shifts = {}; // likewise: what it shifts between shares without a refund
   taxed_amount left = {};
 };
 

@@ -283,6 +283,21 @@ TEST_CASE("moved value: its refund reverses the tax and the fees", "[domain][reb
   CHECK(statement.refunds[1].fees() == 150);
   CHECK(statement.refunds[2].fees() == 150);
   CHECK(statement.refunds[1].tax() + statement.refunds[2].tax() == statement.payment.tax());
+
+  SECTION("also if the provider has refunded a seat before its value came back") {
+    auto forwarded = refunds[1];
+    std::swap(refunds[1], refunds[2]);
+    refunds[2].amount = 0;
+    refunds.push_back(forwarded);
+    statement = statement_of({two}, 8'100, refunds);
+    CHECK(statement.others[2].fees() == -150); // as on the other date
+    CHECK(statement.others[3].fees() == -150);
+    auto balance = statement.payment;
+    for (const auto& amounts : {statement.refunds, statement.others, statement.shifts})
+      for (const auto& amount : amounts)
+        balance.add(amount, -1);
+    CHECK(std::tuple{balance.gross(), balance.fees(), balance.tax()} == std::tuple{0, 0, 0});
+  }
 }
 
 TEST_CASE_METHOD(pinning, "moved value: nothing is owed unless it has arrived", "[domain][rebooking]") {
@@ -370,7 +385,7 @@ TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider c
   auto named = refunding(id, {seats(1, {6})});
   named.amount = 0;
   auto statement = statement_of(bought.parts, bought.amount, get<reservation_reply>(session_of("ann"), named).refunds);
-  CHECK(statement.others.back().gross() == 0);
+  CHECK(statement.shifts.back().gross() == 0);
   CHECK(statement.left.fees() == 200);
   auto lines =
       ledger_of(booking("ann", id), bought.parts, now.wall, {{now.wall, 1}, {now.wall + std::chrono::hours{1}, 0}});
