@@ -150,6 +150,9 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
         left.add(statement.refunds[i]);
         first = nonzero_shares(statement.refunds[i].shares);
       }
+    // A booking that was restored without its resold items has paid for more than it has.
+    if (first.empty() && refund.source == refund_source::provider && left.gross() > price_of(bought))
+      first = positive_shares(difference_of(left.shares, share_table_of(bought)));
     auto& refunded = statement.refunds.emplace_back();
     auto& other = statement.others.emplace_back();
     auto& shift = statement.shifts.emplace_back();

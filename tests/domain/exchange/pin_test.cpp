@@ -284,6 +284,11 @@ TEST_CASE("moved value: its refund reverses the tax and the fees", "[domain][reb
   CHECK(statement.refunds[2].fees() == 150);
   CHECK(statement.refunds[1].tax() + statement.refunds[2].tax() == statement.payment.tax());
 
+  SECTION("so does the refund of a seat that a restored booking lacks") {
+    two.seats.pop_back();
+    refunds[2].source = refund_source::provider;
+    CHECK(statement_of({two}, 8'100, {refunds[2]}).left.fees() == 150);
+  }
   SECTION("also if the provider has refunded a seat before its value came back") {
     auto forwarded = refunds[1];
     std::swap(refunds[1], refunds[2]);
