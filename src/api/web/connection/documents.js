@@ -52,6 +52,7 @@
  * @property {string} [payBefore]
  * @property {string} [cancelUntil]
  * @property {string} [ticketsUrl]
+ * @property {number} [unitPrice] of one place in `area`, if there are `refunds` and no `items`
  * @property {number} [refundedAmount]
  * @property {Refund[]} [refunds]
  */

@@ -17,19 +17,20 @@ const itemsMax = 100; // of one request
  * @returns {(WantedItem & {category: string, price: number})[]}
  */
 function pricedItems(booked) {
-  const { items, seats, area, quantity = 0, refunds = [] } = booked;
+  const { items, seats, area, quantity = 0, unitPrice, refunds = [] } = booked;
   if (items) return items;
   if (!area) return seats.map(({ id, price }) => ({ seat: id, category: '', price }));
-  return refunds.every((refund) => refund.quantity) ? [{ area, quantity, category: '', price: Math.floor(priceOf(booked) / quantity) }] : [];
+  return unitPrice !== undefined || refunds.every((refund) => refund.quantity) ? [{ area, quantity, category: '', price: Math.floor(priceOf(booked) / quantity) }] : [];
 }
 
 /**
  * The price of the items that a reservation still has.
  * @param {Reservation} booked
  */
-function priceOf({ items, seats, quantity = 0, amount, refunds = [] }) {
+function priceOf({ items, seats, quantity = 0, unitPrice, amount, refunds = [] }) {
   if (items) return items.reduce((sum, item) => sum + item.price * item.quantity, 0);
   if (quantity === 0) return seats.reduce((sum, seat) => sum + seat.price, 0);
+  if (unitPrice !== undefined) return unitPrice * quantity;
   const bought = refunds.reduce((sum, refund) => sum + (refund.quantity ?? 0), quantity);
   return Math.floor((amount * quantity) / bought);
 }

@@ -618,6 +618,8 @@ void write_reservation_fields(json::json_writer& w, const plan_view& plan, const
   write_parts(w, plan, r.parts);
   w.field("amount", r.amount).field("currency", r.currency);
   if (!r.refunds.empty()) {
+    if (r.parts.size() == 1 && r.parts.front().area && !needs_items(plan, r.parts))
+      w.field("unitPrice", r.parts.front().price);
     w.field("refundedAmount", split_of(r).refunded).key("refunds").begin_array();
     for (const auto& refund : r.refunds)
       write_refund(w, plan, r.reservation, r.box_office, refund, level);
