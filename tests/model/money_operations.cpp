@@ -61,6 +61,20 @@ void switch_refunds(sale& s, dice&) {
   s.api.note(s.provider.refuses_refunds ? "the provider refuses refunds" : "the provider accepts refunds");
 }
 
+/// Staff return a moved booking's money in the provider's dashboard, and a colleague retries its refund.
+void refund_moved_in_dashboard(sale& s, booking& b, std::int64_t debt, const request& resolve) {
+  auto& payment = s.provider.payments[b.source->id];
+  payment.refund_in_dashboard(debt);
+  reconcile(s, *b.source, "that moved value was refunded in the dashboard");
+  auto refunds = payment.record.refunds.size();
+  auto retry = resolve;
+  retry.body["retry"] = "true";
+  s.api.send(retry);
+  expect(s.api.send(resolve).is_ok(), "staff can confirm a refund in the dashboard", b.id);
+  expect_equal(payment.record.refunds.size(), refunds, "a refund in the dashboard is not paid again", b.id);
+  b.forward(debt);
+}
+
 void settle_debt(sale& s, dice& d) {
   auto debts = s.api
                    .get("/admin/v1/events/" + std::string{d.one_of({"friday", "friday", "saturday"})} +
@@ -78,9 +92,11 @@ void settle_debt(sale& s, dice& d) {
                   {{"reason", R"("settled")"}}};
   bool can_forward = b.has_moved_online_payment();
   expect(!can_forward || !s.api.send(resolve).is_ok(), "an online payment is not returned in cash");
-  if (d.chance(40) || can_forward) {
+  if (can_forward && b.source->has_provider() && b.source->dispute.empty() && b.source->refunded == 0 && d.chance(50)) {
+    refund_moved_in_dashboard(s, b, refund["amount"].number(), resolve);
+  } else if (d.chance(40) || can_forward) {
     resolve.body["retry"] = "true";
-    if (can_forward) // refunds in the dashboard were goodwill
+    if (can_forward && b.original().has_chosen_refund) // refunds in the dashboard were goodwill
       resolve.body["payAnyway"] = "true";
     expect_equal(s.api.send(resolve).is_ok(), can_forward || (b.has_provider() && !b.is_disputed()),
                  "money owed can be settled");

@@ -40,6 +40,8 @@ void change_checker::on(const entry_stamp& at, event_number event, const domain:
 }
 
 void change_checker::on(const entry_stamp& at, event_number event, const domain::refund_moved& f) {
+  if (f.refund.failure == "REFUNDED_AT_PROVIDER")
+    paid_at_provider_.emplace(f.reservation, f.refund.number);
   auto known = expected_.find(f.refund.reason);
   if (!f.is_new || known == expected_.end())
     return;
@@ -68,8 +70,14 @@ void change_checker::end_entry(const entry_stamp& at, event_number event, const 
 
 void change_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::resolve_refund& m,
                               const domain::reservation_reply& r) {
-  if (m.request == 0 || m.retry || r.refunds.at(m.number - 1).is_forwarded) // these replies tell nobody to pay out
+  if (m.request == 0 || m.retry)
     return;
+  if (r.refunds.at(m.number - 1).is_forwarded) {
+    if (!paid_at_provider_.contains({m.reservation, m.number}))
+      fail_at(run_, "changes", at, to.event,
+              "a clerk pays out what the original payment of " + to_text(m.reservation) + " refunds");
+    return;
+  }
   auto [first, is_new] = payouts_.try_emplace({m.reservation, m.number}, m.request);
   run_.counts[deed::paid_out] += is_new ? 1 : 0;
   if (first->second != m.request)

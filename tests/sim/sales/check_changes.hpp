@@ -3,6 +3,7 @@
 #pragma once
 
 #include "sim/sales/check_seating.hpp"
+#include <set>
 
 namespace sluice::simulation {
 
@@ -48,6 +49,7 @@ private:
   std::map<event_number, items> written_off_; // in the present entry
   std::map<event_number, log_index> released_at_;
   std::map<std::pair<reservation_id, std::uint32_t>, std::uint64_t> payouts_; // the request that was granted
+  std::set<std::pair<reservation_id, std::uint32_t>> paid_at_provider_;       // resolving these hands no money over
 };
 
 } // namespace sluice::simulation
