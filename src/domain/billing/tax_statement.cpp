@@ -51,6 +51,43 @@ taxed_amount payment_for(const std::vector<priced_part>& bought, std::int64_t pa
   return payment;
 }
 
+/// Value that was moved or credited. The provider can refund it before it comes back.
+class set_aside_value {
+public:
+  void add(const taxed_amount& amount) { all_.add(amount); }
+
+  taxed_amount take(std::int64_t amount, const std::vector<amount_share>& first) { return all_.take(amount, first); }
+
+  /// Takes the refund from `left`, and advances what that lacks.
+  taxed_amount refund(const refund_record& record, const std::vector<amount_share>& first, taxed_amount& left) {
+    auto available = all_;
+    available.add(advanced_, -1);
+    auto advance = available.take(std::max<std::int64_t>(std::min(record.amount - left.gross(), available.gross()), 0));
+    advanced_.add(advance);
+    left.add(advance);
+    auto refunded = left.take(record.amount, first);
+    if (record.source == refund_source::provider && all_.gross() > 0) {
+      borrowed_.add(refunded);
+      borrowed_.add(advance, -1);
+    }
+    return refunded;
+  }
+
+  /// Returns up to `amount` of what was refunded early, and gives `left` its part back.
+  taxed_amount settle(std::int64_t amount, taxed_amount& left) {
+    auto settled = advanced_.take(std::min(amount, advanced_.gross()));
+    auto repaid = borrowed_.take(std::min(amount - settled.gross(), borrowed_.gross()));
+    left.add(repaid);
+    settled.add(repaid);
+    return settled;
+  }
+
+private:
+  taxed_amount all_;
+  taxed_amount advanced_; // the part of it that has been refunded
+  taxed_amount borrowed_; // what the provider has refunded of the other items meanwhile
+};
+
 } // namespace
 
 std::int64_t taxed_amount::gross() const {
@@ -141,8 +178,7 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
                            const std::vector<refund_record>& refunds) {
   tax_statement statement{payment_for(bought, paid), {}};
   auto& left = statement.left = statement.payment;
-  taxed_amount set_aside; // moved or credited
-  taxed_amount advanced;  // of that, what the provider has refunded before it came back
+  set_aside_value set_aside;
   for (const auto& refund : refunds) {
     auto first = refund.parts.empty() || !refund.given_up.empty() ? refund.given_up : shares_of(refund.parts);
     for (std::size_t i = 0; i < statement.refunds.size(); ++i)
@@ -158,22 +194,15 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
     auto& shift = statement.shifts.emplace_back();
     auto aside = refund.moved + refund.credited;
     if (aside < 0) {
-      set_aside.add(advanced);
       auto back = set_aside.take(-aside, first);
       other.add(back, -1);
-      auto settled = advanced.take(std::min(-aside - refund.amount, advanced.gross()));
-      set_aside.add(advanced, -1);
+      auto settled = set_aside.settle(-aside - refund.amount, left);
       shift = back.take(settled.gross(), nonzero_shares(settled.shares));
       shift.add(settled, -1);
       refunded = refund.amount < back.gross() ? back.take(refund.amount) : std::exchange(back, {});
       left.add(back);
     } else if (aside == 0 && refund.amount > 0) {
-      if (auto lacking = std::min(refund.amount - left.gross(), set_aside.gross()); lacking > 0) {
-        auto advance = set_aside.take(lacking);
-        advanced.add(advance);
-        left.add(advance);
-      }
-      refunded = left.take(refund.amount, first);
+      refunded = set_aside.refund(refund, first, left);
     } else if (aside == 0) {
       shift = left.take(0, first);
     } else {
@@ -185,9 +214,9 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
   return statement;
 }
 
-std::int64_t unexplained_refunds(std::span<const refund_record> refunds) {
+std::int64_t unexplained_refunds(std::span<const refund_record> refunds, std::size_t from) {
   std::int64_t sum = 0;
-  for (const auto& refund : refunds) {
+  for (const auto& refund : refunds.subspan(from)) {
     if (refund.source == refund_source::provider) {
       if (!refund.is_owed() && std::ranges::count(refunds, refund.number, &refund_record::replaced_by) == 0)
         sum += refund.amount - price_of(refund.parts);

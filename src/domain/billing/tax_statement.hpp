@@ -54,8 +54,8 @@ struct tax_statement {
 tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t paid,
                            const std::vector<refund_record>& refunds);
 
-/// How much the provider has refunded that no later record explains, by returning items or moved value without money.
-std::int64_t unexplained_refunds(std::span<const refund_record> refunds);
+/// How much the provider has refunded, from this index on, that no later record explains, by returning items or moved value without money.
+std::int64_t unexplained_refunds(std::span<const refund_record> refunds, std::size_t from = 0);
 
 /// A refund at the provider names no items, so it takes from all shares. This shift corrects that when items are returned without
 /// money. It is empty unless the rest is the price of the `kept` items, or such a refund covers the `returned` ones.

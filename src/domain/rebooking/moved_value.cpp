@@ -42,7 +42,7 @@ std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
 /// request that a restore has lost.
 bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
   auto move = std::ranges::find(r.refunds, std::optional{m.booking}, &refund_record::rebooked_to);
-  return unexplained_refunds({move, r.refunds.end()}) >= m.amount;
+  return unexplained_refunds(r.refunds, static_cast<std::size_t>(move - r.refunds.begin())) >= m.amount;
 }
 
 } // namespace

@@ -71,6 +71,10 @@ struct replacement_settled {
 /// What staff say of a refund at the provider that may be the one that they ask for.
 enum class provider_refund_is : std::uint8_t { undecided = 0, this_one = 1, another = 2 };
 
+constexpr bool is_known(provider_refund_is decision) {
+  return decision <= provider_refund_is::another;
+}
+
 /// To the old event: refund value that has moved from this reservation. A repeat refunds nothing more.
 struct forward_refund {
   reservation_id reservation;

@@ -5,6 +5,7 @@
 #include "domain/rules/group_membership.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/purchase_limit.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -129,7 +130,7 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   if (is_routed && !p.held.empty() && p.currency != p.routed.currency)
     return refusal{errc::node_not_ready, "the event has just changed its currency; try again", {}};
   if (p.spec.needs.which.limits && ctx_.now.level >= correction_level)
-    if (auto why = why_offered(buyer_, p.routed.parts))
+    if (auto why = why_offered(buyer_, net_parts(p.routed.parts, p.spec.gives)))
       return std::move(*why);
   session_hold h;
   h.parts = std::move(is_routed ? p.routed.parts : p.held);

@@ -284,6 +284,13 @@ TEST_CASE("moved value: its refund reverses the tax and the fees", "[domain][reb
   CHECK(statement.refunds[2].fees() == 150);
   CHECK(statement.refunds[1].tax() + statement.refunds[2].tax() == statement.payment.tax());
 
+  SECTION("and the seat that has stayed keeps its own") {
+    refunds[0].parts[0].seats.pop_back();
+    refunds[0].moved = 4'050;
+    refunds[1].amount = 0;
+    refunds[2].source = refund_source::provider;
+    CHECK(statement_of({two}, 8'100, {refunds[0], refunds[2], refunds[1]}).left.fees() == 150);
+  }
   SECTION("so does the refund of a seat that a restored booking lacks") {
     two.seats.pop_back();
     refunds[2].source = refund_source::provider;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "sim/sales/check_seating.hpp"
+
 #include <set>
 
 namespace sluice::simulation {

@@ -61,7 +61,7 @@ void add_refund(table& to, const json::document& refund, const json::document& o
     state += " (" + code + ")";
   if (flag_in(refund, "forwarded"))
     state += " (from the original payment)";
-  else if (refund.find("settleBy") != nullptr)
+  else if (text_in(refund, "settleBy") == "retry")
     state += " (moved: use refund retry)";
   auto amount = amount_in(refund, "amount", of);
   for (const char* name : {"moved", "credited", "withheld"})
