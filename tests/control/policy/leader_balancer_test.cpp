@@ -1,4 +1,5 @@
 // When leadership is transferred, and to whom.
+#include "cluster/placement.hpp"
 #include "control/policy/fixture.hpp"
 #include "services/control/policy/leader_balancer.hpp"
 
@@ -61,6 +62,29 @@ TEST_CASE("leader_balancer: a periodic round transfers one partition with a sett
     for (std::uint32_t p = 0; p < 6; ++p)
       set_leader(seen, p, 1, 2);
     CHECK(balance(balancer, seen, round::periodic).empty());
+  }
+}
+
+TEST_CASE("leader_balancer: a periodic round makes no transfer that would be undone", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(5, 8);
+  SECTION("by a node that sees the ends of a broken link differently") {
+    break_link(seen, 4, 5);
+    balance(balancer, seen, round::periodic);
+    seen.now += leader_balancer::tenure_min;
+    CHECK(balance(balancer, seen, round::periodic).empty());
+  }
+  SECTION("by the removal of the new leader") {
+    edit_catalogue(seen.cluster, [](auto& catalogue) { catalogue.replication = 2; });
+    auto active = active_members(*seen.cluster.catalogue);
+    int transfers = 0;
+    for (int i = 0; i < 9; ++i, seen.now += leader_balancer::tenure_min)
+      for (const auto& transfer : balance(balancer, seen, round::periodic)) {
+        CHECK(target_of(transfer.partition, active, 2).voters.contains(transfer.to));
+        set_leader(seen, transfer.partition.value, transfer.to.value, 2);
+        ++transfers;
+      }
+    CHECK(transfers > 0);
   }
 }
 

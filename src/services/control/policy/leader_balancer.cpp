@@ -20,6 +20,17 @@ bool can_take_over(const cluster_view& view, const raft::status& leader, node_id
          });
 }
 
+/// A voter that is being removed would have to hand over again, and might never get removed.
+std::set<node_id> staying_voters(const cluster_view& view, partition_id partition) {
+  return target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
+}
+
+bool has_broken_links(const fitness& all) {
+  constexpr auto broken = static_cast<std::size_t>(fault::broken_links);
+  return all.own[broken] > 0 ||
+         std::ranges::any_of(all.candidates, [](const auto& one) { return one.second[broken] > 0; });
+}
+
 /// The node runs version 0.2 or older. Its balancer knows only of full disks and draining, and returns partitions to
 /// nodes that are unfit in any other way.
 bool is_legacy(const cluster_view& view, node_id node) {
@@ -106,8 +117,7 @@ void leader_balancer::track(const observation& seen) {
 std::vector<node_id> leader_balancer::fitter_voters(const observation& seen, partition_id partition) const {
   const auto& view = seen.cluster;
   const auto& consensus = seen.replicas[partition.value].consensus;
-  // A voter that is being removed would have to hand over again, and might never get removed.
-  auto staying = target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
+  auto staying = staying_voters(view, partition);
   std::size_t returns = 0;
   if (auto earlier = to_legacy_.find(partition); earlier != to_legacy_.end())
     returns = earlier->second.size() - earlier->second.count(consensus.term);
@@ -151,9 +161,8 @@ void leader_balancer::balance(const observation& seen, round kind, actions& out)
   track(seen);
   const auto& view = seen.cluster;
   bool is_periodic = kind == round::periodic;
-  // A node with a broken link misses reports, so it would prefer other leaders than the rest.
-  if (is_periodic &&
-      (seen.now - *stable_since_ < tenure_min || fitness_.own[static_cast<std::size_t>(fault::broken_links)] > 0))
+  // While a link is broken, nodes can prefer different leaders.
+  if (is_periodic && (seen.now - *stable_since_ < tenure_min || has_broken_links(fitness_)))
     return;
   if (!is_periodic)
     pins_.clear();
@@ -165,7 +174,8 @@ void leader_balancer::balance(const observation& seen, round kind, actions& out)
     auto to = preferred[partition.value];
     if (!to || to == view.self || fitness_.own < fitness_.candidates.at(to) || !can_take_over(view, r.consensus, to))
       continue;
-    if (is_periodic && (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to)))
+    if (is_periodic && (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to) ||
+                        !staying_voters(view, partition).contains(to)))
       continue;
     out.emplace_back(transfer_leadership{partition, to, {led.term, r.applied}});
     if (is_periodic)
