@@ -230,8 +230,10 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
   for (const auto& a : acquired) {
     if (a.entry)
       check_offer(at, event, l.entries.at(*a.entry), a);
-    bool is_exempt = a.source == domain::refund_source::admin && // while no offers can be made
-                     (!lines_.sale_open(event, at.wall, false) || stock_.has_stopped_blocks(event));
+    // No offers can be made while staff and shops repeat what a restore has lost, or in a closed sale.
+    bool is_by_staff = a.source == domain::refund_source::admin;
+    bool is_exempt = stock_.has_stopped_blocks(event) ? is_by_staff || a.source == domain::refund_source::shop
+                                                      : is_by_staff && !lines_.sale_open(event, at.wall, false);
     for (const auto& p : all)
       if (is_settled && !is_exempt && !a.overrides.waiting_list && !(a.may_be_off_sale && p.area.empty()))
         check_order(at, event, p, a);
