@@ -158,13 +158,17 @@ TEST_CASE("restore: an assigned booking is its buyer's own", "[domain][restore]"
   g.get<reservation_reply>(g.keeper, g.found());
   CHECK(g.refused(g.keeper, assign_reservation{g.lost, ""}) == errc::bad_id);
   g.get<reservation_reply>(g.keeper, assign_reservation{g.lost, "bop"}); // a typing error
+  g.now.level = announcements_level;
+  g.get<done>(g.event_ref, message_holders{"Doors", "At seven.", {}, "root", "r1"});
+  g.pass(std::chrono::seconds{1});
+  REQUIRE_FALSE(g.of("bop").state().announcements == announcement_inbox{});
   auto assigned =
       g.get<reservation_reply>(entity_ref::of_session(group::number, "bop"), assign_reservation{g.lost, "bob"});
   CHECK(g.refused(g.keeper, assign_reservation{g.lost, "bop"}) == errc::action_not_allowed);
   CHECK(g.get<reservation_reply>(g.keeper, g.found()) == assigned);
   CHECK(g.owner_of(g.lost) == "bob");
   CHECK(g.times(reservation_state::confirmed) == 1);
-  CHECK(g.of("bop").state().empty());
+  CHECK(g.of("bop").state() == session_state{}); // as after its eviction
   CHECK(std::get<refusal>(*g.hold("bob", g.admit("bob"), 2, {group::seats(2, {0})})).why == errc::limit_per_user);
   CHECK(g.get<reservation_reply>(g.bob, cancel_reservation{g.lost}).state == reservation_state::refund_pending);
   CHECK(g.head().sales.sold == 0);
