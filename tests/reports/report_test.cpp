@@ -247,6 +247,17 @@ TEST_CASE("reports: an exchange moves revenue to the new category, and a kept fe
   CHECK(shown(g.sales("payment"), {"payment", "revenue", "disputed"}) == lines{"card 7500 7500"});
 }
 
+TEST_CASE("reports: what an exchange credits to an invoice leaves the old category", "[reports]") {
+  reported_sale g;
+  g.now.level = payment_split_level;
+  g.apply();
+  auto id =
+      g.sells("ann", g.order({reported_sale::typed(group::seats(1, {0, 1}), {"adult", "adult"})}, tender::invoice))
+          .reservation;
+  g.get<reservation_reply>(g.session_of("ann"), g.operator_swap(id, {group::seats(1, {0})}, {group::seats(2, {0})}));
+  CHECK(shown(g.sales("category"), {"categoryName", "revenue"}) == lines{"Front 5000", "Rear 2000"});
+}
+
 TEST_CASE("reports: periods are local, and an hour that the clocks repeat is two", "[reports]") {
   reported_sale g;
   g.file.time_zone = "Europe/Berlin";

@@ -175,7 +175,9 @@ void booking_history::on(wall_time at, const domain::items_exchanged& m) {
   auto gave = domain::items_of(m.gave);
   auto took = domain::items_of(m.took);
   auto value = value_of(gave);
-  auto kept = std::max<std::int64_t>(sum_of(value) - m.refund, 0);
+  const auto& sale = booking().box_office;
+  auto credited = sale && sale->is_unpaid ? std::max<std::int64_t>(price_of(m.gave) - price_of(m.took), 0) : 0;
+  auto kept = std::max<std::int64_t>(sum_of(value) - m.refund - credited, 0);
   auto leaving = apportion(kept, value);
   auto arriving = spread_over(kept, took);
   for (const auto& item : gave) {
