@@ -38,6 +38,8 @@ std::string remarks_on(const json::document& r) {
   auto add = [&](const std::string& remark) { text.append(text.empty() ? "" : "; ").append(remark); };
   if (auto refunded = number_in(r, "refundedAmount"); refunded > 0 && refunded < number_in(r, "amount"))
     add(money(refunded, text_in(r, "currency")) + " refunded");
+  if (auto due = number_in(r, "dueAmount"); due > 0)
+    add(money(due, text_in(r, "currency")) + " due");
   if (auto dispute = text_in(r, "dispute"); !dispute.empty())
     add("dispute " + dispute);
   if (auto order = text_in(r, "orderId"); !order.empty())

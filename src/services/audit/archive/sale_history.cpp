@@ -108,6 +108,8 @@ void write_booking(json::json_writer& w, const bookings::booking& b, const views
     w.field("reason", r.reason);
   if (!b.refunds.empty())
     w.field("refundedAmount", b.split().refunded);
+  if (r.box_office && r.box_office->is_unpaid && r.box_office->paid_by == domain::tender::invoice)
+    w.field("dueAmount", b.split().revenue());
   if (b.dispute != domain::dispute_state::none)
     w.field("dispute", word_of(b.dispute));
   views::write_payment_fields(w, r);

@@ -24,7 +24,7 @@ export async function showBookings(/** @type {import('../frame/index.js').Contex
     { title: isCourses ? t`Student` : t`Customer`, cell: (b) => [customerName(b), isCourses && b.name && el('small', { class: 'muted', text: b.userId }), b.email && b.email !== customerName(b) && el('small', { class: 'muted', text: b.email })] },
     { title: isCourses ? t`Courses` : t`Tickets`, cell: (b) => [count(b.count), el('small', { class: 'muted', text: placesText(b) })] },
     !isFree && { title: t`Total`, numeric: true, cell: (b) => money(b.amount, b.currency) },
-    { title: t`State`, cell: (b) => [stateBadge(b.state), b.state === 'CONFIRMED' && b.boxOffice?.payment === 'invoice' && b.boxOffice.unpaid && el('small', { class: 'muted', text: t`Unpaid invoice` })] },
+    { title: t`State`, cell: (b) => [stateBadge(b.state), b.dueAmount > 0 && el('small', { class: 'muted', text: `${t`Unpaid invoice`}: ${money(b.dueAmount, b.currency)}` })] },
     { title: t`Booked at`, cell: (b) => moment(b.createdAt, event.timeZone) },
   ]);
   const options = [...Object.entries(states).map(([state, [text]]) => [state, text]), ['UNPAID', t`Unpaid invoice`], ['', t`All`]].filter(
