@@ -75,6 +75,11 @@ void refund_moved_in_dashboard(sale& s, booking& b, std::int64_t debt, const req
   b.forward(debt);
 }
 
+bool has_dashboard_refund(sale& s, const booking& b) {
+  return b.has_provider() &&
+         std::ranges::any_of(s.provider.payments[b.id].record.refunds, [](const auto& r) { return r.number == 0; });
+}
+
 void settle_debt(sale& s, dice& d) {
   auto debts = s.api
                    .get("/admin/v1/events/" + std::string{d.one_of({"friday", "friday", "saturday"})} +
@@ -96,7 +101,7 @@ void settle_debt(sale& s, dice& d) {
     refund_moved_in_dashboard(s, b, refund["amount"].number(), resolve);
   } else if (d.chance(40) || can_forward) {
     resolve.body["retry"] = "true";
-    if (can_forward && b.original().has_chosen_refund) // refunds in the dashboard were goodwill
+    if (can_forward && has_dashboard_refund(s, b.original())) // refunds in the dashboard were goodwill
       resolve.body["payAnyway"] = "true";
     expect_equal(s.api.send(resolve).is_ok(), can_forward || (b.has_provider() && !b.is_disputed()),
                  "money owed can be settled");

@@ -38,11 +38,11 @@ std::int64_t moved_to(const reservation& r, const reservation_id& booking) {
   return sum;
 }
 
-/// Whether the provider has refunded as much since the move, and no returned ticket explains that: in its dashboard, or for a
+/// What the provider has refunded since the move, and no returned ticket explains: in its dashboard, or for a
 /// request that a restore has lost.
-bool is_refunded_at_provider(const reservation& r, const forward_refund& m) {
+std::int64_t refunded_at_provider(const reservation& r, const forward_refund& m) {
   auto move = std::ranges::find(r.refunds, std::optional{m.booking}, &refund_record::rebooked_to);
-  return unexplained_refunds(r.refunds, static_cast<std::size_t>(move - r.refunds.begin())) >= m.amount;
+  return unexplained_refunds(r.refunds, static_cast<std::size_t>(move - r.refunds.begin()));
 }
 
 } // namespace
@@ -109,11 +109,12 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
       !is_planted(planted::forwards_twice))
     return {};
   auto due = std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
-  bool may_be_paid = is_refunded_at_provider(*r, m);
-  if (due > 0 && m.decision == (may_be_paid ? provider_refund_is::undecided : provider_refund_is::this_one))
+  auto refunded = refunded_at_provider(*r, m);
+  auto rest = std::clamp<std::int64_t>(m.amount - refunded, 0, due);
+  bool counts = m.decision == provider_refund_is::this_one;
+  if (counts ? refunded == 0 && due > 0 : rest < due && m.decision == provider_refund_is::undecided)
     return std::string{maybe_refunded_failure};
-  if (m.decision == provider_refund_is::this_one)
-    due = 0;
+  due = counts ? rest : due;
   if (t.is_frozen && due > 0)
     return std::string{code_of(errc::reservation_frozen)};
   if (r->dispute == dispute_state::open)

@@ -8,7 +8,8 @@
 
 namespace sluice::domain {
 
-/// The provider has made a refund that may be this one. Staff decide: they retry with `pays_anyway`, or resolve it.
+/// The provider has made a refund that may be all or part of this one. Staff retry with `pays_anyway`, or resolve it, which pays
+/// only the rest.
 constexpr std::string_view maybe_refunded_failure = "REFUNDED_AT_PROVIDER";
 
 /// Whether a provider or a shop has the money that has moved to this booking.

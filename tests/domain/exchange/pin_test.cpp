@@ -428,7 +428,7 @@ TEST_CASE_METHOD(pinning, "refund: each seat that the provider has refunded retu
   CHECK(fees_after_returning(6) == 400);
 }
 
-TEST_CASE_METHOD(pinning, "moved value: a fee that was kept does not hide a refund at the provider",
+TEST_CASE_METHOD(pinning, "moved value: a refund at the provider counts, also a smaller one or beside a kept fee",
                  "[domain][rebooking]") {
   auto c = pinning_first_seat();
   auto next = fresh_id<reservation_id>();
@@ -436,9 +436,14 @@ TEST_CASE_METHOD(pinning, "moved value: a fee that was kept does not hide a refu
   c.old.amount = c.old.refund = 0;
   get<change_preview>(queue, c);
   run(queue, replace_items{next, other_date, c.old});
-  run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, 4'000, refund_state::succeeded}}}});
-  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 4'000});
+  std::int64_t in_dashboard = GENERATE(4'000, 3'800);
+  run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_1", 0, in_dashboard, refund_state::succeeded}}}});
+  forward_refund asked{paid, next, other_date, to_text(next) + "-1", 4'000};
+  run(queue, asked);
   CHECK(sent<refund_forwarded>().back().failure == "REFUNDED_AT_PROVIDER");
+  asked.decision = provider_refund_is::this_one;
+  run(queue, asked);
+  CHECK(split_of(booking("ann", paid)).refunded == 4'000);
 }
 
 TEST_CASE_METHOD(pinning, "invoice: one from feature level 6 counts as paid", "[domain][box_office]") {

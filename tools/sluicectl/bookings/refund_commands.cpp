@@ -163,7 +163,7 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
   if (settle_by == "retryOrConfirm")
     throw failure{
         exit_code::refused,
-        "nothing was paid, because the original payment has a refund that was made at the provider. If that was this refund, use `sluicectl refund resolve " +
+        "nothing was paid, because the original payment has a refund that was made at the provider. To count that and pay only the rest, use `sluicectl refund resolve " +
             id + "`. Otherwise, retry with --pay-anyway"};
   if (auto code = text_in(refund, "failure"); state == "OWED" && !code.empty())
     throw failure{
@@ -416,8 +416,10 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
     confirm(
         retries ? "refund retry" : "refund resolve",
         reservation_summary(before) +
-            (!retries ? "This records that the buyer has got " + amount +
-                            ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
+            (!retries && text_in(refund, "settleBy") == "retryOrConfirm"
+                 ? "This counts the refunds at the provider toward " + amount + ", and refunds any rest."
+             : !retries ? "This records that the buyer has got " + amount +
+                              ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
              : refund.find("settleBy") != nullptr ? "This refunds " + amount + " from the original payment."
              : text_in(refund, "state") == "UNCERTAIN"
                  ? "This sends " + amount +

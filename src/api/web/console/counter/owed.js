@@ -26,7 +26,7 @@ function forwardingText(/** @type {OwedRefund} */ { failure }) {
     ['EVENT_UNKNOWN', t`Its booking no longer exists.`],
     ['RESERVATION_FROZEN', t`Its booking is frozen after a restore.`],
     ['REFUND_TOO_LARGE', t`Too little of it is left.`],
-    ['REFUNDED_AT_PROVIDER', t`It has a refund that was made at the provider. If that was this one, mark it as paid. Otherwise, refund it anyway.`],
+    ['REFUNDED_AT_PROVIDER', t`It has a refund that was made at the provider. If that was all or part of this one, mark it as paid. Otherwise, refund it anyway.`],
   ]);
   return `${t`The original payment could not be refunded.`} ${known.get(failure) ?? failure}`;
 }
@@ -58,7 +58,9 @@ export function settlements(reservationId, refund, sale) {
       done: t`Done.`,
     };
   };
-  const records = t`This records that the buyer has received ${amount}. It moves no money, and the refund cannot be sent again afterwards.`;
+  const records = mayBePaid
+    ? t`This counts the refunds at the provider toward ${amount}, and refunds any rest.`
+    : t`This records that the buyer has received ${amount}. It moves no money, and the refund cannot be sent again afterwards.`;
   /** @type {[string, Action]} */
   const markAsPaid = [t`Mark as paid…`, resolve(t`Mark this refund as paid?`, records, t`Mark as paid`, {})];
   if (refund.state === 'OWED') {
