@@ -49,6 +49,11 @@ bool is_unpaid(const json::document& reservation) {
   return sale != nullptr && flag_in(*sale, "unpaid");
 }
 
+/// A forwarded refund has SUCCEEDED once the original booking has it, which says nothing about the money.
+std::string state_text(const json::document& refund) {
+  return flag_in(refund, "forwarded") ? "sent to the original booking" : text_in(refund, "state");
+}
+
 table refund_table(const std::string& time_zone) {
   return table{
       {"REFUND", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "AMOUNT", "PLACES", "SOURCE", "BY", "REASON"}};
@@ -56,12 +61,10 @@ table refund_table(const std::string& time_zone) {
 
 /// `of` has the reservation's user and currency.
 void add_refund(table& to, const json::document& refund, const json::document& of, const std::string& time_zone) {
-  auto state = text_in(refund, "state");
+  auto state = state_text(refund);
   if (auto code = text_in(refund, "failure"); !code.empty())
     state += " (" + code + ")";
-  if (flag_in(refund, "forwarded"))
-    state += " (from the original payment)";
-  else if (text_in(refund, "settleBy") == "retry")
+  if (text_in(refund, "settleBy") == "retry")
     state += " (moved: use refund retry)";
   auto amount = amount_in(refund, "amount", of);
   for (const char* name : {"moved", "credited", "withheld"})
@@ -140,16 +143,16 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
     put_line(told.text);
   } else {
     auto tickets = tickets_in(refund);
-    put_line("refund " + printable(id) + " of " + amount_in(refund, "amount", told.body) + " is " + printable(state) +
-             (tickets.empty() ? "" : "; returned: " + tickets) + "; the reservation is " +
-             printable(text_in(told.body, "state")));
+    put_line("refund " + printable(id) + " of " + amount_in(refund, "amount", told.body) + " is " +
+             printable(state_text(refund)) + (tickets.empty() ? "" : "; returned: " + tickets) +
+             "; the reservation is " + printable(text_in(told.body, "state")));
     if (text_in(told.body, "method") == "external" && number_in(refund, "amount") > 0)
       put_line("Sluice only records this refund: the shop must return the money");
     if (number_in(refund, "credited") > 0)
       put_line("the invoice is unpaid, so nothing is paid out; " + amount_in(told.body, "refundableAmount", told.body) +
                " is still due");
     if (const auto* old = told.body.find("replaces"); old != nullptr && flag_in(refund, "forwarded"))
-      put_line("the original booking takes it over; for what that pays, see: sluicectl reservation show " +
+      put_line("to learn whether it is paid, see: sluicectl reservation show " +
                printable(text_in(*old, "reservationId")));
     else if (settle_by == "retry" && refund.find("failure") == nullptr)
       put_line("to refund it from the original payment, run: sluicectl refund retry " + printable(id) +

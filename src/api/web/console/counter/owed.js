@@ -55,7 +55,7 @@ export function settlements(reservationId, refund, sale) {
         const now = refunds.find((one) => one.number === refund.number);
         if (now?.state === 'OWED') throw new Error(forwardingText(now));
       },
-      done: t`Done.`,
+      done: refund.settleBy && (retry || mayBePaid) ? t`Sent to the original booking, which shows whether it is paid.` : t`Done.`,
     };
   };
   const records = mayBePaid
