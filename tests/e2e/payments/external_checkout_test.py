@@ -110,6 +110,25 @@ class Example(ShopCase):
         self.assertEqual(shop.press(order, "pay").status, 303)
         return order
 
+    def test_a_resent_order_keeps_the_dearer_of_two_equal_places(self):
+        def put_event(price):
+            self.node.put_event(definition("show", payment="external", categories=[{"id": "seat", "price": 5000}, {"id": "shoe", "price": price}],
+                                           areas=[{"id": "shoe", "category": "shoe", "capacity": 9}]))
+        put_event(4000)
+        items = [{"area": "shoe", "quantity": 1}, {"seat": "A-1-1"}]
+        hold = Customer(self.node, "show").enter().try_hold({"items": items}).json["holdId"]
+        reservation = self.ok(self.book(hold, "o", 9000))["reservationId"]
+        put_event(3000)
+        self.ok(self.call(f"/orders/{reservation}/exchange", {"give": items[1:], "take": items[:1]}, key="swap"))
+        self.assertEqual(self.node.ctl("backup", "create").returncode, 0)
+        backup = shutil.copytree(next((self.node.data / "backups").iterdir()), self.folder / "shoes")
+        self.node.kill()
+        shutil.rmtree(self.node.data)
+        self.node.options = ("--restore", backup)
+        self.key = self.node.start().admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
+        resent = self.ok(self.call("/orders", {"orderId": "o", "reservationId": reservation, "amount": 4000, "items": items[:1]}))
+        self.assertEqual([refund["amount"] for refund in resent["refunds"]], [2000, 3000])
+
     def test_purchase_refund_and_restore(self):
         shop = ExampleShop(self.make_folder("shop"), self.key, self.node)
         self.programs.append(shop)

@@ -82,8 +82,11 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
     return error{errc::order_conflict,
                  "the order has seats or money that its reservation does not have; send only the "
                  "seats that it still has, and its amount after refunds, and repeat its exchanges first"};
-  if (auto why = parts->kept.empty() ? std::nullopt : unexplained_amount(resent, parts->returned))
-    return std::move(*why);
+  auto lacking = domain::wanted_of(parts->kept);
+  // A return takes the cheapest of equal places, so the order has the others.
+  if (auto after = lacking.empty() ? std::nullopt : domain::divide(known.parts, lacking))
+    if (auto why = unexplained_amount(resent, after->kept))
+      return std::move(*why);
   std::optional<domain::refund_reservation> refund;
   if (parts->kept.empty() && amount == 0)
     return refund;
@@ -93,7 +96,7 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
             .source = domain::refund_source::shop,
             .reason = "refunded after the backup",
             .by = order.by};
-  refund->parts = domain::wanted_of(parts->kept);
+  refund->parts = std::move(lacking);
   return refund;
 }
 

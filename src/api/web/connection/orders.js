@@ -96,7 +96,8 @@ export class Orders {
    */
   async resend(booked, { signal } = {}) {
     const { orderId, reservationId, userId, state, items, seats, area, quantity } = booked;
-    const amount = booked.amount - (booked.refundedAmount ?? 0);
+    const listed = (booked.refunds ?? []).reduce((sum, refund) => sum + refund.amount, 0); // the shop may have added one
+    const amount = booked.amount - Math.max(booked.refundedAmount ?? 0, listed);
     const order = { orderId, reservationId, userId, amount };
     if (state !== 'CONFIRMED') {
       const known = await this.call('POST', ['orders'], { signal, body: { ...order, cancelled: true }, expect: undefined });
