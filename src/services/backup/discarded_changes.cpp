@@ -6,6 +6,7 @@
 #include "base/storage/rocks_store.hpp"
 #include "domain/privacy/audit_fields.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "formats/codec/event.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/message.hpp"
 #include "platform/views/json/fact_view.hpp"
@@ -168,8 +169,16 @@ void discarded_changes::protect() {
     auto& replica = replicas.try_emplace(event.partition, store_, event.partition, assigned).first->second;
     for (const auto& command : guards.withholdings(event.placed))
       replica.append(entity_ref::of_event(number), codec::encode(command), command.level());
-    for (const auto& [user, command] : guards.reissues())
-      replica.append(entity_ref::of_session(number, user), codec::encode(command), command.level());
+    if (guards.reissues().empty())
+      continue;
+    auto ref = entity_ref::of_event(number);
+    auto restored = codec::load(ref, store_.load(event.partition, ref), static_cast<const domain::event*>(nullptr));
+    for (const auto& [user, command] : guards.reissues()) {
+      auto reply = restored.ask({}, domain::ask_owner{command.reservation}); // `user` may have been assigned later
+      const auto* owner = std::get_if<domain::owner_reply>(&reply);
+      replica.append(entity_ref::of_session(number, owner != nullptr ? owner->user : user), codec::encode(command),
+                     command.level());
+    }
   }
   for (auto& [partition, replica] : replicas)
     replica.take_checkpoint();

@@ -149,6 +149,25 @@ class Owners(AdviceCase):
 
 
 class Evidence(AdviceCase):
+    def test_until_repeats_the_reissue_of_a_booking_that_was_assigned_later(self):
+        old, rebuilt, new = self.selling_node(tickets=True), self.node("rebuilt"), self.node("new")
+        unsold = now_text()
+        await_copied(old)
+        self.buy(old, "A-1-1")
+        booking = old.admin("GET", "/events/show/reservations")["reservations"][0]["reservationId"]
+        old.stop()
+        self.backup.restore(rebuilt, "--until", unsold)
+        self.ctl(rebuilt.start(), "reconcile", "show", "--repair", "--yes")
+        stolen = rebuilt.admin("GET", f"/reservations/{booking}/tickets")["tickets"][0]["qr"]
+        await_copied(rebuilt)
+        unassigned = now_text()
+        await_copied(rebuilt)
+        self.ctl(rebuilt, "reservation", "assign", booking, "--user", "ann", "--reason", "she called")
+        self.ctl(rebuilt, "tickets", "reissue", booking, "--yes")
+        rebuilt.stop()
+        self.backup.restore(new, "--until", unassigned)
+        self.assertIn("TICKET_REISSUED", new.start().ctl("checkin", "scan", "show", stolen).stderr)
+
     def test_until_lists_later_changes_and_keeps_their_seats_and_revocations(self):
         old, new = self.selling_node(tickets=True, area=3), self.node("new")
         robbed = self.cash(old, "A-1-1")
