@@ -35,13 +35,14 @@ std::vector<area_edit> area_edits(const event_definition& before, const event_de
     edit.cancels = area->cancelled && !was.cancelled;
     edit.reopens = was.cancelled && !area->cancelled;
     if (!area->cancelled) {
+      edit.has_new_name = was.name != area->name;
       edit.has_new_times = !std::ranges::is_permutation(was.slots, area->slots);
       edit.has_new_credits = credit_hundredths(was.credits, before.credit_decimals) !=
                              credit_hundredths(area->credits, file.credit_decimals);
     }
     if (area->capacity < was.capacity)
       edit.lower_capacity = area->capacity;
-    if (!edit.cancels && !edit.reopens && !edit.has_new_terms() && !edit.lower_capacity)
+    if (!edit.cancels && !edit.reopens && !edit.has_new_terms() && !edit.has_new_name && !edit.lower_capacity)
       continue;
     edit.before = was;
     edit.pointer = pointer_to("/areas", static_cast<std::size_t>(area - file.areas.data()));

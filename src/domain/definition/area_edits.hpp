@@ -16,8 +16,9 @@ struct area_edit {
   std::string pointer = {}; // into the file; empty: the file lacks the area
   bool cancels = false;
   bool reopens = false;
-  bool has_new_times = false; // these two only if the file does not cancel it
+  bool has_new_times = false; // these three only if the file does not cancel it
   bool has_new_credits = false;
+  bool has_new_name = false;
   std::optional<std::uint32_t> lower_capacity = std::nullopt;
 
   bool is_missing() const { return pointer.empty(); }

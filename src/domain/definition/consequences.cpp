@@ -56,6 +56,10 @@ public:
            "is cut from " + std::to_string(edit.before.capacity) + " to " + std::to_string(after_.find(id)->capacity) +
                " places: " + audience_text(id) +
                ". Nobody loses a place, and returned ones are not offered until there is room");
+    if (edit.has_new_name) // an export may give a section's code to another course
+      note(changed, edit, "/name",
+           "is renamed to " + after_.find(id)->name + ": " + audience_text(id) +
+               ". Nobody is told. If it is something else now, give it a new id");
     if (edit.has_new_times)
       add_clashes(edit);
     if (edit.has_new_terms())

@@ -36,6 +36,13 @@ struct term {
 
 } // namespace
 
+TEST_CASE_METHOD(term, "consequences: a new name is listed, and needs no confirmation", "[domain]") {
+  before.areas[0].name = "Harp";
+  file.areas[0].name = "Percussion";
+  CHECK_THAT(listed().at(0).detail, Contains("'a' (Harp) is renamed to Percussion: 2 people"));
+  CHECK_FALSE(is_refused());
+}
+
 TEST_CASE_METHOD(term, "consequences: only clashes that somebody has are listed", "[domain]") {
   file.areas[0].slots = file.areas[2].slots;
   REQUIRE(listed().size() == 1);
