@@ -271,8 +271,8 @@ std::string read_site_url(const written_option& o) {
   if (o.value.empty())
     return {};
   auto address = read_url(o, "https://tickets.example");
-  if (address.path != "/")
-    throw option_error{o.origin, "must have no path, as in https://tickets.example"};
+  if (address.path != "/" && address.path != "/line" && address.path != "/line/")
+    throw option_error{o.origin, "must have no path, as in https://tickets.example, or a gate's /line"};
   return canonical_url(address);
 }
 

@@ -3,8 +3,9 @@ import json
 import signal
 
 from cluster import Cluster, partition_of
-from harness import Case, Customer, definition, main, wait_for
-from hosted_provider import STRIPE_KEY, HostedProvider, url_of
+from gate_test import OwnGate
+from harness import Case, Customer, definition, free_port, main, wait_for
+from hosted_provider import STRIPE_KEY, HostedProvider, fetch, url_of
 from provider_network import ConnectProxy, TlsFront, make_certificates
 
 
@@ -36,6 +37,23 @@ def buy_by_redirect(provider, buyer, hold):
     provider.pay(began["redirectUrl"])
     buyer.await_state(began["reservationId"], "CONFIRMED")
     return began["reservationId"]
+
+
+class BehindGate(Case):
+    def test_a_buyer_returns_from_the_provider_through_the_gate(self):
+        provider = HostedProvider(self.make_folder("provider"))
+        node = self.make_node(provider=provider)
+        gate = OwnGate(self.make_folder("gate"), free_port(), node.port)
+        self.programs.extend([provider, gate])
+        provider.start()
+        node.options = provider.flags(url_of(gate) + "/line")
+        node.start().put_event(definition("shop", payment="toss", currency="KRW"))
+        gate.start()
+        buyer = Customer(node, "shop").enter()
+        began = begin_payment(buyer, buyer.hold("A-1-1"))
+        back = fetch(provider.pay(began["redirectUrl"], returns=False))
+        self.assertRegex(back.headers["Location"], "^" + url_of(gate) + "/line/.*#/return/shop")
+        buyer.await_state(began["reservationId"], "CONFIRMED")
 
 
 class OverTls(Case):
