@@ -153,6 +153,7 @@ TEST_CASE("restore: a payment without seats is undone at the provider", "[domain
 
 TEST_CASE("restore: an assigned booking is its buyer's own", "[domain][restore]") {
   restored_sale g;
+  g.show.notices = notice_languages::english;
   g.show.limit_per_user = 4;
   g.define(g.show);
   g.get<reservation_reply>(g.keeper, g.found());
@@ -160,7 +161,7 @@ TEST_CASE("restore: an assigned booking is its buyer's own", "[domain][restore]"
   g.get<reservation_reply>(g.keeper, assign_reservation{g.lost, "bop"}); // a typing error
   g.now.level = announcements_level;
   g.get<done>(g.event_ref, message_holders{"Doors", "At seven.", {}, "root", "r1"});
-  g.pass(std::chrono::seconds{1});
+  g.wait(std::chrono::seconds{1});
   REQUIRE_FALSE(g.of("bop").state().announcements == announcement_inbox{});
   auto assigned =
       g.get<reservation_reply>(entity_ref::of_session(group::number, "bop"), assign_reservation{g.lost, "bob"});

@@ -88,7 +88,7 @@ public:
       state_.quotas.report(ctx_, buyer_);
     if (requests_.empty())
       report_demand(ctx_, buyer_, state_.limit, state_.visit);
-    if (state_.empty()) // it is not stored, so a replica that has evicted it has forgotten this too
+    if (!state_.is_stored()) // a replica that has evicted it has forgotten this too
       state_.announcements = {};
   }
 

@@ -42,6 +42,9 @@ struct session_state {
            selections.empty();
   }
 
+  /// An offer from a waiting list leaves no key behind, but its owner is still to hear how it ended.
+  bool is_stored() const { return !empty() || holds.remembers_ended(); }
+
   /// In the order of the field numbers.
   static void fields(auto& m, auto& f) {
     active_visit::fields(m.visit, f);

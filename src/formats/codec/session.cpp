@@ -12,8 +12,7 @@ record_pieces save_changed(domain::session& machine) {
 
 record_pieces save_all(const domain::session& machine) {
   SLUICE_ASSERT(!machine.mid_entry(), "a session was saved in the middle of an entry");
-  // An offer from a waiting list leaves no key behind, but its owner is still to hear how it ended.
-  if (const auto& state = machine.state(); state.empty() && !state.holds.remembers_ended())
+  if (!machine.state().is_stored())
     return {{0, {}}}; // gone
   return {piece_of(0, wire::write(machine.state()))};
 }
