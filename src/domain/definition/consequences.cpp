@@ -58,7 +58,7 @@ public:
                ". Nobody loses a place, and returned ones are not offered until there is room");
     if (edit.has_new_name) // an export may give a section's code to another course
       note(changed, edit, "/name",
-           "is renamed to " + after_.find(id)->name + ": " + audience_text(id) +
+           "is renamed to " + area_title(*after_.find(id)) + ": " + audience_text(id) +
                ". Nobody is told. If it is something else now, give it a new id");
     if (edit.has_new_times)
       add_clashes(edit);

@@ -112,7 +112,9 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   auto refunded = refunded_at_provider(*r, m);
   auto rest = std::clamp<std::int64_t>(m.amount - refunded, 0, due);
   bool counts = m.decision == provider_refund_is::this_one;
-  if (counts ? refunded == 0 && due > 0 : rest < due && m.decision == provider_refund_is::undecided)
+  bool needs_decision = rest < due && m.decision == provider_refund_is::undecided;
+  bool is_outdated = counts && refunded == 0 && due > 0;
+  if (needs_decision || is_outdated)
     return std::string{maybe_refunded_failure};
   due = counts ? rest : due;
   if (t.is_frozen && due > 0)

@@ -39,7 +39,7 @@ struct term {
 TEST_CASE_METHOD(term, "consequences: a new name is listed, and needs no confirmation", "[domain]") {
   before.areas[0].name = "Harp";
   file.areas[0].name = "Percussion";
-  CHECK_THAT(listed().at(0).detail, Contains("'a' (Harp) is renamed to Percussion: 2 people"));
+  CHECK_THAT(listed().at(0).detail, Contains("'a' (Harp) is renamed to 'a' (Percussion): 2 people"));
   CHECK_FALSE(is_refused());
 }
 

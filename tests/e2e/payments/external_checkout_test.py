@@ -104,12 +104,7 @@ class Calls(ShopCase):
         self.assertEqual(self.ok(booked)["orderId"], "주문 <1>")
 
 
-class Example(ShopCase):
-    def buy(self, shop, *seats):
-        order = shop.open_checkout("show", Customer(self.node, "show").enter().hold(*seats))
-        self.assertEqual(shop.press(order, "pay").status, 303)
-        return order
-
+class Resending(ShopCase):
     def test_a_resent_order_keeps_the_dearer_of_two_equal_places(self):
         def put_event(price):
             self.node.put_event(definition("show", payment="external", categories=[{"id": "seat", "price": 5000}, {"id": "shoe", "price": price}],
@@ -128,6 +123,13 @@ class Example(ShopCase):
         self.key = self.node.start().admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
         resent = self.ok(self.call("/orders", {"orderId": "o", "reservationId": reservation, "amount": 4000, "items": items[:1]}))
         self.assertEqual([refund["amount"] for refund in resent["refunds"]], [2000, 3000])
+
+
+class Example(ShopCase):
+    def buy(self, shop, *seats):
+        order = shop.open_checkout("show", Customer(self.node, "show").enter().hold(*seats))
+        self.assertEqual(shop.press(order, "pay").status, 303)
+        return order
 
     def test_purchase_refund_and_restore(self):
         shop = ExampleShop(self.make_folder("shop"), self.key, self.node)

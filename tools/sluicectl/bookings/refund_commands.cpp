@@ -51,7 +51,8 @@ bool is_unpaid(const json::document& reservation) {
 
 /// A forwarded refund has SUCCEEDED once the original booking has it, which says nothing about the money.
 std::string state_text(const json::document& refund) {
-  return flag_in(refund, "forwarded") ? "sent to the original booking" : text_in(refund, "state");
+  auto state = text_in(refund, "state");
+  return state == "SUCCEEDED" && flag_in(refund, "forwarded") ? "sent to the original booking" : state;
 }
 
 table refund_table(const std::string& time_zone) {
