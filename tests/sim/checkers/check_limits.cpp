@@ -116,6 +116,9 @@ void limit_checker::on(const entry_stamp&, event_number event, const domain::ref
     p.is_unlimited = true;
     return;
   }
+  // The old booking's own rebooking may have failed, which left its buyer with both.
+  p.replaced = std::min(old->second.replaced, static_cast<std::uint32_t>(items_in(f.refund.parts).size()));
+  old->second.replaced -= p.replaced;
   p.limit = std::max(p.limit, old->second.limit);
   for (const auto& person : old->second.people)
     if (std::ranges::count(p.people, person) == 0)
