@@ -52,7 +52,10 @@ private:
 /// An offer counts against its owner's limit alone, but like any hold of a visit it serves the whole party.
 std::vector<std::string> served_by(const line_checker& lines, const hold_id& hold, ticket_number visit,
                                    const std::vector<std::string>& people) {
-  const auto* listed_with = visit ? nullptr : lines.find(hold.event(), hold.queue_entry());
+  auto entry = hold.queue_entry();
+  if (!entry && !people.empty()) // its owner's join was still on its way
+    entry = lines.last_visit_of(hold.event(), people.front()).value_or(entry);
+  const auto* listed_with = visit ? nullptr : lines.find(hold.event(), entry);
   return listed_with == nullptr ? people : listed_with->people();
 }
 
