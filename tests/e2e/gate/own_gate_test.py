@@ -189,6 +189,11 @@ class Passing(OwnGateCase):
             s.sendall(b"bye")  # the site hangs up
             self.assertEqual(s.recv(1000), b"")
 
+    def test_a_proxy_that_sends_the_whole_upload_first_gets_the_refusal(self):
+        with socket.create_connection(("127.0.0.1", self.gate.port), 10) as s:
+            s.sendall(b"POST /line/admin HTTP/1.1\r\nHost: shop\r\nContent-Length: 15000000\r\n\r\n" + bytes(15_000_000))
+            self.assertRegex(s.recv(100), rb"^HTTP/1.1 4")
+
     def test_uploads_that_are_refused_or_broken_off(self):
         visitor = self.inside()
         cookie = "; ".join(f"{k}={v}" for k, v in visitor.cookies.items())

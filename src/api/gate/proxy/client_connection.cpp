@@ -84,8 +84,9 @@ asio::awaitable<void> client_connection::close() {
   co_await stream_.shut_down();
   if (!is_unread_)
     co_return;
-  // Closing a socket with unread data resets the connection, possibly before the client has read the response.
-  constexpr std::size_t discarded_bytes_max = 1 << 20;
+  // Closing a socket with unread data resets the connection, possibly before the client has read the response. A proxy
+  // reads it only after it has sent the whole upload.
+  constexpr std::size_t discarded_bytes_max = 64 << 20;
   auto chunk = std::make_unique<char[]>(piece_bytes_max);
   error_code error;
   stream_.expires_after(std::chrono::seconds{2});
