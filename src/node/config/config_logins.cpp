@@ -84,6 +84,8 @@ std::vector<login::provider_settings> read_logins(const std::vector<written_acco
       throw option_error{w.origin, "each login needs a name of its own, 1 to 64 characters of A-Z a-z 0-9 . _ ~ -"};
     if (public_url.empty())
       throw option_error{w.origin, "a login needs public-url, to which the provider sends people back"};
+    if (public_url.ends_with("/line") && !public_url.ends_with("//line"))
+      throw option_error{w.origin, "a login does not work behind a gate; give the nodes a public-url of their own"};
     auto& provider = all.emplace_back(login::provider_settings{.name = w.name,
                                                                .issuer = {},
                                                                .client_id = {},

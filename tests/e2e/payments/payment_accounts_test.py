@@ -55,6 +55,12 @@ class BehindGate(Case):
         self.assertRegex(back.headers["Location"], "^" + url_of(gate) + "/line/.*#/return/shop")
         buyer.await_state(began["reservationId"], "CONFIRMED")
 
+    def test_a_login_is_refused(self):
+        node = self.make_node("--public-url", "https://shop.example/line", "--login", "campus,issuer=http://localhost:1,client-id=sluice", name="login")
+        node.start(wait=False)
+        wait_for(lambda: not node.running, 20, "the node exits")
+        self.assertIn("a login does not work behind a gate", node.log_text())
+
 
 class OverTls(Case):
     @classmethod

@@ -2,7 +2,6 @@
 
 #include "api/http/routes.hpp"
 #include "services/login/oidc_client.hpp"
-#include <algorithm>
 
 namespace sluice::http {
 
@@ -14,9 +13,8 @@ constexpr std::string_view id_token_cookie_name = "sluice_id_token";
 
 std::string id_token_cookie(const login::provider_settings& provider, bool is_staff, std::string_view id_token) {
   const auto& site = is_staff ? provider.console_url : provider.public_url;
-  auto prefix = site.substr(std::min(site.find('/', std::string_view{"https://"}.size()), site.size())); // of a gate
   return std::string{id_token_cookie_name}.append("=").append(id_token) + (id_token.empty() ? "; Max-Age=0" : "") +
-         "; Path=" + prefix + (is_staff ? "/admin/v1/session" : "/api/v1/me/sign-out") + "; HttpOnly; SameSite=Strict" +
+         (is_staff ? "; Path=/admin/v1/session" : "; Path=/api/v1/me/sign-out") + "; HttpOnly; SameSite=Strict" +
          (site.starts_with("https:") ? "; Secure" : "");
 }
 

@@ -63,7 +63,7 @@ public:
     if (auto to = c_->req.parameter("to").value_or(""); to.size() <= return_bytes_max && may_return_to(to))
       return_to_ = std::move(to);
     // The cookie must be set on the host that the provider redirects to. A proxy may hide that host, so this is tried once.
-    if (page().find("//" + ascii_lower_case(c_->req.host) + '/') == std::string::npos && !c_->req.parameter("moved"))
+    if (!site_.ends_with("//" + ascii_lower_case(c_->req.host)) && !c_->req.parameter("moved"))
       return start_again();
     client_.with_metadata(on_bridge<result<login::provider_metadata>>(&sign_in_step::send_to_provider));
   }
