@@ -264,7 +264,7 @@ class Day(ConsoleTest):
             self.preview()
             self.assertEqual(self.browser.all("[name=paidOut]"), [])
             self.commit(reason="still ill")
-            self.reads("The box office owes {0}.", "€40.00")
+            self.reads("The buyer is owed {0}.", "€40.00")
             self.go(f"/events/{self.saturday}/bookings")
             self.press("Refund from the original payment…")
             self.commit(reason="back to her card")

@@ -141,6 +141,10 @@ TEST_CASE("history: tells an inquiry's end, an appeal and a refund that the bank
   CHECK(codes_of("ann", log) ==
         "reservation.confirmed payment.dispute_inquiry payment.inquiry_closed payment.disputed payment.dispute_lost "
         "payment.dispute_reopened payment.dispute_lost refund.charged_back");
+  refund.refund.state = domain::refund_state::succeeded;
+  refund.refund.is_forwarded = true;
+  log.back() = {refund};
+  CHECK(codes_of("ann", log).ends_with(" refund.forwarded"));
 }
 
 TEST_CASE("history: payments and refunds are told once, at every feature level", "[support]") {

@@ -136,10 +136,10 @@ private:
 
   std::string moved_value_remedy() const {
     auto bookings = moved_bookings();
-    return bookings.empty()
+    return b_.split().moved <= 0
                ? ""
                : ". If the refund was for the moved booking " + bookings +
-                     ", refund that by the same amount, and use `sluicectl refund retry`. If that stops with REFUNDED_AT_PROVIDER, use `refund resolve`";
+                     ", and that has no such refund yet, refund it by the same amount, and use `sluicectl refund retry`. If that stops with REFUNDED_AT_PROVIDER, use `refund resolve`";
   }
 
   void add_not_paid() {

@@ -58,6 +58,7 @@ constexpr code_words history_sentences[] = {
     {"refund.failed", "a refund of {amount} failed, so the money is owed"},
     {"refund.uncertain", "a refund of {amount} may not have been paid; check with the provider"},
     {"refund.resolved", "a refund of {amount} was settled by an operator"},
+    {"refund.forwarded", "a refund of {amount} was sent to the original booking, which shows whether it is paid"},
     {"refund.charged_back", "a refund of {amount} is no longer owed, because their bank returned the payment"},
     {"checkin.admitted", "checked in: {items}"},
     {"checkin.undone", "a check-in was undone: {items}"},

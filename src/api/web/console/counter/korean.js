@@ -289,4 +289,5 @@ export const korean = {
   'It has a refund that was made at the provider. If that was all or part of this one, mark it as paid. Otherwise, refund it anyway.': '결제사에서 직접 처리한 환불이 있습니다. 이 환불의 전부 또는 일부라면 지급 완료로 표시하고, 아니라면 다시 환불하세요.',
   'This counts the refunds at the provider toward {0}, and refunds any rest.': '결제사에서 직접 처리한 환불을 {0}에서 차감하고, 남은 금액이 있으면 환불합니다.',
   'Sent to the original booking, which shows whether it is paid.': '원래 예매로 넘겼습니다. 지급 여부는 원래 예매에서 확인하세요.',
+  'The buyer is owed {0}.': '구매자에게 환불할 금액은 {0}입니다.',
 };

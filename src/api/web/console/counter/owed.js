@@ -85,5 +85,6 @@ export function settlements(reservationId, refund, sale) {
 export function owedText(/** @type {OwedRefund} */ refund) {
   const amount = money(refund.amount, refund.currency);
   if (refund.state !== 'OWED') return t`A refund of ${amount} has failed, or may have.`;
-  return t`The box office owes ${amount}.` + (refund.failure || refund.forwarded ? ` ${forwardingText(refund)}` : '');
+  if (!refund.settleBy) return t`The box office owes ${amount}.`;
+  return t`The buyer is owed ${amount}.` + (refund.failure || refund.forwarded ? ` ${forwardingText(refund)}` : '');
 }

@@ -72,6 +72,7 @@ export function sentenceOf(entry, timeZone) {
     'refund.failed': () => [t`A refund of ${amount} failed, so the money is owed`, 'bad'],
     'refund.uncertain': () => [t`A refund of ${amount} may not have been paid; check with the provider`, 'bad'],
     'refund.resolved': () => [t`A refund of ${amount} was settled by an operator`],
+    'refund.forwarded': () => [t`A refund of ${amount} was sent to the original booking, which shows whether it is paid`],
     'refund.charged_back': () => [t`A refund of ${amount} is no longer owed, because their bank returned the payment`],
     'checkin.admitted': () => [t`Checked in: ${items}`, 'good'],
     'checkin.undone': () => [t`A check-in was undone: ${items}`],

@@ -154,4 +154,5 @@ export const korean = {
   'Their logins and sign-in links end on all devices. Bookings and tickets stay valid. A guest without an address then needs your help to reach them.': '모든 기기의 로그인과 로그인 링크가 만료됩니다. 예매와 티켓은 그대로 유효합니다. 이메일 주소가 없는 비회원은 직원을 통해서만 예매를 확인할 수 있습니다.',
   'Sign out everywhere': '모든 기기에서 로그아웃',
   'The customer is signed out.': '고객을 로그아웃했습니다.',
+  'A refund of {0} was sent to the original booking, which shows whether it is paid': '{0} 환불을 원래 예매로 넘겼습니다. 지급 여부는 원래 예매에서 확인하세요',
 };
