@@ -175,8 +175,6 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
   part p;
   p.quantity = f.quantity;
   for (auto seat : f.seats) {
-    if (seat >= b.capacity)
-      return fail(at, event, "seat " + std::to_string(seat) + " of a block of " + std::to_string(b.capacity));
     auto [owner, is_free] = b.owners.emplace(seat, f.hold);
     if (!is_free)
       return fail(at, event,
@@ -453,6 +451,9 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
     check_patience(at, event, hold);
   for (auto number : c.blocks) {
     const auto& b = s.blocks[number];
+    if (!b.owners.empty() && b.owners.rbegin()->first >= b.capacity)
+      return fail(at, event,
+                  "seat " + std::to_string(b.owners.rbegin()->first) + " of a block of " + std::to_string(b.capacity));
     if (b.held + b.confirmed + b.blocked > b.capacity)
       return fail(at, event,
                   "block " + std::to_string(number.value) + " does not add up: " + std::to_string(b.held) + " held, " +
