@@ -49,8 +49,8 @@ void draw_limits(plan& p, chance& dice, bool overload) {
     c.entities.idle_changed_max = 3;
     c.entities.changed_idle = c.entities.checkpoint_pause = 2 * c.entities.shared_idle;
   }
-  if (c.entry_commands_max == 1) // the default is a few entries' worth, and would be minutes' worth here
-    c.waiting_commands_max = 1'000;
+  // The default is a few entries' worth, and would be minutes' worth of tiny ones.
+  c.waiting_commands_max = std::min(c.waiting_commands_max, 1'000 * c.entry_commands_max);
   if (overload) {
     c.waiting_commands_max = static_cast<std::size_t>(dice.between(1, 4));
     c.waiting_bytes_max = dice.coin() ? 600 : 8 * 1024 * 1024;
