@@ -7,6 +7,7 @@
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"
+#include "platform/views/json/settlement_view.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>
@@ -124,14 +125,15 @@ struct history_writer {
     w.end_object();
   }
 
-  void refund(const reservation_id& reservation, const domain::refund_record& r) const {
-    w.begin_object().field("id", domain::refund_id(reservation, r)).field("state", word_of(r.state));
+  void refund(const bookings::booking& b, const domain::refund_record& r) const {
+    w.begin_object().field("id", domain::refund_id(b.last.reservation, r)).field("state", word_of(r.state));
     w.field("number", r.number).field("amount", r.amount).field("source", word_of(r.source));
     items("items", r.parts);
     views::write_other_amounts(w, r);
     write_text(w, "reason", r.reason);
     write_text(w, "by", r.by);
     write_text(w, "failure", r.failure);
+    views::write_settlement(w, b.last.box_office, r);
     write_text(w, "providerId", r.provider_id);
     w.field("createdAt", json::to_text(r.created)).end_object();
   }
@@ -153,7 +155,7 @@ struct history_writer {
     views::write_claims(w, b.contact.claims);
     w.key("refunds").begin_array();
     for (const auto& one : b.refunds)
-      refund(r.reservation, one);
+      refund(b, one);
     w.end_array()
         .field("createdAt", json::to_text(b.created))
         .field("updatedAt", json::to_text(b.changed))

@@ -6,7 +6,6 @@
 #include "domain/billing/booking_number.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/payment/payment_outcome.hpp"
-#include "domain/rebooking/moved_value.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
@@ -14,9 +13,9 @@
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
 #include "platform/views/json/sale_window_view.hpp"
+#include "platform/views/json/settlement_view.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 namespace sluice::views {
@@ -570,10 +569,7 @@ void write_refund(json::json_writer& w, const plan_view& plan, const reservation
     write_unless_empty(w, "reason", refund.reason);
     write_unless_empty(w, "by", refund.by);
     write_unless_empty(w, "failure", refund.failure);
-    constexpr std::array<std::string_view, 4> settlements{"payout", "retry", "retryOrPayout", "retryOrConfirm"};
-    if (auto way = settlement_of(sale, refund.failure);
-        refund.state == domain::refund_state::payout_due && way != domain::settlement::payout)
-      w.field("settleBy", settlements.at(static_cast<std::size_t>(way)));
+    write_settlement(w, sale, refund);
     write_unless_empty(w, "providerId", refund.provider_id);
   }
   w.field("createdAt", json::to_text(refund.created)).end_object();
