@@ -2,6 +2,7 @@
 
 #include "base/core/overloaded.hpp"
 #include "domain/billing/apportion.hpp"
+#include "domain/session/reservation.hpp"
 
 #include <algorithm>
 
@@ -176,7 +177,8 @@ void booking_history::on(wall_time at, const domain::items_exchanged& m) {
   auto took = domain::items_of(m.took);
   auto value = value_of(gave);
   const auto& sale = booking().box_office;
-  auto credited = sale && sale->is_unpaid ? std::max<std::int64_t>(price_of(m.gave) - price_of(m.took), 0) : 0;
+  auto credited =
+      sale && sale->is_unpaid ? std::max<std::int64_t>(domain::price_of(m.gave) - domain::price_of(m.took), 0) : 0;
   auto kept = std::max<std::int64_t>(sum_of(value) - m.refund - credited, 0);
   auto leaving = apportion(kept, value);
   auto arriving = spread_over(kept, took);
