@@ -14,13 +14,14 @@ std::string printed(const std::string& block, const std::string& row, const std:
 }
 
 /// Where a definition has each seat, by id.
-std::map<std::string, std::string> places_in(const domain::event_definition& d) {
+std::map<std::string, std::string> places_in(const domain::event_definition& d, bool with_off_sale = true) {
   std::map<std::string, std::string> places;
   for (const auto& section : d.sections)
     for (const auto& block : section.blocks)
       for (const auto& row : block.rows)
         for (const auto& seat : row.seats)
-          places.emplace(seat.id, printed(block.id, row.id, seat.number));
+          if (with_off_sale || seat.off_sale == 0)
+            places.emplace(seat.id, printed(block.id, row.id, seat.number));
   return places;
 }
 
@@ -123,6 +124,15 @@ void chair_checker::end_entry(const entry_stamp& at, event_number event) {
     if (owned != h.owned_ids.end() && owned->second == p && (found == places.end() || found->second != c.printed))
       return fail(at, event, "seat " + c.id + " was sold as " + c.printed + ", and taken out in the same entry");
   }
+}
+
+bool chair_checker::is_blocked_by(const domain::event_definition& d, event_number event, block_number block,
+                                  seat_index seat) const {
+  auto known = events_.find(event);
+  if (known == events_.end() || !known->second.chairs.contains({block, seat}))
+    return false;
+  const auto& c = known->second.chairs.at({block, seat});
+  return places_in(d, false)[c.id] != c.printed;
 }
 
 bool chair_checker::named_from_the_start(event_number event) const {

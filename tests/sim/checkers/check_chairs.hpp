@@ -30,6 +30,9 @@ public:
   /// Its first definition named the seats: limit and currency are the definition's for every hold.
   bool named_from_the_start(event_number event) const;
 
+  /// The definition lacks the seat, has it at another place, or keeps it off sale.
+  bool is_blocked_by(const domain::event_definition& d, event_number event, block_number block, seat_index seat) const;
+
   void group_ended(event_number event) { events_.erase(event); }
 
 private:

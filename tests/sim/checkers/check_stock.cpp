@@ -504,17 +504,16 @@ void stock_checker::refused_for(const entry_stamp& at, event_number event,
   auto s = events_.find(event);
   if (s == events_.end())
     return;
-  // The feed shows nothing of a seat that one file blocks, and another of the same entry frees.
   auto files = lines_.in_force(event, at.index);
-  bool had_other_plan = files.size() > 2 && std::ranges::any_of(files, [&](const auto* d) {
-                          return d->sections != files.front()->sections;
-                        });
   for (const auto& [number, seat] : seats) {
     const auto& b = s->second.blocks[number];
     auto back = b.given_back.find(seat);
     bool was_taken = b.owners.contains(seat) || (back != b.given_back.end() && back->second == at.index);
     bool may_be_blocked = b.blocked > 0 || b.defined_at == at.index; // facts count these, they do not name them
-    if (!was_taken && !may_be_blocked && !had_other_plan)
+    // The feed shows nothing of a seat that one file blocks, and a later one of the same entry frees.
+    for (const auto* d : files)
+      may_be_blocked = may_be_blocked || (files.size() > 2 && chairs_.is_blocked_by(*d, event, number, seat));
+    if (!was_taken && !may_be_blocked)
       return fail(at, event,
                   "seat " + std::to_string(seat) + " of block " + std::to_string(number.value) +
                       " was refused as taken, but is free");
