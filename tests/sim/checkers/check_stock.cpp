@@ -180,6 +180,7 @@ void stock_checker::take(const entry_stamp& at, event_number event, stock& s, co
       return fail(at, event,
                   "seat " + std::to_string(seat) + " of block " + std::to_string(f.block.value) + " has two owners");
     p.seats.insert(seat);
+    changes_[event].seats.emplace(f.block, seat);
   }
   b.held += p.count();
   s.in_areas += p.quantity;
@@ -449,11 +450,11 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
   run_.counts[deed::lapsed] += c.lapsed.size();
   for (const auto& hold : c.lapsed)
     check_patience(at, event, hold);
+  for (auto [number, seat] : c.seats)
+    if (auto capacity = s.blocks[number].capacity; seat >= capacity)
+      return fail(at, event, "seat " + std::to_string(seat) + " of a block of " + std::to_string(capacity));
   for (auto number : c.blocks) {
     const auto& b = s.blocks[number];
-    if (!b.owners.empty() && b.owners.rbegin()->first >= b.capacity)
-      return fail(at, event,
-                  "seat " + std::to_string(b.owners.rbegin()->first) + " of a block of " + std::to_string(b.capacity));
     if (b.held + b.confirmed + b.blocked > b.capacity)
       return fail(at, event,
                   "block " + std::to_string(number.value) + " does not add up: " + std::to_string(b.held) + " held, " +

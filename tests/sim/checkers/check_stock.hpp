@@ -150,6 +150,7 @@ private:
     std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
     std::set<hold_id> grown;    // by an exchange
     std::set<block_number> blocks;
+    std::set<std::pair<block_number, seat_index>> seats; // that were held
     std::set<std::string> got_bookings; // users, by an assignment, an override, or a rebooking that adds nothing
     std::map<std::string, std::size_t> replaced; // by user: seats that their new holds are to replace
   };
