@@ -232,7 +232,8 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
       check_offer(at, event, l.entries.at(*a.entry), a);
     // No offers can be made while staff and shops repeat what a restore has lost, or in a closed sale.
     bool is_by_staff = a.source == domain::refund_source::admin;
-    bool is_exempt = stock_.has_stopped_blocks(event) ? is_by_staff || a.source == domain::refund_source::shop
+    bool is_resent = a.source == domain::refund_source::shop && awaiting_orders_.contains(event);
+    bool is_exempt = stock_.has_stopped_blocks(event) ? is_by_staff || is_resent
                                                       : is_by_staff && !lines_.sale_open(event, at.wall, false);
     for (const auto& p : all)
       if (is_settled && !is_exempt && !a.overrides.waiting_list && !(a.may_be_off_sale && p.area.empty()))
@@ -257,6 +258,10 @@ void waiting_list_checker::end_entry(const entry_stamp& at, event_number event,
 // ---- comparisons ---------------------------------------------------------------------------------------------------
 
 void waiting_list_checker::compare(const entry_stamp& at, const domain::board_update& board) {
+  if (board.found.awaits_orders)
+    awaiting_orders_.insert(board.event);
+  else
+    awaiting_orders_.erase(board.event);
   std::map<waiting_state, std::uint32_t> counted;
   if (auto known = events_.find(board.event); known != events_.end()) {
     known->second.makes_offers = makes_offers_in(board.phase);

@@ -91,6 +91,7 @@ private:
   const sale_model& model_;
   const seating_checker& seating_;
   std::map<event_number, lists> events_;
+  std::set<event_number> awaiting_orders_; // of a shop after a restore, by the last board
 };
 
 } // namespace sluice::simulation
