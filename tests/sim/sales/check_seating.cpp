@@ -54,6 +54,12 @@ bool fits_wish(const naive_rules& rules, const domain::best_wish& wish, const it
          (pieces == 1 || wish.allow_split);
 }
 
+/// Whether the record of a forced file says that the seat stays with its owner, and names no other seat of that id.
+bool is_only_kept(const std::string& detail, const std::string& id) {
+  auto first = detail.substr(0, detail.find(';')) + ",";
+  return first.find(" " + id + ",") != std::string::npos && detail.find(" " + id + " in ") == std::string::npos;
+}
+
 } // namespace
 
 // ---- off sale ------------------------------------------------------------------------------------------------------
@@ -61,7 +67,9 @@ bool fits_wish(const naive_rules& rules, const domain::best_wish& wish, const it
 /// A file changes only the seats whose listing it changes, and those that a forced file had left with their owners.
 void seating_checker::follow_definition(hall& h, const domain::event_definition& d,
                                         const domain::placed_event* before) {
-  auto was_placed = [before](const std::string& id) {
+  auto was_placed = [&h, before](const std::string& id) {
+    if (is_only_kept(h.conflicts, id)) // `before` lacks an earlier file of this entry
+      return false;
     return before == nullptr || std::ranges::any_of(before->blocks, [&id](const auto& block) {
              const auto* seat = with_id(block.seats, id);
              return seat != nullptr && !seat->retired;
@@ -83,10 +91,12 @@ void seating_checker::follow_definition(hall& h, const domain::event_definition&
 
 void seating_checker::on(const entry_stamp&, event_number event, const domain::event_changed& f) {
   auto& h = halls_[event];
-  if (const auto* d = lines_.definition(event); d != nullptr && f.what == "defined")
+  if (const auto* d = lines_.definition(event); d != nullptr && f.what == "defined") {
     follow_definition(h, *d, model_.placed(event));
-  else if (f.what == "release" || f.what == "withhold")
+    h.conflicts = f.detail;
+  } else if (f.what == "release" || f.what == "withhold") {
     h.command = f.what == "withhold";
+  }
 }
 
 void seating_checker::on(const entry_stamp& at, event_number event, const domain::off_sale_changed& f) {
@@ -119,6 +129,7 @@ void seating_checker::end_entry(const entry_stamp& at, event_number event, const
         if (!i.area && !a.may_be_off_sale && h.always_off.contains(rules.id_of(i)))
           return fail_at(run_, "seating", at, event, a.user + " got seat " + rules.id_of(i) + ", which is off sale");
   h.always_off = h.off_sale;
+  h.conflicts.clear();
 }
 
 void seating_checker::compare(event_number event, const domain::event_head_view& head) {

@@ -36,6 +36,7 @@ private:
     std::set<std::string> listed;     // as off sale, by the definition
     std::set<std::string> off_sale;   // now
     std::set<std::string> always_off; // throughout the present entry
+    std::string conflicts;            // as recorded for the last file of the present entry
     std::optional<bool> command = {}; // the next record is of an operator, who withholds (true) or releases
   };
 
