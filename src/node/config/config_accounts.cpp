@@ -1,5 +1,6 @@
 #include "node/config/config_accounts.hpp"
 
+#include "api/gate/settings.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/near_word.hpp"
@@ -267,11 +268,16 @@ const section_kind& payment_section() {
   return kind;
 }
 
+bool is_gate_url(const std::string& url) {
+  auto address = web_address::from(url);
+  return address && (address->path == gate::line_path || address->path + '/' == gate::line_path);
+}
+
 std::string read_site_url(const written_option& o) {
   if (o.value.empty())
     return {};
   auto address = read_url(o, "https://tickets.example");
-  if (address.path != "/" && address.path != "/line" && address.path != "/line/")
+  if (address.path != "/" && !is_gate_url(o.value))
     throw option_error{o.origin, "must have no path, as in https://tickets.example, or a gate's /line"};
   return canonical_url(address);
 }

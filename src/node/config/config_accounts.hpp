@@ -69,6 +69,9 @@ written_account parse_account_flag(std::string_view text, const section_kind& ki
 std::string complaint_about_section_option(const section_kind& kind, const std::string& name,
                                            const std::vector<std::string>& known);
 
+/// Whether its path is the one under which a gate serves the nodes' pages.
+bool is_gate_url(const std::string& url);
+
 /// A URL without a path or with a gate's, in its usual spelling; empty if the value is. Throws `option_error`.
 std::string read_site_url(const written_option& o);
 

@@ -51,6 +51,7 @@ void read_login_option(const std::string& name, const written_option& o, login::
     require(std::ifstream{o.value}.good(), "cannot read " + o.value);
     to.ca_file = o.value;
   } else if (name == "console-url") {
+    require(!is_gate_url(o.value), "must have no path, since a gate does not serve the console");
     to.console_url = read_site_url(o);
   } else if (name == "userinfo" || name == "trust-email") {
     require(o.value == "yes" || o.value == "no", "must be yes or no");
@@ -84,7 +85,7 @@ std::vector<login::provider_settings> read_logins(const std::vector<written_acco
       throw option_error{w.origin, "each login needs a name of its own, 1 to 64 characters of A-Z a-z 0-9 . _ ~ -"};
     if (public_url.empty())
       throw option_error{w.origin, "a login needs public-url, to which the provider sends people back"};
-    if (public_url.ends_with("/line") && !public_url.ends_with("//line"))
+    if (is_gate_url(public_url))
       throw option_error{w.origin, "a login does not work behind a gate; give the nodes a public-url of their own"};
     auto& provider = all.emplace_back(login::provider_settings{.name = w.name,
                                                                .issuer = {},
