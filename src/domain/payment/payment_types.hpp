@@ -228,6 +228,9 @@ struct refund_record {
   /// The buyer waits for an operator to act.
   bool is_unpaid() const { return is_owed() || state == refund_state::payout_due; }
 
+  /// The original booking has taken it over, so its amount counts there.
+  bool is_taken_over() const { return is_forwarded && state == refund_state::succeeded; }
+
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.amount)(3, m.parts)(4, m.state)(5, m.source)(6, m.reason)(7, m.by)(8, m.failure);
     f(9, m.provider_id)(10, m.created)(11, m.replaced_by)(12, m.key)(13, m.stamp)(14, m.replacement_stamp);

@@ -134,7 +134,7 @@ void booking_history::confirm(wall_time at, const domain::reservation_moved& m) 
 void booking_history::on(wall_time at, const domain::refund_moved& m) {
   has_implied_refund_ = false;
   payouts_.follow_refund(at, m.refund, m.by);
-  if (m.refund.is_forwarded && m.refund.state == domain::refund_state::succeeded) // it counts where it is paid
+  if (m.refund.is_taken_over())
     for (const auto& [of, share] :
          spread_over(m.refund.amount, domain::items_of(m.refund.parts.empty() ? bought_ : m.refund.parts)))
       add(at, of, {.refunded = -share, .moved = -share});

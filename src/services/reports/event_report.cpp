@@ -170,12 +170,12 @@ result<page> sales_page(const booking_source& bookings, const event_names& names
 
 row refund_row(const booking_history& h, const domain::refund_record& refund, const event_names& names) {
   const auto& b = h.booking();
-  bool is_replaced = refund.replaced_by != 0;                     // its amount is in the row of that refund
-  bool is_forwarded = refund.is_forwarded && !refund.is_unpaid(); // likewise
+  bool is_replaced = refund.replaced_by != 0; // its amount is in the row of that refund
   row made{{names.id(), domain::refund_id(b.reservation, refund), names.time(refund.created),
             std::string{word_of(refund.state)}, std::string{word_of(refund.source)}, std::string{h.payment()},
-            std::int64_t{domain::count_of(refund.parts)}, b.currency, is_replaced || is_forwarded ? 0 : refund.amount,
-            refund.reason, refund.by, is_replaced ? domain::replacement_id(b.reservation, refund) : std::string{}}};
+            std::int64_t{domain::count_of(refund.parts)}, b.currency,
+            is_replaced || refund.is_taken_over() ? 0 : refund.amount, refund.reason, refund.by,
+            is_replaced ? domain::replacement_id(b.reservation, refund) : std::string{}}};
   add_buyer(made, h);
   return made;
 }

@@ -261,10 +261,9 @@ void customer_history::tell(const domain::refund_moved& m) {
   if (refund.amount == 0 || (m.before == refund.state && refund.state != domain::refund_state::resolved))
     return;
   bool is_by_bank = refund.state == domain::refund_state::resolved && domain::is_settled_by_dispute(refund.failure);
-  bool is_forwarded = refund.is_forwarded && !refund.is_unpaid();
-  auto& added = add_entry(is_by_bank     ? "refund.charged_back"
-                          : is_forwarded ? "refund.forwarded"
-                                         : "refund." + ascii_lower_case(word_of(refund.state)));
+  auto& added = add_entry(is_by_bank               ? "refund.charged_back"
+                          : refund.is_taken_over() ? "refund.forwarded"
+                                                   : "refund." + ascii_lower_case(word_of(refund.state)));
   added.amount = refund.amount;
   added.currency = m.currency;
   if (refund.is_owed())
