@@ -208,6 +208,21 @@ std::string printed_seats_in(const json::document& r) {
   return printable(text);
 }
 
+std::string effect_of_retry(const json::document& refund, const std::string& amount) {
+  if (refund.find("settleBy") != nullptr)
+    return "This refunds " + amount + " from the original payment.";
+  if (text_in(refund, "state") == "UNCERTAIN")
+    return "This sends " + amount + " again. If the provider has paid the first attempt, the buyer gets it twice.";
+  return "This sends " + amount + " again. If you have paid it in another way, the buyer gets it twice.";
+}
+
+std::string effect_of_resolving(const json::document& refund, const std::string& amount) {
+  if (text_in(refund, "settleBy") == "retryOrConfirm")
+    return "This counts the refunds at the provider toward " + amount + ", and refunds any rest.";
+  return "This records that the buyer has got " + amount +
+         ". It moves no money.\nThe refund is then no longer owed, and cannot be retried.";
+}
+
 } // namespace
 
 std::int64_t typed_amount(const std::string& option, const std::string& typed, const std::string& currency) {
@@ -417,20 +432,11 @@ void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
   const auto& refund = refund_called(before, id);
   auto amount = amount_in(refund, "amount", before);
   if (!a.yes)
-    confirm(
-        retries ? "refund retry" : "refund resolve",
-        reservation_summary(before) +
-            (!retries && text_in(refund, "settleBy") == "retryOrConfirm"
-                 ? "This counts the refunds at the provider toward " + amount + ", and refunds any rest."
-             : !retries ? "This records that the buyer has got " + amount +
-                              ". It moves no money.\nThe refund is then no longer owed, and cannot be retried."
-             : refund.find("settleBy") != nullptr ? "This refunds " + amount + " from the original payment."
-             : text_in(refund, "state") == "UNCERTAIN"
-                 ? "This sends " + amount +
-                       " again. If the provider has paid the first attempt, the buyer gets it twice."
-                 : "This sends " + amount + " again. If you have paid it in another way, the buyer gets it twice.") +
-            " This cannot be undone.",
-        "yes");
+    confirm(retries ? "refund retry" : "refund resolve",
+            reservation_summary(before) +
+                (retries ? effect_of_retry(refund, amount) : effect_of_resolving(refund, amount)) +
+                " This cannot be undone.",
+            "yes");
   api_fields f;
   f.texts["reason"] = a.reason;
   f.flags["retry"] = retries;
