@@ -20,13 +20,13 @@ TEST_CASE("payment metadata: names every area and ticket type, and is read back"
     CHECK(finder.paid_in(text + reconciliation::price_metadata(parts)) == parts);
     return text;
   };
-  CHECK(text_of({{{1}, false, 0}, {{1}, false, 1}}) == "sale=s.1; seats=A-1,A-2");
+  CHECK(text_of({{{1}, false, 0, 1, 0, "", 700}, {{1}, false, 1, 1, 0, "", 700}}) == "sale=s.1; seats=A-1,A-2");
   CHECK(text_of({{{1}, false, 0}, {{2}, true, 0, 2}}) == "sale=s.1; seats=A-1; area=floor; quantity=2");
   CHECK(text_of({{{2}, true, 0, 2}, {{3}, true}}) == "sale=s.1; items=floor*2,parking*1");
   CHECK(text_of({{{1}, false, 0},
-                 {{1}, false, 1, 1, 0, "child"},
-                 {{2}, true, 0, 2, 0, "adult"},
-                 {{2}, true, 0, 1, 0, "child"}}) == "sale=s.1; items=A-1,A-2@child,floor*2@adult,floor*1@child");
+                 {{1}, false, 1, 1, 0, "child", 500},
+                 {{2}, true, 0, 2, 0, "adult", 900},
+                 {{2}, true, 0, 1, 0, "child", 450}}) == "sale=s.1; items=A-1,A-2@child,floor*2@adult,floor*1@child");
   for (const char* items : {"A-3", "floor", "floor*0", "floor*99999999999", "garage*1", "A-1@a b", "A-1,,A-2"})
     CHECK(finder.parts_in(std::string{"sale=s.1; items="} + items).empty());
 }
