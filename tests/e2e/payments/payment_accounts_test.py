@@ -56,10 +56,13 @@ class BehindGate(Case):
         buyer.await_state(began["reservationId"], "CONFIRMED")
 
     def test_a_login_is_refused(self):
-        node = self.make_node("--public-url", "https://shop.example/line", "--login", "campus,issuer=http://localhost:1,client-id=sluice", name="login")
-        node.start(wait=False)
-        wait_for(lambda: not node.running, 20, "the node exits")
-        self.assertIn("a login does not work behind a gate", node.log_text())
+        gate, login = "https://shop.example/line", "campus,issuer=http://localhost:1,client-id=sluice"
+        for name, site, more, why in (("buyers", gate, "", "a login does not work behind a gate"),
+                                      ("staff", "https://line", f",console-url={gate}", "a gate does not serve the console")):
+            node = self.make_node("--public-url", site, "--login", login + more, name=name)
+            node.start(wait=False)
+            wait_for(lambda: not node.running, 20, "the node exits")
+            self.assertIn(why, node.log_text())
 
 
 class OverTls(Case):
