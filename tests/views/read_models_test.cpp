@@ -2,6 +2,7 @@
 #include "platform/views/read_models.hpp"
 
 #include "actors/entity_shell.hpp"
+#include "platform/views/json/views.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -109,6 +110,19 @@ TEST_CASE("read models: an event exists from its definition to its removal, what
   publish(catalogue); // it has not heard of that yet
   CHECK_FALSE(models.exists("show"));
   CHECK(models.not_loaded().empty());
+}
+
+TEST_CASE("read models: a reply that the board has overtaken keeps its own version") {
+  using enum domain::ticket_state;
+  views::event_view event{{1}};
+  domain::board_update board;
+  board.phase = domain::event_phase::open;
+  board.now_serving = board.last_ticket = {1};
+  event.apply(9, board);
+  auto state = GENERATE(waiting, admitted, active);
+  auto shown = views::combine(event, {{1}, state}, 7);
+  CHECK(shown.state == state);
+  CHECK(shown.version == 7);
 }
 
 } // namespace read_models_test

@@ -125,21 +125,24 @@ std::string_view state_word(const ticket_view& v) {
 }
 
 ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version) {
+  bool board_agrees = false;
   auto v = event.with_board([&](const serving_board& board) {
     if (reply.state != domain::ticket_state::waiting)
       return view_of(board, reply.ticket, {});
     auto now = event.clock().steady();
     auto wall = event.clock().wall();
     auto standing = board.standing_of(reply.ticket, now, wall);
+    board_agrees = standing.has_value();
     if (!standing && reply.ticket > board.figures().last_ticket) // the answer overtook the board
       standing = board.standing_of_newcomer(now, wall);
     return view_of(board, reply.ticket, standing.value_or(queue_standing{}));
   });
   v.state = reply.state;
   v.ends = reply.ends;
-  v.version = std::max(v.version, version);
   if (v.state == domain::ticket_state::waiting && v.phase == domain::event_phase::closed)
     v.state = domain::ticket_state::expired;
+  // The board can overtake the reply, whose state may have ended by the board's version.
+  v.version = board_agrees || v.state != reply.state ? std::max(v.version, version) : version;
   return v;
 }
 
