@@ -455,6 +455,8 @@ void stock_checker::end_entry(const entry_stamp& at, event_number event) {
       return fail(at, event, "seat " + std::to_string(seat) + " of a block of " + std::to_string(capacity));
   for (auto number : c.blocks) {
     const auto& b = s.blocks[number];
+    if (!b.owners.empty() && b.owners.rbegin()->first >= b.capacity)
+      return fail(at, event, "block " + std::to_string(number.value) + " has lost a seat that has an owner");
     if (b.held + b.confirmed + b.blocked > b.capacity)
       return fail(at, event,
                   "block " + std::to_string(number.value) + " does not add up: " + std::to_string(b.held) + " held, " +
