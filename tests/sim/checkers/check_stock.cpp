@@ -514,8 +514,9 @@ void stock_checker::refused_for(const entry_stamp& at, event_number event,
     bool was_taken = b.owners.contains(seat) || (back != b.given_back.end() && back->second == at.index);
     bool may_be_blocked = b.blocked > 0 || b.defined_at == at.index; // facts count these, they do not name them
     // The feed shows nothing of a seat that one file blocks, and a later one of the same entry frees.
-    for (const auto* d : files)
-      may_be_blocked = may_be_blocked || (files.size() > 2 && chairs_.is_blocked_by(*d, event, number, seat));
+    for (std::size_t i = 2; i < files.size(); ++i) // the present file is first, then the replaced ones in their order
+      may_be_blocked = may_be_blocked || (chairs_.is_blocked_by(*files[i], event, number, seat) &&
+                                          !chairs_.is_blocked_by(*files[i - 1], event, number, seat));
     if (!was_taken && !may_be_blocked)
       return fail(at, event,
                   "seat " + std::to_string(seat) + " of block " + std::to_string(number.value) +
