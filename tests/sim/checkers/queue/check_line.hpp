@@ -170,7 +170,8 @@ private:
     std::string phase_id, phase_id_before;         // by the records
     bool is_clearing = false;                      // entries of the phase before have yet to end
     std::set<std::string> drawn_phases;
-    bool may_await_draw = false;  // this entry opened a raffle with entrants, and then applied a file
+    /// The phase that this entry opened with entrants in its raffle, before it applied a file.
+    std::optional<std::string> closed_raffle;
     bool drops_raffle = false;    // this entry ended a phase that awaited its draw
     wall_time seen{};             // the last entry that addressed the event
     std::uint32_t seen_level = 0; // of that entry

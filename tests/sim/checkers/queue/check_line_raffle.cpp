@@ -68,8 +68,9 @@ void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, l
                                     const domain::event_changed& f) {
   if (f.what == "raffle_removed" && std::exchange(l.drops_raffle, false))
     return;
-  bool is_known = f.what == "raffle_reopened" ||
-                  (f.what == "raffle_removed" && (!has_raffle(l) || std::exchange(l.may_await_draw, false)));
+  bool may_be_dropped = l.closed_raffle && l.closed_raffle != l.phase_id;
+  bool is_known = f.what == "raffle_reopened" || (f.what == "raffle_removed" && (!has_raffle(l) || may_be_dropped));
+  l.closed_raffle.reset();
   if (!is_known || at.level < queue_rules_level || l.raffle == raffle_stage::drawn)
     return fail(at, event, "'" + f.what + "' does not fit the event's raffle");
   ++run_.counts[deed::raffle_withdrawn];
@@ -79,7 +80,7 @@ void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, l
 
 /// Once entry has closed, the operator can predict the result. So the feed must show a raffle that is not drawn then.
 void line_checker::check_raffle_record(const entry_stamp& at, event_number event, line& l) {
-  l.may_await_draw = false;
+  l.closed_raffle.reset();
   bool is_withdrawn = l.raffle == raffle_stage::gathering || l.raffle == raffle_stage::over;
   if (((std::exchange(l.owes_raffle_record, false) && is_withdrawn) || l.drops_raffle) && !l.removed)
     fail(at, event, "the raffle was removed or reopened after its entry had closed, and no record says so");

@@ -60,8 +60,8 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     l.replaced.clear();
   if (l.definition) {
     const auto& before = *l.definition;
-    l.may_await_draw =
-        l.may_await_draw || (l.raffle == raffle_stage::gathering && l.flags.opened && has_raffle(l) && l.waiting > 0);
+    if (l.raffle == raffle_stage::gathering && l.flags.opened && has_raffle(l) && l.waiting > 0)
+      l.closed_raffle = l.phase_id;
     if (d->warm_up == domain::warm_up_policy::require && is_selling(event, l, at.wall) != l.was_selling)
       l.may_be_cold = l.was_selling = true;
     auto former = due(before, at.wall);
