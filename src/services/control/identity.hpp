@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/time/time.hpp"
 #include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
 #include "services/control/cluster_options.hpp"

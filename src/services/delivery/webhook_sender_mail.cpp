@@ -1,4 +1,5 @@
 // The sender's part for mail servers: their limits, and mail with a deadline.
+#include "domain/catalogue/consumers.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/webhook_sender.hpp"
