@@ -33,7 +33,7 @@ def visit(node, event, number):
         assert answer.status < 300, answer
 
 
-def sell(cluster, event, rate):
+def sell(cluster, event, rate, crowd):
     """Returns the exceptions of the visits that failed."""
     people = rate * SALE_SECONDS
     blocks = [{"id": f"B{n}", "category": "seat", "rows": 20, "seatsPerRow": SEATS_PER_ROW} for n in range(people // (20 * SEATS_PER_ROW) + 1)]
@@ -44,6 +44,9 @@ def sell(cluster, event, rate):
         for number in range(people):
             time.sleep(max(0, began + number / rate - time.monotonic()))
             visits.append(pool.submit(visit, cluster.nodes[number % 3], event, number))
+    if crowd:
+        cluster[1].act(event, "pause")
+        cluster.leader_of_event(event).fill_line(event, people + crowd, 512)
     cluster[1].act(event, "close")
     return [done.exception() for done in visits if done.exception()]
 
@@ -59,9 +62,9 @@ def megabytes_in(folder):
 def soak(cluster, backup, arguments):
     print("minute  failed  memory of each node, MB  its data folder, MB  backup, MB")
     began, kept = time.monotonic(), collections.deque()
-    for sale in range(arguments.minutes * 60 // SALE_SECONDS):
-        kept.append(f"sale-{sale}")
-        failures = sell(cluster, kept[-1], arguments.rate)
+    while (elapsed := time.monotonic() - began) < arguments.minutes * 60:
+        kept.append(f"sale-{elapsed:.0f}")
+        failures = sell(cluster, kept[-1], arguments.rate, arguments.crowd)
         if len(kept) > EVENTS_KEPT:
             wait_for(lambda: cluster[1].verify(kept[0])["ok"], 30, "the recount agrees", 1)
             cluster[1].admin("DELETE", f"/events/{kept.popleft()}?force=true")
@@ -77,7 +80,8 @@ def soak(cluster, backup, arguments):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=int, default=120)
-    parser.add_argument("--rate", type=int, default=100, help="visitors a second")
+    parser.add_argument("--rate", type=int, default=10, help="visitors a second")
+    parser.add_argument("--crowd", type=int, default=400_000, help="people who join each sale too late; they bring the logs to their limits")
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="sluice-soak-") as name, contextlib.ExitStack() as stack:
         folder = pathlib.Path(name)
