@@ -20,6 +20,25 @@ void add_places(priced_part& part, line_item& item) {
 
 } // namespace
 
+std::uint32_t count_of(const std::vector<priced_part>& parts) {
+  std::uint32_t count = 0;
+  for (const auto& part : parts)
+    count += part.count();
+  return count;
+}
+
+std::int64_t price_of(const std::vector<priced_part>& parts) {
+  std::int64_t price = 0;
+  for (const auto& part : parts) {
+    price += part.places.empty() ? part.price * part.quantity : 0;
+    for (const auto& places : part.places)
+      price += places.price * places.quantity;
+    for (const auto& seat : part.seats)
+      price += seat.price;
+  }
+  return price;
+}
+
 std::vector<line_item> items_of(const std::vector<priced_part>& parts) {
   std::vector<line_item> items;
   for (const auto& part : parts) {

@@ -104,25 +104,6 @@ buyer_contact clipped(const buyer_contact& contact) {
   return {clipped(contact.email, email_bytes_max), contact.muted, clipped(contact.name, guest_name_bytes_max)};
 }
 
-std::uint32_t count_of(const std::vector<priced_part>& parts) {
-  std::uint32_t count = 0;
-  for (const auto& part : parts)
-    count += part.count();
-  return count;
-}
-
-std::int64_t price_of(const std::vector<priced_part>& parts) {
-  std::int64_t price = 0;
-  for (const auto& part : parts) {
-    price += part.places.empty() ? part.price * part.quantity : 0;
-    for (const auto& places : part.places)
-      price += places.price * places.quantity;
-    for (const auto& seat : part.seats)
-      price += seat.price;
-  }
-  return price;
-}
-
 bool are_well_formed(const std::vector<wanted_part>& parts) {
   std::set<block_number> blocks;
   for (const auto& part : parts) {

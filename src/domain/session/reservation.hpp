@@ -228,9 +228,6 @@ struct reservation {
 /// Cut to the lengths that a session stores.
 buyer_contact clipped(const buyer_contact& contact);
 
-std::uint32_t count_of(const std::vector<priced_part>& parts);
-std::int64_t price_of(const std::vector<priced_part>& parts);
-
 /// Whether each part names seats or places, and no block or seat is named twice.
 bool are_well_formed(const std::vector<wanted_part>& parts);
 

@@ -88,6 +88,8 @@ struct line_item {
   friend bool operator==(const line_item&, const line_item&) = default;
 };
 
+std::uint32_t count_of(const std::vector<priced_part>& parts);
+std::int64_t price_of(const std::vector<priced_part>& parts);
 std::vector<line_item> items_of(const std::vector<priced_part>& parts);
 /// One part for each block, in the order of the plan.
 std::vector<priced_part> parts_of(std::vector<line_item> items);

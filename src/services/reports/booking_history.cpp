@@ -2,7 +2,7 @@
 
 #include "base/core/overloaded.hpp"
 #include "domain/billing/apportion.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/stock/parts.hpp"
 
 #include <algorithm>
 
