@@ -514,7 +514,7 @@ void stock_checker::refused_for(const entry_stamp& at, event_number event,
     bool was_taken = b.owners.contains(seat) || (back != b.given_back.end() && back->second == at.index);
     bool may_be_blocked = b.blocked > 0 || b.defined_at == at.index; // facts count these, they do not name them
     // The feed shows nothing of a seat that one file blocks, and a later one of the same entry frees.
-    for (std::size_t i = 2; i < files.size(); ++i) // the present file is first, then the replaced ones in their order
+    for (std::size_t i = 2; i < files.size(); ++i)
       may_be_blocked = may_be_blocked || (chairs_.is_blocked_by(*files[i], event, number, seat) &&
                                           !chairs_.is_blocked_by(*files[i - 1], event, number, seat));
     if (!was_taken && !may_be_blocked)

@@ -128,7 +128,7 @@ public:
   void at_the_end(const std::function<std::optional<log_time>(event_number)>& now_of);
 
   const domain::event_definition* definition(event_number event) const;
-  /// All that counted at some time in this entry, the latest one told of: of a definition the one before it, too.
+  /// The definitions that applied during the latest entry: the current one first, then those it replaced, oldest first.
   std::vector<const domain::event_definition*> in_force(event_number event, log_index index) const;
   /// Some seats or places stay with their owners beyond what the definition has.
   bool was_forced(event_number event) const;
