@@ -1,6 +1,7 @@
 """The commands of cluster/samples/README.md and README.Debian, run as written against the Debian package on test hosts. A failure
 keeps `transcript.log` and each host's journal."""
 import base64
+import json
 import os
 import pathlib
 import shutil
@@ -11,7 +12,7 @@ import types
 import unittest
 
 from debian_package import make_package, repack, why_no_package
-from harness import Case, Client, Customer, main, wait_for
+from harness import Case, Client, Customer, definition, main, wait_for
 from hosts import Network, isolate
 from installation import BUYERS, EVENT, PRICE, PROXY, SITE, Installation, put_package
 from manual import README_DEBIAN, Manual, Operator
@@ -222,10 +223,10 @@ class SingleStory(Story):
     def follow(self, section, only=None):
         return self.operator.follow(section, {"the node": [self.host]}, only)
 
-    def start_for_good(self):
+    def start_for_good(self, event_file="/usr/share/doc/sluice/examples/concert.yaml"):
         self.host.shell("systemctl start sandbox-provider")  # in place of a real provider
         self.follow("FIRST START")
-        self.host.shell("sluicectl event apply /usr/share/doc/sluice/examples/concert.yaml")
+        self.host.shell(f"sluicectl event apply {event_file}")
 
     def buy(self, seat, port=8080):
         with self.host.loopback():
@@ -293,7 +294,9 @@ class SingleUpgrade(SingleStory):
         cls.install(packages.released)
 
     def test_upgrade(self):
-        self.start_for_good()
+        # Only sluiced is old in this package, and it does not know every field of the current example.
+        self.host.file("/root/event.json").write_text(json.dumps(definition("concert", identity="anonymous")))
+        self.start_for_good("event.json")
         self.buy("A-1-1")
         put_package(self.host, packages.current)
         self.follow("UPGRADE")
