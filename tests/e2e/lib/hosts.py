@@ -104,7 +104,8 @@ class Network:
         self.ssh_key = folder / "id_ed25519"
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.ssh_key], check=True)
         ip("link set lo up")
-        ip("link add switch up type bridge")
+        # By default a bridge takes its lowest port's MAC address. A new host could change it, and answers in flight would be lost.
+        ip("link add switch up address 02:00:00:00:00:01 type bridge")
         for address in addresses:
             ip(f"address add {address}/24 dev switch")
 
