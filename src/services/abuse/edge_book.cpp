@@ -37,7 +37,7 @@ void edge_book::forget_users() {
   std::lock_guard lock{lock_};
   for (auto* table : {&all_, &seen_})
     for (auto& n : *table)
-      if (n.who.starts_with("user:"))
+      if (n.is_user())
         n = {};
 }
 

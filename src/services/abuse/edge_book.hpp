@@ -43,6 +43,8 @@ public:
     std::string address;
     wall_time since{};
     wall_time last{};
+
+    bool is_user() const { return who.starts_with("user:"); }
   };
 
   /// `id` tells clients apart; `describe` gives the name and the address of one that is new here.

@@ -70,7 +70,8 @@ void edge_watch::audit(const abuse::state& state) {
   if (clock::now() - audited_ < std::chrono::seconds{5})
     return;
   audited_ = clock::now();
-  for (const auto& [number, text] : audit_.news(state.book, wall_now())) {
+  auto catalogue = parts_.models->catalogue();
+  for (const auto& [number, text] : audit_.news(state.book, catalogue->erasures, wall_now())) {
     auto event = parts_.models->find(number);
     auto plan = event ? event->summary() : nullptr;
     parts_.note(

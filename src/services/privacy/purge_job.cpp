@@ -51,7 +51,6 @@ std::optional<milliseconds> purge_job::step(bool is_rush) {
         node_.commands.send(entity_ref::of_catalogue(), domain::note_purged{node_.calls.self(), reported_});
       return std::nullopt;
     }
-    node_.forget_clients();
     auto before = repeated ? std::min(reported_, *repeated - 1) : reported_;
     current_ = purge{.round = ledger.round, .before = before, .began = now, .warned = now};
   }
@@ -67,8 +66,10 @@ std::optional<milliseconds> purge_job::step(bool is_rush) {
   } else {
     p.attempt_began = now;
   }
-  if (p.at == stage::rewrite)
+  if (p.at == stage::rewrite) {
     p.round = ledger.round; // one purge serves all rounds so far
+    node_.forget_clients();
+  }
   if (auto awaited = advance(p); !awaited.empty()) {
     if (!stopping_ && now >= p.warned + warn_every) {
       p.warned = now;
