@@ -28,8 +28,8 @@ class Onsale(Case):
         return bench
 
     def test_a_sale_over_tls_survives_two_kills(self):
-        # Everybody is admitted after three times --sale-seconds. People must still wait at the first kill, even if purchases are slow.
-        bench = self.start("--tls", "--join-seconds", "0.5", "--sale-seconds", "10", "--think-seconds", "0.05", "--time-limit", "120")
+        # Admissions far outrun the purchases, and people must still be waiting when their node is killed.
+        bench = self.start("--tls", "--join-seconds", "0.5", "--sale-seconds", "0.1", "--think-seconds", "0.05", "--time-limit", "120")
         report = json.loads(bench.stdout.read())
         figures = report["figures"]
         self.assertEqual((report["failures"], bench.wait()), ([], 0), figures)

@@ -82,6 +82,9 @@ crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
   wish.limit_per_user = 4;
   wish.batch_ms = 100;
   wish.away_after_seconds = s.away_seconds;
+  // However slow the purchases are, admissions cannot empty the queue before the nodes are killed.
+  if (!s.spares_nodes)
+    wish.max_active_users = static_cast<std::uint32_t>(plan.seats / party_size);
   // While people join, the queue moves so slowly that nearly all of them wait at once, and nine tenths of the seats stay.
   auto minutes = std::max(s.join_seconds + s.wait_seconds, 1.0) / 60;
   auto by_seats = static_cast<std::size_t>(static_cast<double>(plan.seats) / party_size / 10 / minutes);
