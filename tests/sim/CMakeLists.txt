@@ -24,7 +24,7 @@ function(simulation name program)
 endfunction()
 
 simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60)
-simulation(sim_short sluice-sim OPTIONS --seeds 1..100 SECONDS 40)
+simulation(sim_short sluice-sim OPTIONS --seeds 1..5 SECONDS 10) # tests the program; sim_storms runs these seeds too
 simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400)
 simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240)
 simulation(sim_disasters sim_tests OPTIONS "[disasters]" SECONDS 100)
