@@ -1,6 +1,7 @@
 // The catalogue's side of erasures: it keeps each request until every event has applied it, and counts the nodes' purges.
 #include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
+#include "domain/catalogue/client_name.hpp"
 
 #include <algorithm>
 
@@ -89,7 +90,7 @@ void catalogue::on(const moment&, const settle_erasure& c, effects& out) {
   if (r.kind == erasure_kind::customer) {
     std::erase_if(state_.bans, [&](const auto& known) {
       const auto& b = known.second;
-      return b.client == "user:" + r.user && (b.issuer.empty() || r.issuer.empty() || b.issuer == r.issuer);
+      return b.client == user_client(r.user) && (b.issuer.empty() || r.issuer.empty() || b.issuer == r.issuer);
     });
     r.events.clear();
     order.users.push_back({r.user, alias_for(r.salt, {}, r.user)});

@@ -1,6 +1,7 @@
 #include "domain/privacy/personal_fields.hpp"
 
 #include "base/core/planted.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "domain/privacy/audit_fields.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/record_fields.hpp"
@@ -12,16 +13,15 @@ namespace sluice::domain {
 
 namespace {
 
-constexpr std::string_view user_client = "user:";
-
 bool has_client_list(const cluster_changed& entry) {
   return entry.what == "calls kept off" && public_detail(entry.what, entry.detail) != entry.detail;
 }
 
 /// The list reads "; most often user:ann (why), 192.0.2.7 (why)", and a user id can have any of these characters.
 bool lists_erased_client(std::string_view detail, const alias_lookup& alias_of) {
-  for (auto at = detail.find(user_client); at != std::string_view::npos; at = detail.find(user_client, at + 1)) {
-    auto rest = detail.substr(at + user_client.size());
+  for (auto at = detail.find(user_client_prefix); at != std::string_view::npos;
+       at = detail.find(user_client_prefix, at + 1)) {
+    auto rest = detail.substr(at + user_client_prefix.size());
     for (auto end = rest.find(" ("); end != std::string_view::npos; end = rest.find(" (", end + 1))
       if (alias_of(rest.substr(0, end)) != nullptr)
         return true;
@@ -32,11 +32,10 @@ bool lists_erased_client(std::string_view detail, const alias_lookup& alias_of) 
 bool anonymise_audit_entry(cluster_changed& entry, const alias_lookup& alias_of) {
   if (has_client_list(entry))
     return lists_erased_client(entry.detail, alias_of) && drop_client_list(entry);
-  const auto* alias =
-      names_user(entry) ? alias_of(std::string_view{entry.subject}.substr(user_client.size())) : nullptr;
+  const auto* alias = names_user(entry) ? alias_of(user_of_client(entry.subject)) : nullptr;
   if (alias == nullptr)
     return false;
-  entry.subject = std::string{user_client} + *alias;
+  entry.subject = user_client(*alias);
   entry.detail.clear(); // free text about the person
   return true;
 }
@@ -99,7 +98,7 @@ bool drop_client_list(cluster_changed& entry) {
 }
 
 bool names_user(const cluster_changed& entry) {
-  return entry.subject.starts_with(user_client);
+  return is_user_client(entry.subject);
 }
 
 // ---- sessions -------------------------------------------------------------------------------------------------------

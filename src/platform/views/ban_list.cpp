@@ -1,13 +1,11 @@
 #include "platform/views/ban_list.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "domain/catalogue/client_name.hpp"
 
 namespace sluice::views {
 
 namespace {
-
-constexpr std::string_view of_user = "user:";
-constexpr std::string_view of_device = "device:";
 
 /// "d-" and 16 digits, as `call_limits::name_for` writes it.
 bool is_device(std::string_view text) {
@@ -20,7 +18,7 @@ bool is_device(std::string_view text) {
 ban_list::ban_list(const std::vector<domain::ban>& bans) : all_{bans} {
   for (std::size_t i = 0; i < all_.size(); ++i) {
     const auto& client = all_[i].client;
-    if (client.starts_with(of_user) || client.starts_with(of_device))
+    if (domain::is_user_client(client) || client.starts_with(domain::device_client_prefix))
       names_.emplace(all_[i].key(), i);
     else if (auto range = net::address_range::from(client))
       networks_[range->bits].emplace(range->first, i);
@@ -37,10 +35,10 @@ const domain::ban* ban_list::find(std::string_view identity, std::string_view de
                                   std::string_view issuer) const {
   if (!identity.empty())
     for (auto of : {issuer, std::string_view{}})
-      if (const auto* b = named(domain::ban::key_of(std::string{of_user}.append(identity), of), now))
+      if (const auto* b = named(domain::ban::key_of(domain::user_client(identity), of), now))
         return b;
   if (!device.empty())
-    if (const auto* b = named(std::string{of_device}.append(device), now))
+    if (const auto* b = named(domain::device_client(device), now))
       return b;
   if (!address)
     return nullptr;
@@ -53,10 +51,10 @@ const domain::ban* ban_list::find(std::string_view identity, std::string_view de
 }
 
 std::string client_text(std::string_view typed) {
-  if (typed.starts_with(of_user))
-    return is_valid_user(typed.substr(of_user.size())) ? std::string{typed} : std::string{};
-  if (typed.starts_with(of_device))
-    return is_device(typed.substr(of_device.size())) ? std::string{typed} : std::string{};
+  if (domain::is_user_client(typed))
+    return is_valid_user(domain::user_of_client(typed)) ? std::string{typed} : std::string{};
+  if (typed.starts_with(domain::device_client_prefix))
+    return is_device(typed.substr(domain::device_client_prefix.size())) ? std::string{typed} : std::string{};
   auto range = net::address_range::from(typed);
   constexpr unsigned home = 64; // whoever has one address of IPv6 has many
   if (range && !range->first.is_v4() && typed.find('/') == std::string_view::npos)
@@ -66,7 +64,7 @@ std::string client_text(std::string_view typed) {
 
 bool is_wide_network(std::string_view client) {
   auto range = net::address_range::from(client);
-  return range && !client.starts_with(of_user) && range->written_bits() < (range->first.is_v4() ? 24 : 48);
+  return range && !domain::is_user_client(client) && range->written_bits() < (range->first.is_v4() ? 24 : 48);
 }
 
 } // namespace sluice::views

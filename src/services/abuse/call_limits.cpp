@@ -1,6 +1,7 @@
 #include "services/abuse/call_limits.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <array>
@@ -63,9 +64,9 @@ std::string fields_for(const std::vector<limit_state>& states) {
 std::string caller::named_by(limit_scope scope) const {
   switch (scope) {
   case limit_scope::identity:
-    return "user:" + std::string{identity};
+    return domain::user_client(identity);
   case limit_scope::device:
-    return "device:" + device;
+    return domain::device_client(device);
   case limit_scope::address:
   case limit_scope::network: {
     if (!address)

@@ -3,6 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/catalogue/client_name.hpp"
 
 #include <cstdint>
 #include <map>
@@ -44,7 +45,7 @@ public:
     wall_time since{};
     wall_time last{};
 
-    bool is_user() const { return who.starts_with("user:"); }
+    bool is_user() const { return domain::is_user_client(who); }
   };
 
   /// `id` tells clients apart; `describe` gives the name and the address of one that is new here.

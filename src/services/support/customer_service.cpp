@@ -7,6 +7,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "domain/seating/places.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "platform/views/issuers.hpp"
@@ -42,7 +43,7 @@ search_result within(const std::optional<std::set<event_number>>& events, search
 void write_ban(json::json_writer& w, const domain::catalogue_update& catalogue, const std::string& user,
                const std::string& issuer) {
   auto ban = std::ranges::find_if(catalogue.bans, [&](const auto& one) {
-    return one.client == "user:" + user && (one.issuer.empty() || one.issuer == issuer);
+    return one.client == domain::user_client(user) && (one.issuer.empty() || one.issuer == issuer);
   });
   if (ban == catalogue.bans.end())
     return;

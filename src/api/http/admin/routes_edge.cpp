@@ -5,6 +5,7 @@
 #include "base/core/text/letters.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/issuers.hpp"
@@ -32,12 +33,6 @@ void reports(bridge& b, const call_ptr& c) {
     w.end_array().end_object();
     asio::post(b.context(), [&b, c, text = std::move(text)]() mutable { b.answer_json(c, 200, std::move(text)); });
   });
-}
-
-/// Empty: the client is no user.
-std::string user_of_client(const std::string& client) {
-  constexpr std::string_view prefix = "user:";
-  return client.starts_with(prefix) ? client.substr(prefix.size()) : "";
 }
 
 void write_fields(json::json_writer& w, const domain::ban& ban) {
@@ -95,7 +90,7 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
     r.fail(
         "client",
         "is a network that many users share, such as a mobile carrier's: block single clients, or confirm that you mean the whole network (\"wide\": true, --wide)");
-  if (!ban.issuer.empty() && user_of_client(ban.client).empty())
+  if (!ban.issuer.empty() && domain::user_of_client(ban.client).empty())
     r.fail("issuer", "applies only to user:ID");
   if (ban.reason.size() > 200 || hidden_in(ban.reason))
     r.fail("reason", "must be at most 200 bytes of text");
@@ -109,7 +104,7 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
 /// What an operator may not expect of a new entry.
 std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
   std::vector<std::string> doubts;
-  if (b.services().abuse.has_unnamed_proxy && !ban.client.starts_with("user:"))
+  if (b.services().abuse.has_unnamed_proxy && !domain::is_user_client(ban.client))
     doubts.emplace_back(
         "requests arrive through a proxy that is not trusted, so this node cannot see their client addresses and does not block them: start every node with --trusted-proxy and the proxy's address");
   auto before = entry_of(b, ban.key());
@@ -161,7 +156,7 @@ void block(bridge& b, const call_ptr& c) {
   auto ban = ban_in(b, c);
   if (!ban)
     return;
-  auto user = user_of_client(ban->client);
+  auto user = domain::user_of_client(ban->client);
   if (user.empty() || b.services().models.catalogue()->feature_level < domain::issuer_level)
     return add_block(b, c, *ban, {});
   find_named_customer(b, c, user, ban->issuer, [&b, c, ban = *ban](const named_customer& found) mutable {
@@ -200,14 +195,14 @@ void unblock_user(bridge& b, const call_ptr& c, const std::string& client) {
     });
     pause_offers(b, c, std::move(found.all), {}, [&b, c, key] { lift_block(b, c, key); });
   };
-  await_holdings(b, c, user_of_client(client), resume);
+  await_holdings(b, c, domain::user_of_client(client), resume);
 }
 
 void unblock(bridge& b, const call_ptr& c) {
   auto client = views::client_text(c->parameters.front());
   if (!b.is_active(c, domain::lift_ban::level()))
     return;
-  if (!user_of_client(client).empty())
+  if (!domain::user_of_client(client).empty())
     return unblock_user(b, c, client);
   auto range = net::address_range::from(client);
   auto bans = b.services().models.bans();

@@ -7,6 +7,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "domain/privacy/erasure_progress.hpp"
 #include "platform/rpc/customers.hpp"
 #include "platform/views/issuers.hpp"
@@ -123,7 +124,7 @@ struct customer_erasure {
 
 /// Whether the user is on the block list or in an erasure that is not yet applied.
 bool is_in_catalogue(const domain::catalogue_update& catalogue, const std::string& user) {
-  return std::ranges::count(catalogue.bans, "user:" + user, &domain::ban::client) > 0 ||
+  return std::ranges::count(catalogue.bans, domain::user_client(user), &domain::ban::client) > 0 ||
          std::ranges::any_of(catalogue.erasures.all, [&](const auto& e) { return e.request.user == user; });
 }
 
