@@ -23,10 +23,19 @@ function(simulation name program)
     SECONDS ${ARG_SECONDS} CHECKS ${ARG_CHECKS} LABELS unit sim)
 endfunction()
 
+# tools/check --full runs each of the two longest simulations in one build, and a part of --all runs it in the other.
+if(SLUICE_SANITIZE)
+  set(storms_check sanitizers)
+  set(one_node_check full)
+else()
+  set(storms_check full)
+  set(one_node_check optimised)
+endif()
+
 simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60)
 simulation(sim_short sluice-sim OPTIONS --seeds 1..5 SECONDS 10) # tests the program; sim_storms runs these seeds too
-simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400)
-simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240)
+simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400 CHECKS ${storms_check})
+simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240 CHECKS ${one_node_check})
 simulation(sim_disasters sim_tests OPTIONS "[disasters]" SECONDS 100)
 simulation(raft_sim_tests raft_sim_tests SECONDS 150)
 simulation(control_sim_tests control_sim_tests SECONDS 100)

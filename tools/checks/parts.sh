@@ -4,7 +4,7 @@
 list_parts() {
   cat <<'END'
 full           the same as --full
-optimised      the unit tests of the modules without I/O, without sanitizers
+optimised      the unit tests of the modules without I/O and the one-node simulation, without sanitizers
 long           the longest end-to-end tests: the nemesis, the alert drill, nginx, Prometheus
 seeds          long simulations and generated requests, with new seeds
 engines        a purchase in WebKit and in Firefox
@@ -130,7 +130,7 @@ check_planted() {
 }
 
 check_sanitizers() {
-  selection=(-L '^check-full$')
+  selection=(-L '^check-(full|sanitizers)$')
   need_packages tests
   sanitized_build build-ubsan ''
 }
@@ -168,5 +168,5 @@ check_clang() {
 
 check_tidy() {
   need_packages "tests lint"
-  also clang_tidy_all 3600 14400 "$PWD/tools/lint" cpp-all
+  also clang_tidy_all 5700 14400 "$PWD/tools/lint" cpp-all
 }
