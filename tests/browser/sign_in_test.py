@@ -4,6 +4,7 @@ import re
 
 import identity_providers
 import webdriver
+from gate_test import OwnGate
 from harness import Case, Customer, free_port, main, wait_for
 from hosted_provider import url_of
 from identity_providers import IdentityProvider, Person
@@ -66,6 +67,24 @@ class SignIn(Case, PageSteps):
         self.browser.click(f"[data-area={area}] button.pick")
         self.browser.click(".basket button.main")
         self.browser.find(".state-card[data-stage=CONFIRMED]")
+
+    def book_as_guest(self, address):
+        self.on_new_device(f"/#/event/{self.event}")
+        self.join()
+        self.browser.click("[data-area=drawing] button.pick")
+        self.browser.click(".basket button.main")
+        self.browser.type("#email", address)
+        self.browser.press("button", "Confirm")
+        self.browser.find(".state-card[data-stage=CONFIRMED]")
+
+    def ask_for_link(self, address):
+        """The path of the sign-in link that arrives by mail."""
+        self.browser.type("#link-to", address)
+        self.browser.press("button", "Send me a link")
+
+        def link():
+            return re.search(r"\S+/#/link/\S+", "".join(mail.get_body(("plain",)).get_content() for mail in self.sink.mail if address in mail["To"]))
+        return wait_for(link, 20, "the mail")[0].removeprefix(self.site)
 
     def test_a_booking_is_on_every_device_and_signing_out_leaves_nothing(self):
         for login in ("django", "node"):
@@ -155,12 +174,7 @@ class SignIn(Case, PageSteps):
 
     def test_a_guest_removes_their_booking_and_gets_it_back_by_mail(self):
         self.sell("evening", contact="required", tickets=True)
-        self.on_new_device("/#/event/evening")
-        self.join()
-        self.browser.click("[data-area=drawing] button.pick")
-        self.browser.click(".basket button.main")
-        self.browser.type("#email", "dee@example.org")
-        self.browser.press("button", "Confirm")
+        self.book_as_guest("dee@example.org")
         self.browser.find(".ticket-list")
         self.browser.click("#account a")
         self.browser.press("button", "Remove my bookings")
@@ -168,19 +182,30 @@ class SignIn(Case, PageSteps):
         self.browser.wait_text("no longer has your bookings")
         self.assertEqual(self.browser.run(KEPT), [])
         self.browser.click("#account a")
-        self.browser.type("#link-to", "dee@example.org")
-        self.browser.press("button", "Send me a link")
+        link = self.ask_for_link("dee@example.org")
         self.look("link-by-mail")
-
-        def link():
-            return re.search(r"\S+/#/link/\S+", "".join(mail.get_body(("plain",)).get_content() for mail in self.sink.mail))
-        self.on_new_device(wait_for(link, 20, "the mail")[0].removeprefix(self.site), is_phone=True)
+        self.on_new_device(link, is_phone=True)
         self.browser.press("button", "Show my bookings")
         self.browser.press(".holdings a", "Show, change or cancel")
         self.browser.find(".ticket-list")
         self.browser.cdp("Network.clearBrowserCookies")  # as when the browser is closed
         self.browser.reload()
         self.browser.wait_text("This booking cannot be found")
+
+    def test_a_buyer_who_opens_a_mail_link_behind_a_gate_can_sign_out(self):
+        self.sell("shop", contact="required")
+        gate = OwnGate(self.make_folder("gate"), free_port(), self.node.port)
+        self.addCleanup(gate.end)
+        gate.start()
+        self.book_as_guest("eve@example.org")
+        self.browser.click("#account a")
+        self.browser.open(f"{url_of(gate)}/line{self.ask_for_link('eve@example.org')}")
+        self.browser.press("button", "Show my bookings")
+        self.browser.find(".holdings")
+        self.look("signed-in-behind-gate")
+        self.browser.press("#account button", "Sign out")
+        self.browser.wait_text("signed out")
+        self.assertEqual(self.browser.run(KEPT), [])
 
     def test_a_clerk_signs_in_to_the_console_and_sees_their_event(self):
         for event in ("hidden", "counter"):

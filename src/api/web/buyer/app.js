@@ -148,7 +148,7 @@ function showFrame() {
   chooseWording();
   const isForSite = Boolean(dressedAs && store.wayBack(dressedAs)) || wording() === 'site';
   document.querySelector('.brand').href = dressedAs && isForSite ? addressOf(dressedAs, 'join') : '#/';
-  account.hidden = isForSite || viewGate.isUnderGate();
+  account.hidden = !store.person() && (isForSite || viewGate.isUnderGate()); // it has the only way to sign out
   showAccount(account, tell);
   stepList.setAttribute('aria-label', t`Steps to your booking`);
 }
