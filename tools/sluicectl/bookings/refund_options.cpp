@@ -165,7 +165,8 @@ void refund_options::add_to(CLI::App& app) {
   retry.add_flag("--pay-anyway", given_.pays_anyway, "After REFUNDED_AT_PROVIDER: that refund was for something else");
   auto& resolve =
       command(refund, "resolve",
-              "Record that a refund was paid out at the box office, or that a failed one was paid in another way",
+              "Record that a refund was paid out at the box office, or that a failed one was paid in another way. "
+              "After REFUNDED_AT_PROVIDER, deduct those refunds and pay the rest",
               "refund", [this] { settle_refund(common_, given_, false); });
   for (auto* settle : {&retry, &resolve}) {
     add_reason(*settle)->required();
