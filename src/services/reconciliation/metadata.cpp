@@ -10,8 +10,8 @@ namespace sluice::reconciliation {
 
 namespace {
 
-std::string_view value_in(std::string_view metadata, const std::string& name) {
-  auto at = metadata.find("; " + name + "=");
+std::string_view value_in(std::string_view metadata, std::string_view name) {
+  auto at = metadata.find(std::string{"; "}.append(name) + "=");
   if (at == std::string_view::npos)
     return {};
   metadata.remove_prefix(at + name.size() + 3);
