@@ -91,6 +91,8 @@ void fill(self_pointer self) {
       begin(self, std::move(c));
     } else {
       give_way(self, c.course.what());
+      std::erase_if(known->second,
+                    [&c](const auto& queued) { return domain::makes_obsolete(c.course.what(), queued.course.what()); });
       known->second.push_back(std::move(c));
     }
   }

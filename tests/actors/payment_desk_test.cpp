@@ -60,8 +60,9 @@ public:
     system_.reset();
   }
 
-  void start(charge_step step, std::uint8_t reservation = 1, partition_id partition = {0}) {
+  void start(charge_step step, std::uint8_t reservation = 1, partition_id partition = {0}, std::uint32_t attempt = 1) {
     domain::charge c;
+    c.attempt = attempt;
     c.reservation.bytes[19] = reservation;
     c.step = step;
     c.amount = 5'000;
@@ -262,6 +263,18 @@ TEST_CASE("payment_desk: a cancel waits out the call before it, and asks first",
   REQUIRE(d.settled.size() == 1); // nothing was taken yet
   CHECK(d.settled[0].outcome == charge_outcome::done);
   CHECK(d.settled[0].payment == payment_state::none);
+}
+
+TEST_CASE("payment_desk: the last attempt to void does not wait for those that it replaces", "[actors]") {
+  desk d;
+  for (std::uint32_t attempt = 1; attempt <= 100; ++attempt)
+    d.start(charge_step::cancel, 1, {0}, attempt);
+  d.pass(3s); // the first attempt had started, and gives way
+  d.pass(3s);
+  d.answer(0, {200, payment_state::voided, {}, {}});
+  REQUIRE(d.settled.size() == 1);
+  CHECK(d.settled[0].attempt == 100);
+  CHECK(d.figures.under_way == 0);
 }
 
 TEST_CASE("payment_desk: steps of one reservation run one after the other", "[actors]") {

@@ -93,6 +93,11 @@ bool supersedes(charge_step next, charge_step running) {
   return next == charge_step::cancel || running == charge_step::check;
 }
 
+// Each late report of an authorisation starts another void, and the session heeds only the last one.
+bool makes_obsolete(const charge& next, const charge& queued) {
+  return next.step == charge_step::cancel && queued.step == charge_step::cancel && queued.attempt < next.attempt;
+}
+
 charge_settled for_later_leader(charge_settled outcome) {
   if (outcome.step == charge_step::authorise && !outcome.payment && did_nothing(outcome.fault))
     outcome.outcome = charge_outcome::unknown;

@@ -76,6 +76,9 @@ std::optional<charge_outcome> judge(charge_step step, payment_state found);
 /// Whether a charge that is under way stops retrying when `next` is queued for the same reservation.
 bool supersedes(charge_step next, charge_step running);
 
+/// Whether a charge that has not started is dropped when `next` is queued for the same reservation.
+bool makes_obsolete(const charge& next, const charge& queued);
+
 /// The outcome to report if it may reach a later leader. That one sends the authorisation again, so a rejected call no longer
 /// proves that the provider has nothing.
 charge_settled for_later_leader(charge_settled outcome);

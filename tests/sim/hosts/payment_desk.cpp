@@ -36,6 +36,9 @@ void payment_desk::start(const partition::effect_origin& origin, const entity_re
       return; // a new leader of this very process asks again
   if (!line.empty() && domain::supersedes(c.step, line.front().course.what().step))
     line.front().left = true; // undoing it need not wait until the payment was tried long enough
+  auto is_obsolete = [&c](const job& queued) { return domain::makes_obsolete(c, queued.course.what()); };
+  if (!line.empty())
+    line.erase(std::remove_if(std::next(line.begin()), line.end(), is_obsolete), line.end());
   line.push_back({origin, session, ++last_, domain::charge_course{hurried(), c, origin.is_resumed()}});
   if (line.size() == 1)
     go_on(c.reservation, line.front().course.begin());
