@@ -54,6 +54,18 @@ TEST_CASE_METHOD(frozen_sale, "frozen: nothing is paid out, but an operator can 
   CHECK(charges.at(0).amount == 5'000);
 }
 
+TEST_CASE("frozen: a cancellation refunds the difference that an exchange did not", "[domain][restore]") {
+  frozen_sale g{payment_split_level};
+  g.freeze(true);
+  auto exchanged =
+      g.get<reservation_reply>(g.ann, g.swap(g.id, {g.seats(1, {1})}, {g.seats(2, {0})}, refund_source::admin));
+  REQUIRE(price_of(exchanged.parts) < exchanged.amount);
+  g.release();
+  g.get<done>(g.queue, cancel_event{"storm"});
+  g.settles();
+  CHECK(refunded_amount(g.booking("ann", g.id).refunds) == exchanged.amount);
+}
+
 TEST_CASE_METHOD(frozen_sale, "frozen: other bookings are not affected", "[domain][restore]") {
   freeze(false);
   auto other = buys("bob", {seats(1, {5})});

@@ -55,6 +55,7 @@ struct booking {
   std::uint32_t dispute_level = 0; // the feature level at which `dispute` last changed
   bool has_lost_dispute = false;   // at any time
   std::int64_t withheld = 0;       // from the refunds of a cancelled event or area, while the dispute was lost
+  std::int64_t overpaid = 0;       // the differences of exchanges while it was frozen, which refund nothing
   bool has_link = false;
   bool was_confirmed = false;
   bool is_cancelled = false; // by a refund record

@@ -283,6 +283,8 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
     entry_[event].cancelled_by_buyers.push_back(id);
   if (f.refund > 0 || (b.is_unpaid && due > 0))
     entry_[event].exchanged[id] = due;
+  else
+    b.overpaid += due;
   b.parts = f.parts;
   b.seats = static_cast<std::uint32_t>(items_in(f.parts).size());
   changed(at, id, b);
