@@ -46,7 +46,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   bool is_restore = asked != nullptr && asked->is_restore;
   bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
-    changes_[event].met_stop.insert(f.hold);
+    if (f.move == stock_move::released)
+      may_end(f.hold); // it cannot be paid for
     bool is_forced = asked != nullptr &&
                      (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff() || asked->is_by_shop());
     if (known.stopped_at < at.index && sells && !is_restore && !is_forced)
@@ -370,9 +371,8 @@ bool stock_checker::knows_deadline(const hold_id& hold) const {
 
 void stock_checker::check_release(const entry_stamp& at, event_number event, const changes& c, const hold_id& hold) {
   const auto* asked = asked_.hold(hold);
-  if (c.begun.contains(hold) || c.lapsed.contains(hold) || c.met_stop.contains(hold) ||
-      asked_.released(hold, asked->user))
-    return; // a block refused, lapsed or is stopped, or its owner wished it
+  if (c.begun.contains(hold) || c.lapsed.contains(hold) || asked_.released(hold, asked->user))
+    return; // a block refused or lapsed, or its owner wished it
   bool needs_visit = asked->purpose != domain::hold_purpose::offer;
   if (expired_visits_.contains({event, hold.queue_entry()}))
     needs_visit = !promises_.contains(hold) || promises_.at(hold) <= at.log;

@@ -147,8 +147,7 @@ private:
   struct changes {
     std::set<hold_id> holds;
     std::set<hold_id> begun, pinned, lapsed, released, refunded, ended_payments;
-    std::set<hold_id> met_stop; // moved in a block that is stopped, or may be within this entry
-    std::set<hold_id> grown;    // by an exchange
+    std::set<hold_id> grown; // by an exchange
     std::set<block_number> blocks;
     std::set<std::pair<block_number, seat_index>> seats; // that were held
     std::set<std::string> got_bookings; // users, by an assignment, an override, or a rebooking that adds nothing
