@@ -142,6 +142,7 @@ private:
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);
+    follower_.compare_disputes();
     reconciliation_.finish();
     for (int i = 0; i < 600 && going() && reconciliation_.is_at_work(); ++i)
       until(run_.time.now() + second);
@@ -179,6 +180,8 @@ private:
     last.every_method_still_works(pages_, shop_);
     last.sale_settings_still_work();
     until(run_.time.now() + 6 * second);
+    if (home_.is_fetching()) // the last sales can outdate the checkpoint that a restarted node has copied
+      until(run_.time.now() + 6 * second);
     quiet_moment();
     last.everything_ended();
     bans_.check(checkers_.catalogue());

@@ -26,6 +26,8 @@ public:
   /// All pieces under this number are durable. False: it is no fetched checkpoint.
   bool flushed(partition_id partition, std::uint64_t checkpoint);
 
+  bool is_fetching() const { return !transfers_.empty(); }
+
   // ---- the sender ----
   void give(node_id to, const chunk_request& wanted);
 

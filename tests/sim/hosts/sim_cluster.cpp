@@ -112,6 +112,10 @@ bool sim_cluster::is_at_work() {
   return false;
 }
 
+bool sim_cluster::is_fetching() {
+  return std::ranges::any_of(nodes_, [](auto& n) { return n.up() && n.fetches().is_fetching(); });
+}
+
 replica* sim_cluster::leader(partition_id p) {
   replica* best = nullptr;
   log_term term = 0;

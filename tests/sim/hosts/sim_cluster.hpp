@@ -53,6 +53,8 @@ public:
   replica* leader(partition_id p);
   /// Some leader waits for the payment provider, for others to take its notes, or for its own log.
   bool is_at_work();
+  /// Some replica is copying a checkpoint.
+  bool is_fetching();
   /// Somebody leads, is awake, and hears a majority that hears it.
   bool can_work(partition_id p);
   /// Where a request for this partition may be sent when nobody knows better.

@@ -13,6 +13,13 @@ provider_follower::provider_follower(scene& run, const checkers& all, network& n
   };
 }
 
+void provider_follower::compare_disputes() {
+  for (const auto& [id, p] : provider_.ledger())
+    if (const auto* b = checkers_.money.find(id);
+        b != nullptr && b->dispute != domain::dispute_state::none && b->dispute != p.dispute)
+      provider_.on_change(id);
+}
+
 void provider_follower::follow(const reservation_id& id) {
   run_.time.after(dice_.between(100, 4'000) * ms, [this, id] {
     auto& tries_left = followed_.at(id);
