@@ -118,7 +118,8 @@ class OnOneNode(FaultCase):
         destroy(self.node)
         self.backup.restore(self.node, "--name", self.node.title)
         self.cluster.found()
-        wait_for(lambda: not findings(self.node), 60, lambda: findings(self.node), 0.2)
+        lasting = {"BACKUP_ON_DATA_DISK", "BACKUP_UNVERIFIED"}  # true of every backup in this suite
+        wait_for(lambda: set(findings(self.node)) == lasting, 60, lambda: findings(self.node), 0.2)
         self.assert_sells("A-1-2", 2)
 
     def test_a_fault_that_does_not_recur_suspends_nothing(self):
