@@ -11,7 +11,7 @@ set(SLUICE_SLOTS_load 4)       # keeps nodes busy, and depends on their timing
 #              [NEEDS target...] [ENVIRONMENT name=value...])
 #   CHECKS   the checks that run it, each as a label check-NAME: basic (tools/check), full (the default), or a part of --all
 #   KIND     one of the kinds above; light by default
-#   SECONDS  its usual duration, by default an eighth of TIMEOUT. The longest tests start first
+#   SECONDS  its usual duration, by default an eighth of TIMEOUT. Browser tests start first, then the longest
 #   NEEDS    what the target needs_NAME builds
 function(sluice_check name)
   cmake_parse_arguments(ARG "" "KIND;TIMEOUT;SECONDS" "COMMAND;CHECKS;LABELS;NEEDS;ENVIRONMENT" KIND light TIMEOUT 1500 ${ARGN})
@@ -27,10 +27,14 @@ function(sluice_check name)
   if(ARG_KIND STREQUAL "background")
     list(PREPEND ARG_COMMAND nice -n 19)
   endif()
+  set(cost ${ARG_SECONDS})
+  if(ARG_KIND STREQUAL "browser") # they wait for each other, and together take longer than any other test
+    math(EXPR cost "${cost} + 3600")
+  endif()
   list(TRANSFORM ARG_CHECKS PREPEND check-)
   list(APPEND ARG_LABELS ${ARG_CHECKS})
   add_test(NAME ${name} COMMAND "${PROJECT_SOURCE_DIR}/tests/measure" ${ARG_COMMAND})
-  set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABELS}" TIMEOUT ${ARG_TIMEOUT} COST ${ARG_SECONDS}
+  set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABELS}" TIMEOUT ${ARG_TIMEOUT} COST ${cost} MEASUREMENT seconds=${ARG_SECONDS}
     PROCESSORS ${SLUICE_SLOTS_${ARG_KIND}} SKIP_RETURN_CODE 77 ENVIRONMENT "${ARG_ENVIRONMENT}")
   if(ARG_KIND MATCHES "background|browser")
     set_tests_properties(${name} PROPERTIES RESOURCE_GROUPS ${ARG_KIND}:1)

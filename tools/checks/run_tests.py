@@ -24,7 +24,8 @@ def list_tests(ctest: list[str], measured: dict[str, float]) -> list[Test]:
         needs = {"slots": properties.get("PROCESSORS", 1)}
         for group in properties.get("RESOURCE_GROUPS", []):
             needs.update({need[".type"]: need["slots"] for need in group["requirements"]})
-        tests.append(Test(test["name"], measured.get(test["name"], properties.get("COST", 0)), needs))
+        declared = float(properties["MEASUREMENT"][0]["value"])  # seconds; COST only orders the tests
+        tests.append(Test(test["name"], measured.get(test["name"], declared), needs))
     return tests
 
 

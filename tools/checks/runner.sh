@@ -33,7 +33,7 @@ also() {
     printf 'add_test(%s' "$name"
     printf ' [==[%s]==]' "$PWD/tests/measure" nice -n "${niceness:-0}" "$@"
     printf ')\nset_tests_properties(%s PROPERTIES LABELS "check-%s;%s" COST %s TIMEOUT %s' "$name" "$check" "${label:-}" "$seconds" "$timeout"
-    printf ' SKIP_RETURN_CODE 77 RESOURCE_GROUPS background:1)\n'
+    printf ' MEASUREMENT seconds=%s SKIP_RETURN_CODE 77 RESOURCE_GROUPS background:1)\n' "$seconds"
   } >>"$list"
 }
 
