@@ -115,7 +115,8 @@ class HistoryChecks:
             if o["name"] == "hold":
                 self.assertEqual((again.status, again.json), (o["status"], o["answer"]), o)
             else:  # the same reservation, in its current state
-                lasting = operator.itemgetter("reservationId", "holdId", "amount", "createdAt")
+                lasting = operator.itemgetter("reservationId", *{"amount", "createdAt"} & o["answer"].keys())  # before 1.0, a 202 had fewer fields
+                self.assertIn(f"/holds/{again.json['holdId']}/", o["path"])
                 self.assertEqual((again.status, lasting(again.json)), (o["status"], lasting(o["answer"])), o)
             other = {"area": "floor", "quantity": 3} if o["name"] == "hold" else {"method": "card", "card": "4111111111111111"}
             again = client.request(o["method"], o["path"], other, o["token"], {"Idempotency-Key": o["key"]})
