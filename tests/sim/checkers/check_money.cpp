@@ -168,7 +168,6 @@ void money_checker::on(const entry_stamp& at, event_number event, const domain::
   } else if (f.state == reservation_state::failed) {
     ++run_.counts[deed::failed];
     run_.counts[deed::checkout_ended] += b.has_link || b.method == payment_method::external ? 1 : 0;
-    ++failures_[f.hold];
     b.failed_at = run_.time.now();
     stock_.payment_ended(event, f.hold);
     if (!b.has_link)
@@ -351,7 +350,8 @@ void money_checker::check_failed(const entry_stamp& at, const reservation_id& id
     return fail(at, id, "it failed, but its seats are neither held nor free");
   // The hold does not return if the page could not be closed in time.
   bool may_be_unclosed = b.has_link && at.log - b.began >= domain::checkout_handler::closing_wait;
-  if (!stage && failures_[b.hold] < domain::declines_max && !may_be_unclosed && stock_.must_keep(at, b.hold))
+  bool may_retry = stock_.failed_payments(b.hold) < domain::declines_max;
+  if (!stage && may_retry && !may_be_unclosed && stock_.must_keep(at, b.hold))
     return fail(at, id, "it failed, and its seats went before the hold's own end");
   run_.counts[deed::kept] += stage ? 1 : 0;
 }

@@ -108,7 +108,6 @@ private:
   const sim_provider& provider_;
   std::map<reservation_id, booking> bookings_;
   std::map<hold_id, reservation_id> of_hold_; // the last one
-  std::map<hold_id, std::uint32_t> failures_;
   std::map<std::pair<event_number, std::string>, std::uint64_t> counts_;
   std::map<hold_id, std::int64_t> prices_;
   std::map<event_number, sale_totals> totals_;

@@ -122,9 +122,10 @@ bool money_checker::has_cause(const entry_stamp& at, const domain::refund_moved&
     left -= earlier.withheld;
   left = std::max<std::int64_t>(left, 0);
   bool is_lost = value == 0 && b.dispute == domain::dispute_state::lost;
-  // A restored booking can have cost more than the prices that it was given.
+  // A booking can have cost more than its tickets if it was restored, or exchanged while it was frozen.
   auto above_price = value + refund.moved - total_price(returned);
-  bool is_for_rest = f.cancels && above_price >= 0 && (b.is_restored || above_price <= b.overpaid) && value <= left;
+  bool has_paid_more = b.is_restored || (b.overpaid > 0 && above_price <= b.overpaid);
+  bool is_for_rest = f.cancels && above_price >= 0 && has_paid_more && value <= left;
   bool returns_items =
       !returned.empty() && (value + refund.moved == std::min(total_price(returned), left) || is_lost || is_for_rest);
   bool returns_all = f.cancels && (at.level >= domain::payment_split_level ? returns_items : value == left || is_lost);

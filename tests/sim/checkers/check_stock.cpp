@@ -46,8 +46,8 @@ void stock_checker::on(const entry_stamp& at, event_number event, const domain::
   bool is_restore = asked != nullptr && asked->is_restore;
   bool sells = f.move == stock_move::held || f.move == stock_move::pinned;
   if (const auto& known = events_[event]; known.stopped.contains(f.block) || known.stopped_at == at.index) {
-    if (f.move == stock_move::released)
-      may_end(f.hold); // it cannot be paid for
+    if (f.move == stock_move::released && asked_.payments_for(f.hold) > failed_payments(f.hold))
+      may_end(f.hold); // the stopped block refuses the buyer's next payment
     bool is_forced = asked != nullptr &&
                      (asked->booking ? asked->booking->is_after_restore : asked->is_by_staff() || asked->is_by_shop());
     if (known.stopped_at < at.index && sells && !is_restore && !is_forced)

@@ -48,11 +48,16 @@ public:
   /// It is withdrawn, or has had places in a cancelled area.
   bool has_reason_to_end(const hold_id& hold) const;
 
-  /// The offer is withdrawn in this entry.
+  /// In this entry the offer is withdrawn, or the hold's payment is refused.
   void may_end(const hold_id& hold) { withdrawn_.insert(hold); }
 
   /// A payment failed: its parts may be released in this entry.
-  void payment_ended(event_number event, const hold_id& hold) { changes_[event].ended_payments.insert(hold); }
+  void payment_ended(event_number event, const hold_id& hold) {
+    changes_[event].ended_payments.insert(hold);
+    failed_payments_.insert(hold);
+  }
+
+  std::size_t failed_payments(const hold_id& hold) const { return failed_payments_.count(hold); }
 
   /// A refund returns some of its seats in this entry.
   void refunded_in_part(event_number event, const hold_id& hold) { changes_[event].refunded.insert(hold); }
@@ -196,6 +201,7 @@ private:
   std::map<hold_id, beginning> begun_;
   std::set<hold_id> prolonged_;
   std::set<hold_id> withdrawn_;
+  std::multiset<hold_id> failed_payments_;
   std::set<std::pair<event_number, ticket_number>> expired_visits_; // their holds last
   std::map<hold_id, domain::items_exchanged> takeovers_;            // that are yet to come
   std::map<hold_id, std::vector<domain::wanted_part>>

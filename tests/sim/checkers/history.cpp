@@ -96,6 +96,11 @@ void history::sale_invoked(const entity_ref& to, const test::any_message& m) {
     off_sale_.insert({event, c->off_sale, c->seats.empty() ? std::string{} : c->seats.front()});
 }
 
+std::size_t history::payments_for(const hold_id& hold) const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(payments_, [&hold](const auto& known) { return known.second.hold == hold; }));
+}
+
 void history::restore_invoked(const entity_ref& to, const domain::restore_payment& c) {
   auto held = c.hold == hold_id{} ? hold_id{c.reservation.bytes} : c.hold;
   if (!c.parts.empty())

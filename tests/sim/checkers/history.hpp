@@ -63,6 +63,9 @@ public:
     return found == payments_.end() ? nullptr : &found->second;
   }
 
+  /// How many different payments were requested for this hold.
+  std::size_t payments_for(const hold_id& hold) const;
+
   bool joined(event_number event, const std::string& user) const { return joins_.contains({event, user}); }
 
   bool left(event_number event, ticket_number t, const std::string& user) const {
