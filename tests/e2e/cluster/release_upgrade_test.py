@@ -54,6 +54,8 @@ class ReleasedCluster(ClusterCase):
 class UnderLoad(HistoryChecks, ReleasedCluster):
     """Buyers compete for seats throughout. In every mix of versions, each version leads the event for a while."""
 
+    OPTIONAL_PAYMENT_FIELDS = ("holdId", "amount", "createdAt")  # before 1.0, a 202 had fewer fields
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
