@@ -206,6 +206,9 @@ void replica::tell_entities(partition::outputs& out) {
     if (auto e = find(d.to, d.activate, d.record))
       post(e, [this, e, delivery = std::move(d)] { deliver(*e, delivery); });
   for (auto event : out.forgotten) {
+    for (auto& [of, e] : entities_)
+      if (of.event == event)
+        e->digest_at_removal = digest_.of(of);
     std::erase_if(entities_, [&](const auto& known) { return known.first.event == event; });
     std::erase_if(touched_, [&](const auto& of) { return of.event == event; });
     digest_.erase_group(event);
@@ -251,7 +254,7 @@ bool replica::wake(entity& e) {
     run_.say("wake " + to_string(e.ref) +
              (!e.record.empty() ? " from its record" : " from " + std::to_string(pieces.size()) + " pieces") +
              " at index " + std::to_string(core_->applied()));
-  if (auto hash = digest_of(e.ref, *e.shell); hash != digest_.of(e.ref))
+  if (digest_of(e.ref, *e.shell) != e.digest_at_removal.value_or(digest_.of(e.ref)))
     run_.fail("activation", to_string(e.ref) + " woke up with another state than it went to sleep with");
   return true;
 }

@@ -47,6 +47,7 @@ private:
     std::unique_ptr<actors::entity_shell> shell; // null until its first message
     partition::activation activate{};
     partition::kept_pieces record;
+    std::optional<std::uint64_t> digest_at_removal; // it can still wake for what is in its mailbox
     micros busy_until = 0;
     bool ended = false; // by a reset: its mailbox is gone as well
   };
