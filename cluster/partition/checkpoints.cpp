@@ -1,7 +1,5 @@
 #include "cluster/partition/checkpoints.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <charconv>
 
@@ -117,8 +115,6 @@ log_index checkpoints::keep_from() const {
 }
 
 bool checkpoints::awaits_cleaning() const {
-  if (is_planted(planted::shows_old_pieces))
-    return false;
   auto comes_back = [this](event_number event) {
     const auto* s = state_.slots.find(event);
     return s != nullptr && (s->where == slot_state::stage::arriving ||

@@ -1,7 +1,6 @@
 // Contains a fault of a state machine: stalls before the entry, agrees with the other replicas, and suspends the event.
 #include "cluster/partition/core.hpp"
 
-#include "base/core/planted.hpp"
 #include "cluster/partition/wire.hpp"
 
 #include <algorithm>
@@ -171,8 +170,7 @@ void core::execute_releases(outputs& out) {
     state_.deadlines.delay_group(fault.unit.event, delay); // also repeats the pulses that were omitted
     if (delay > milliseconds{0})                           // its schedule follows the wall clock, which has run on
       state_.deadlines.set_at_latest(fault.unit, state_.last.log);
-    if (!is_planted(planted::release_drops_charges))
-      leader_.resume_effects([&fault](event_number event) { return event == fault.unit.event; }, out);
+    leader_.resume_effects([&fault](event_number event) { return event == fault.unit.event; }, out);
   }
 }
 

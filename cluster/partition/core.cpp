@@ -1,7 +1,6 @@
 // Dispatch of inputs, and consensus. Execution is in execute.cpp.
 #include "cluster/partition/core.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 
 #include <algorithm>
@@ -153,10 +152,6 @@ void core::on(const reading& now, ask_all in, outputs& out) {
       out.refusals.push_back({q.from, errc::not_leader});
     return;
   }
-  if (is_planted(planted::reads_locally)) {
-    ready_reads_.emplace_back(state_.applied, std::move(in.queries));
-    return;
-  }
   auto id = next_read_id_++;
   reads_.emplace(id, std::move(in.queries));
   consult(now, raft::read{id}, out);
@@ -253,8 +248,7 @@ void core::consult(const reading& now, raft::input in, outputs& out) {
   const auto& own = checkpoints_.in_force();
   for (auto& s : r.sends) {
     // Consensus knows a fetched checkpoint by its number at the source: offer it by its number in this store.
-    if (auto* offer = std::get_if<raft::snapshot_offer>(&s.body);
-        offer && offer->snapshot.index == own.index && !is_planted(planted::offers_foreign_number))
+    if (auto* offer = std::get_if<raft::snapshot_offer>(&s.body); offer && offer->snapshot.index == own.index)
       offer->snapshot.manifest = manifest_of(own.number);
     if (std::holds_alternative<raft::snapshot_offer>(s.body) && hashes_.disputed())
       continue; // it may be wrong, and its receiver would vote for that state; offered again with the next heartbeat
@@ -268,8 +262,6 @@ void core::consult(const reading& now, raft::input in, outputs& out) {
   leader_.committed(now.host, committed_to);
   for (const auto& role : r.roles)
     follow(role, out);
-  if (is_planted(planted::leads_at_once) && raft_.is_leader() && !leader_.leads())
-    begin_leading(now, out);
   for (const auto& ready : r.reads) {
     auto waiting = reads_.find(ready.id);
     if (waiting == reads_.end())
@@ -297,8 +289,7 @@ void core::begin_leading(const reading& now, outputs& out) {
   leader_.begin(now);
   out.leading_began = true;
   publisher_.begin();
-  if (!is_planted(planted::drops_open_charges))
-    leader_.resume_effects([](event_number) { return true; }, out);
+  leader_.resume_effects([](event_number) { return true; }, out);
   courier_.start_over(now.host);
   if (config_.founding > state_.founding) {
     moves_.propose_founding();

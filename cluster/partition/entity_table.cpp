@@ -1,7 +1,6 @@
 #include "cluster/partition/entity_table.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -13,7 +12,7 @@ bool entity_table::prepare(host_time now, delivery& d, outputs& out) {
   if (s.stopping)
     return false;
   touch(now, d.to, s, d.activate, d.record);
-  if (s.owes && !is_planted(planted::late_share))
+  if (s.owes)
     ask_share(d.to, s, out);
   if (!std::exchange(s.dirty, true))
     dirty_.push_back(d.to);
@@ -105,8 +104,7 @@ void entity_table::begin_checkpoint(std::uint64_t number, outputs& out) {
         owed_.push_back(std::move(of));
       continue;
     }
-    if (!is_planted(planted::drops_dirty))
-      hand_in_record(of, s, out);
+    hand_in_record(of, s, out);
   }
 }
 
@@ -215,7 +213,7 @@ void entity_table::adopt(const entity_ref& of, std::uint32_t piece, std::string 
   SLUICE_ASSERT(!s.active, "an active entity was adopted");
   s.how = activation::adopted;
   s.record.emplace_back(piece, std::make_shared<const std::string>(std::move(bytes)));
-  if (!is_planted(planted::keeps_no_pieces) && !std::exchange(s.dirty, true))
+  if (!std::exchange(s.dirty, true))
     dirty_.push_back(of);
 }
 

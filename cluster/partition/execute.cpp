@@ -2,7 +2,6 @@
 #include "cluster/partition/core.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "sluice/log_entry.pb.h"
 
@@ -131,7 +130,7 @@ bool core::is_for_nobody(const logged_command& c, outputs& out) {
     return true;
   }
   // A late command must not wake an entity of a removed group, whose record may still be in the checkpoint.
-  if (!state_.ended_groups.contains(c.to.event) || is_planted(planted::wakes_ended_group))
+  if (!state_.ended_groups.contains(c.to.event))
     return false;
   if (leader_.leads() && c.from.node)
     out.refusals.push_back({c.from, errc::event_unknown});
@@ -143,7 +142,7 @@ void core::deliver(const reading& now, std::vector<delivery> deliveries, outputs
   for (auto& d : deliveries) {
     if (d.to.kind != entity_kind::session)
       state_.roster.insert(d.to);
-    if (d.as_of == 0 || is_planted(planted::shifts_twice)) { // a parked delivery has its group's time already
+    if (d.as_of == 0) { // a parked delivery has its group's time already
       d.now = state_.slots.time_of(d.to.event, d.now);
       d.as_of = state_.slots.index_of(d.to.event, d.index);
     }
@@ -234,7 +233,7 @@ void core::carry_out(const entity_ref& from, delivered& d, outputs& out) {
   }
   for (auto& e : d.effects) {
     state_.state_hash = hash_of(e.key, hash_of(e.body, state_.state_hash));
-    if (!e.body.empty() && (leader_.leads() || is_planted(planted::followers_charge)))
+    if (!e.body.empty() && leader_.leads())
       out.effects.push_back({from, e.key, e.body, {config_.partition, d.index}});
     auto key = std::make_pair(from, std::move(e.key));
     if (e.body.empty())
@@ -339,10 +338,6 @@ void core::send_notes(outputs& out) {
     p.is_step = item.is_step;
     out.notes.push_back({to, std::move(p)});
   });
-  if (is_planted(planted::lost_note))
-    for (const auto& n : out.notes)
-      if (n.what.note)
-        state_.sent.acknowledge(n.to, n.what.note->sequence);
 }
 
 } // namespace sluice::partition

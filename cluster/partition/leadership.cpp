@@ -1,6 +1,5 @@
 #include "cluster/partition/leadership.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 
@@ -20,7 +19,7 @@ milliseconds wall_offset_of(const reading& now) {
 /// The wall time that follows `logged`.
 wall_time wall_after(wall_time logged, const reading& now, std::uint32_t level) {
   bool falls = now.is_wall_confirmed && corrects_wall(level, logged, now.wall);
-  return falls && !is_planted(planted::wall_never_falls) ? now.wall : std::max(logged, now.wall);
+  return falls ? now.wall : std::max(logged, now.wall);
 }
 
 } // namespace
@@ -31,7 +30,7 @@ void leadership::begin(const reading& now) {
   // Only the wall clock shows how long there was no leader, and it may be wrong. So log time never goes back, and
   // advances by `cold_start_max` at most.
   auto outage = std::clamp<milliseconds>(now.wall - state_.last.wall, milliseconds{0}, config_.cold_start_max);
-  from_ = is_planted(planted::log_time_restarts) ? log_time{} : state_.last.log + outage;
+  from_ = state_.last.log + outage;
   last_wall_ = state_.last.wall;
   state_.deadlines.forget_pulses();
   // Schedules go by the wall clock, deadlines by log time, which stood still while nothing was logged. Events count anew.
@@ -151,8 +150,6 @@ bool leadership::is_exclusive(const proposal& p) const {
 void leadership::line_up_pulses(const reading& now) {
   std::vector<proposal> pulses;
   for (auto& entity : state_.deadlines.take_due(log_time_at(now.host))) {
-    if (is_planted(planted::lost_pulse) && entity.kind == entity_kind::event)
-      continue;
     if (!state_.slots.is_here(entity.event))
       continue; // the deadline moves with its slot
     auto& p = pulses.emplace_back();

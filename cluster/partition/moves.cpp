@@ -1,7 +1,6 @@
 #include "cluster/partition/moves.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "cluster/partition/wire.hpp"
@@ -18,7 +17,7 @@ constexpr milliseconds ask_again{100}; // delay before a part that was not avail
 
 /// A move can be called off until the other partition is told of it.
 bool may_cancel(const slot_state& s) {
-  return s.where == slot_state::stage::leaving && (!s.awaits.empty() || is_planted(planted::calls_off_late));
+  return s.where == slot_state::stage::leaving && !s.awaits.empty();
 }
 
 std::string step_of(slot_number slot, const std::function<void(proto::PartitionStep&)>& fill) {
@@ -169,7 +168,7 @@ void moves::leave(slot_number slot, partition_id to, log_index index, outputs& o
   s.fenced_at = fenced_at;
   checkpoints_.force(); // the other partition reads the pieces from this checkpoint
   for (const auto& [receiver, lane] : state_.sent.lanes())
-    if (!lane.items.empty() && !is_planted(planted::overtakes_notes))
+    if (!lane.items.empty())
       s.awaits[receiver] = lane.last;
   out.left.insert(out.left.end(), events.begin(), events.end());
   if (s.awaits.empty())
@@ -285,11 +284,9 @@ void moves::open(slot_number slot, log_index index, outputs& out) {
   for (const auto& stay : luggage.stays())
     s.stays.push_back(decode(stay));
   for (const auto& d : luggage.deadlines())
-    if (!is_planted(planted::moves_no_deadlines))
-      state_.deadlines.set(decode(d.entity()), log_time_from_ms(d.at_ms()) - s.time_shift);
+    state_.deadlines.set(decode(d.entity()), log_time_from_ms(d.at_ms()) - s.time_shift);
   for (const auto& e : luggage.open_effects())
-    if (!is_planted(planted::moves_no_charges))
-      state_.open_effects.emplace(std::make_pair(decode(e.entity()), e.key()), e.body());
+    state_.open_effects.emplace(std::make_pair(decode(e.entity()), e.key()), e.body());
   leader_.resume_effects(events_in(slot), out);
   for (const auto& of : luggage.roster())
     state_.roster.insert(decode(of));

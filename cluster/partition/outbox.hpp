@@ -2,7 +2,6 @@
 // new leader sends them again. Together with the receiver's inbox they arrive exactly once and in order.
 #pragma once
 
-#include "base/core/planted.hpp"
 #include "cluster/partition/types.hpp"
 
 #include <algorithm>
@@ -111,8 +110,6 @@ public:
   /// Sends every unacknowledged note again, from the first.
   void start_over(host_time now) {
     began_ = now;
-    if (is_planted(planted::notes_sent_once))
-      return;
     sent_.clear();
     is_due_ = true;
   }
@@ -138,7 +135,7 @@ private:
     auto first = lane.items.front().sequence;
     auto& sent = sent_[to];
     sent = std::max(sent, first - 1);
-    while (sent < lane.last && (sent + 1 - first < window_ || is_planted(planted::resends_everything)))
+    while (sent < lane.last && sent + 1 - first < window_)
       send(to, lane.items[++sent - first]);
   }
 
@@ -155,8 +152,6 @@ public:
   /// again. The first note of a later founding is accepted whatever the number before it was.
   bool accept(const note_source& from) {
     auto& last = received_[from.partition];
-    if (from.sequence <= last && is_planted(planted::repeated_note))
-      return true;
     bool is_first = (from.sequence & (numbers_of(2) - 1)) == 1;
     if (from.sequence != last + 1 && (!is_first || from.sequence <= last))
       return false;

@@ -1,7 +1,6 @@
 // Installs checkpoints fetched from other replicas, and compares this replica's state with theirs.
 #include "cluster/partition/core.hpp"
 
-#include "base/core/planted.hpp"
 #include "cluster/partition/wire.hpp"
 
 #include <utility>
@@ -32,8 +31,7 @@ void core::install(const reading& now, outputs& out) {
       continue;
     start_over();
     // Questions from a time when this replica led would wake entities before the new state can be read.
-    if (!is_planted(planted::answers_too_early))
-      refuse_reads(out);
+    refuse_reads(out);
     if (!state_.decode(in.record))
       return fail("the partition record of a fetched checkpoint cannot be read", out);
     if (state_.applied != in.ref.index)

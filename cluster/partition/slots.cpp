@@ -2,7 +2,6 @@
 
 #include "cluster/partition/wire.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
 
 #include <algorithm>
@@ -21,8 +20,7 @@ const slot_state* slot_table::find(slot_number slot) const {
 
 bool slot_table::is_here(event_number event) const {
   if (const auto* s = find(event))
-    return s->where == slot_state::stage::here ||
-           (s->where == slot_state::stage::leaving && is_planted(planted::sold_in_both));
+    return s->where == slot_state::stage::here;
   return !event || assigned_(event) == self_;
 }
 
@@ -56,7 +54,7 @@ entry_time slot_table::time_of(event_number event, entry_time at) const {
 std::set<slot_number> slot_table::correct_floors(const entry_time& now) {
   std::set<slot_number> corrected;
   for (auto& [slot, s] : states_)
-    if (corrects_wall(now.level, s.wall_floor, now.wall) && !is_planted(planted::keeps_wall_floor)) {
+    if (corrects_wall(now.level, s.wall_floor, now.wall)) {
       s.wall_floor = {};
       corrected.insert(slot);
     }

@@ -1,7 +1,5 @@
 #include "cluster/partition/stall.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 
 namespace sluice::partition {
@@ -35,8 +33,6 @@ std::optional<fault_stage> stall::stage_of(node_id node) const {
 }
 
 std::vector<entry_fault> stall::decision(const std::set<node_id>& voters, host_time now) const {
-  if (is_planted(planted::suspends_alone))
-    return {own().fault};
   std::vector<entry_fault> faults;
   bool is_forced = false;
   for (const auto& heard : reports_) {

@@ -1,6 +1,5 @@
 #include "cluster/partition/state.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "cluster/partition/wire.hpp"
 
@@ -32,7 +31,7 @@ void state::advance(log_index index, const entry_time& now) {
   if (fell)
     wall_fell_at = index;
   auto corrected = slots.correct_floors(now);
-  if ((!fell && corrected.empty()) || is_planted(planted::keeps_old_schedule))
+  if (!fell && corrected.empty())
     return;
   // An event that the wrong time closed has no deadline left.
   for (const auto& of : roster)
@@ -43,8 +42,6 @@ void state::advance(log_index index, const entry_time& now) {
 bool state::is_suspended(const entity_ref& entity, log_index index) const {
   if (suspensions.empty())
     return false;
-  if (is_planted(planted::suspends_whole_entry) && suspensions.begin()->second.fault.index == index)
-    return true;
   auto found = suspensions.find(unit_of(entity));
   return found != suspensions.end() && (entity.kind != entity_kind::catalogue || found->second.fault.index == index);
 }
@@ -85,15 +82,11 @@ std::string state::encode() const {
   p.set_wall_fell_at(wall_fell_at);
   p.set_state_hash(state_hash);
   for (const auto& [entity, at] : deadlines.all()) {
-    if (is_planted(planted::forgets_deadlines))
-      break;
     auto& d = *p.add_deadlines();
     partition::encode(entity, *d.mutable_entity());
     d.set_at_ms(to_ms(at));
   }
   for (const auto& [key, body] : open_effects) {
-    if (is_planted(planted::forgets_effects))
-      break;
     auto& e = *p.add_open_effects();
     partition::encode(key.first, *e.mutable_entity());
     e.set_key(key.second);
@@ -120,8 +113,6 @@ std::string state::encode() const {
   for (auto event : ended_groups)
     p.add_ended_groups(event.value);
   for (const auto& [unit, s] : suspensions) {
-    if (is_planted(planted::forgets_suspension))
-      break;
     auto& saved = *p.add_suspensions();
     partition::encode(s.fault, *saved.mutable_fault());
     saved.set_since_ms(to_ms(s.since));

@@ -1,7 +1,5 @@
 #include "cluster/partition/superstep.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <bit>
 #include <set>
@@ -14,8 +12,6 @@ bool superstep::accept(delivered d) {
     return false;
   auto position = d.position;
   results_[position] = std::move(d);
-  if (is_planted(planted::arrival_order))
-    arrived_.push_back(position);
   --missing_;
   return true;
 }
@@ -28,10 +24,8 @@ std::vector<delivery> superstep::next() {
 
   std::vector<routed> tells;
   tells.reserve(2 * results_.size());
-  for (std::uint32_t i = 0; i < results_.size(); ++i) {
-    auto position = is_planted(planted::arrival_order) ? arrived_[i] : i;
-    completed_.emplace_back(std::move(addressed_[position]), std::move(*results_[position]));
-  }
+  for (std::uint32_t i = 0; i < results_.size(); ++i)
+    completed_.emplace_back(std::move(addressed_[i]), std::move(*results_[i]));
   auto first = completed_.size() - results_.size();
   for (auto i = first; i < completed_.size(); ++i)
     for (auto& t : completed_[i].second.tells)
@@ -108,7 +102,6 @@ std::vector<delivery> superstep::take_deliveries() {
   addressed_.clear();
   for (const auto& d : deliveries)
     addressed_.push_back(d.to);
-  arrived_.clear();
   results_.clear();
   results_.resize(deliveries.size());
   missing_ = deliveries.size();

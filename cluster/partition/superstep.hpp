@@ -70,7 +70,6 @@ private:
   std::vector<entity_ref> addressed_;             // entities of the open step, by position
   std::vector<std::optional<delivered>> results_; // results of the open step, by position
   std::vector<delivered::tell> deferred_;
-  std::vector<std::uint32_t> arrived_; // positions in the order their results came; only for planted::arrival_order
   std::vector<std::pair<entity_ref, delivered>> completed_; // results of earlier steps
 };
 

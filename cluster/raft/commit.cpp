@@ -17,7 +17,7 @@ void core::impl::advance_commit() {
 /// a later leader may still overwrite them (thesis 3.6.2, figure 3.7). They are committed with the first of ours.
 log_index core::impl::committed_by_majority() const {
   auto& voters = members().voters;
-  auto own = bug(planted_bug::leader_counts_unsynced) ? log_.last_index() : writes_.durable_index();
+  auto own = writes_.durable_index();
   auto match_of = [this, own](node_id v) -> log_index {
     if (v == settings_.self)
       return own; // thesis 10.2.1: our own disk is one vote among others
@@ -31,22 +31,20 @@ log_index core::impl::committed_by_majority() const {
     if (m > best && durable_on_majority(m))
       best = m;
   }
-  return log_.term_at(best) == term_ || bug(planted_bug::commit_old_term) ? best : 0;
+  return log_.term_at(best) == term_ ? best : 0;
 }
 
 void core::impl::commit_to(log_index index) {
-  if (index > commit_ || bug(planted_bug::commit_moves_back))
+  if (index > commit_)
     commit_ = index;
 }
 
 /// Hands out what is committed and durable here, each entry once. Nothing while a checkpoint is being installed: the
 /// host's state is neither the old nor the new one.
 void core::impl::apply() {
-  if (as_follower_.installing && !bug(planted_bug::applies_while_installing))
+  if (as_follower_.installing)
     return;
   auto upto = std::min(commit_, writes_.durable_index());
-  if (bug(planted_bug::applies_unsynced) || (as_follower_.installing && bug(planted_bug::applies_while_installing)))
-    upto = commit_;
   auto next = log_.applied_index() + 1;
   if (next > upto)
     return;

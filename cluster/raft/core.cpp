@@ -130,7 +130,7 @@ void core::impl::on(received& in) {
 /// the numbers would end all elections for good. No cluster holds so many between two messages, nor a hundredth of them in all.
 bool core::impl::within_reach(log_term term) const {
   constexpr log_term step_max = log_term{1} << 40;
-  return term <= term_ + step_max || bug(planted_bug::any_term);
+  return term <= term_ + step_max;
 }
 
 /// False for a message of an earlier process of the sender. A new process may have lost what the old one had made
@@ -143,12 +143,10 @@ bool core::impl::fresh(const received& in) {
   if (processes_.size() >= senders_max)
     std::erase_if(processes_, [this](auto& seen) { return !members().contains(seen.first); });
   auto& seen = processes_.try_emplace(in.from, peer_process{in.incarnation, now_}).first->second;
-  auto is_silent = now_ - seen.heard > timeout_max_ && !bug(planted_bug::drops_lower_incarnation);
+  auto is_silent = now_ - seen.heard > timeout_max_;
   if (in.incarnation < seen.incarnation && !is_silent)
     return false;
   auto restarted = in.incarnation != seen.incarnation;
-  if (bug(planted_bug::life_zero_unseen))
-    restarted = restarted && seen.incarnation != 0;
   seen = {in.incarnation, now_};
   if (auto* p = restarted ? find_peer(in.from) : nullptr) {
     p->restarted();
@@ -231,7 +229,7 @@ void core::impl::on(start& in) {
   for (const auto& s : in.sightings)
     sightings_.merge(s, members());
   sightings_.take_new_incarnation(); // they are stored already
-  rejoin_.due = (in.durable.rejoining || !in.may_vote) && !bug(planted_bug::wiped_node_votes);
+  rejoin_.due = in.durable.rejoining || !in.may_vote;
   if (rejoin_.due && !in.durable.rejoining)
     persist_state(); // it stays so over any number of restarts
   reset_election_timer();
@@ -314,12 +312,6 @@ void core::impl::persist_state() {
 /// No message leaves before the term and vote it speaks for are durable (thesis 3.8).
 void core::impl::post(node_id to, message m, std::uint64_t after) {
   after = std::max(after, state_write_);
-  if (bug(planted_bug::vote_reply_early) && std::holds_alternative<vote_reply>(m))
-    after = 0;
-  if (bug(planted_bug::campaign_unpersisted) && std::holds_alternative<vote_request>(m))
-    after = 0;
-  if (bug(planted_bug::ack_early) && std::holds_alternative<append_reply>(m))
-    after = 0;
   attach_sightings(to, m);
   out_->sends.push_back({to, std::move(m), after <= writes_.done_id() ? 0 : after});
 }

@@ -19,10 +19,8 @@ namespace sluice::raft {
 bool core::impl::may_campaign() const {
   if (rejoin_.due)
     return false;
-  if (is_voter(settings_.self) || (as_follower_.stands_in_the_way && !bug(planted_bug::learner_blocks)))
+  if (is_voter(settings_.self) || as_follower_.stands_in_the_way)
     return true;
-  if (bug(planted_bug::nonvoter_refuses_vote))
-    return false;
   auto* before = configs_.previous();
   return before && before->voters.contains(settings_.self) && configs_.latest_index() > commit_;
 }
@@ -31,19 +29,13 @@ bool core::impl::may_campaign() const {
 bool core::impl::hears_leader() const {
   if (role_ == role::leader)
     return true;
-  if (bug(planted_bug::sticky_for_ever))
-    return as_follower_.heard_leader.has_value();
   return as_follower_.heard_leader && now_ - *as_follower_.heard_leader < timeout_min_;
 }
 
 /// The election restriction (thesis 3.6.1). Compared with all of our log, also what is still being written: those
 /// entries may be acknowledged as soon as the write is done, and an acknowledgement counts as of now.
 bool core::impl::as_complete_as_ours(const vote_request& m) const {
-  if (bug(planted_bug::votes_for_short_log))
-    return true;
   auto last = log_.last_index();
-  if (bug(planted_bug::votes_by_durable_log))
-    last = std::max(writes_.durable_index(), log_.base_index());
   auto last_term = log_.term_at(last);
   return m.last_term > last_term || (m.last_term == last_term && m.last_index >= last);
 }
@@ -51,10 +43,8 @@ bool core::impl::as_complete_as_ours(const vote_request& m) const {
 /// Votes do not depend on any configuration, neither ours nor the candidate's: either may be the outdated one, and a
 /// vote refused for it could cost the majority (thesis 4.2.2). Who knows of no cluster at all has nothing to vote
 /// about.
-bool core::impl::would_vote_for(node_id candidate, const vote_request& m) const {
+bool core::impl::would_vote_for(const vote_request& m) const {
   if (rejoin_.due || members().voters.empty())
-    return false;
-  if (bug(planted_bug::nonvoter_refuses_vote) && (!is_voter(settings_.self) || !is_voter(candidate)))
     return false;
   return as_complete_as_ours(m);
 }
@@ -75,8 +65,8 @@ void core::impl::on(node_id from, vote_request& m) {
       return; // thesis 4.2.3: neither term nor vote change
     become_follower(m.term, {});
   }
-  auto free = !vote_ || vote_ == from || bug(planted_bug::votes_twice);
-  auto granted = m.term == term_ && free && role_ == role::follower && !leader_ && would_vote_for(from, m);
+  auto free = !vote_ || vote_ == from;
+  auto granted = m.term == term_ && free && role_ == role::follower && !leader_ && would_vote_for(m);
   if (granted && vote_ != from) {
     vote_ = from;
     persist_state();
@@ -91,12 +81,10 @@ void core::impl::on(node_id from, vote_request& m) {
 /// Changes nothing here (thesis 9.6). A denial carries our own term, so that a candidate of a low term, who may have
 /// the best log of all, learns where to begin.
 void core::impl::answer_pre_vote(node_id from, const vote_request& m) {
-  auto granted = m.term > term_ && !hears_leader() && would_vote_for(from, m);
+  auto granted = m.term > term_ && !hears_leader() && would_vote_for(m);
   if (!granted)
     note_refusal(m);
   auto told = granted ? m.term : term_;
-  if (!granted && bug(planted_bug::prevote_denial_hides_term))
-    told = std::min(term_, m.term - 1);
   if (told > 0)
     post(from, vote_reply{told, granted, true});
 }
@@ -104,8 +92,7 @@ void core::impl::answer_pre_vote(node_id from, const vote_request& m) {
 // ---- the candidate --------------------------------------------------------------------------------------------------
 
 void core::impl::election_timeout() {
-  if (!bug(planted_bug::sticky_for_ever))
-    as_follower_.heard_leader.reset();
+  as_follower_.heard_leader.reset();
   leader_ = {};
   reset_election_timer();
   if (may_campaign())
@@ -115,7 +102,7 @@ void core::impl::election_timeout() {
 /// Asks whether a campaign could succeed before it disturbs anybody with a new term (thesis 9.6).
 void core::impl::pre_vote() {
   // The requests name our last entry as one we have: it must survive a crash first.
-  if (writes_.durable_index() < log_.last_index() && !bug(planted_bug::campaign_unpersisted)) {
+  if (writes_.durable_index() < log_.last_index()) {
     as_follower_.campaign_when_durable = true;
     as_follower_.campaign_asked = false;
     return;
@@ -128,7 +115,7 @@ void core::impl::pre_vote() {
 }
 
 void core::impl::campaign(bool asked_by_leader) {
-  if (writes_.durable_index() < log_.last_index() && !bug(planted_bug::campaign_unpersisted)) {
+  if (writes_.durable_index() < log_.last_index()) {
     as_follower_.campaign_when_durable = true;
     as_follower_.campaign_asked = asked_by_leader;
     return;
@@ -232,11 +219,7 @@ void core::impl::become_follower(log_term term, node_id new_leader) {
     term_ = term;
     vote_ = {};
     as_follower_.heard_leader.reset();
-    if (!bug(planted_bug::keeps_refill_mark))
-      rejoin_.floor.reset();
-    persist_state();
-  } else if (bug(planted_bug::forgets_vote)) {
-    vote_ = {};
+    rejoin_.floor.reset();
     persist_state();
   }
   role_ = role::follower;

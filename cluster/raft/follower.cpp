@@ -20,8 +20,8 @@ bool core::impl::accept_leader(node_id from, log_term term) {
 }
 
 void core::impl::on(node_id from, append_request& m) {
-  if (m.term < term_)
-    return refuse_stale(from, m);
+  if (m.term < term_) // nothing in this reply may be read as a match: the receiver may lead that term by then
+    return post(from, append_reply{.term = term_});
   if (!accept_leader(from, m.term))
     return;
   auto asked_prev = m.prev_index;
@@ -33,22 +33,8 @@ void core::impl::on(node_id from, append_request& m) {
   if (dead_)
     return;
   auto verified = m.prev_index + m.entries.size();
-  if (bug(planted_bug::commit_unverified))
-    verified = log_.last_index();
   commit_to(std::min(m.commit, verified));
   acknowledge(from, m, asked_prev);
-}
-
-/// Nothing in the answer may be read as a match: by the time it arrives the receiver may lead the term it names.
-void core::impl::refuse_stale(node_id from, const append_request& m) {
-  append_reply reply{.term = term_};
-  if (bug(planted_bug::stale_reply_match))
-    reply = {.term = term_,
-             .success = true,
-             .match = log_.last_index(),
-             .accepted_prev = m.prev_index,
-             .standing = own_standing()};
-  post(from, reply);
 }
 
 /// What lies at or below our compaction point is committed, hence equal to the leader's, and is not looked at again.
@@ -57,8 +43,6 @@ bool core::impl::trim_below_base(append_request& m) {
   auto base = log_.base_index();
   if (m.prev_index >= base)
     return true;
-  if (bug(planted_bug::below_compaction))
-    truncate_from(std::max(commit_, base) + 1);
   auto n = std::min<std::size_t>(m.entries.size(), base - m.prev_index);
   if (n > 0) {
     m.prev_term = m.entries[n - 1].term;
@@ -71,11 +55,8 @@ bool core::impl::trim_below_base(append_request& m) {
 void core::impl::take(append_request& m) {
   auto e = m.entries.begin();
   // What we hold already stays: a late or repeated request must not cut what came after it.
-  while (e != m.entries.end() &&
-         (log_.holds(e->index, e->term) || (bug(planted_bug::keeps_conflicts) && e->index <= log_.last_index())))
+  while (e != m.entries.end() && log_.holds(e->index, e->term))
     ++e;
-  if (bug(planted_bug::truncates_always) && e == m.entries.end() && !m.entries.empty())
-    truncate_from(std::max(m.entries.back().index, commit_) + 1);
   if (e == m.entries.end())
     return;
   if (e->index <= log_.last_index()) {
@@ -113,8 +94,6 @@ void core::impl::acknowledge(node_id from, const append_request& m, log_index as
   auto match = m.prev_index + m.entries.size();
   if (m.entries.empty())
     match = std::min(match, writes_.durable_index());
-  if (bug(planted_bug::ack_unmatched_suffix))
-    match = log_.last_index();
   append_reply reply{.term = term_, .success = true, .match = match, .accepted_prev = asked_prev, .round = m.round};
   reply.standing = own_standing();
   reply.emptied = rejoin_.emptied;
@@ -123,10 +102,8 @@ void core::impl::acknowledge(node_id from, const append_request& m, log_index as
 
 void core::impl::append(entry e) {
   // In force from here on, committed or not (thesis 4.1).
-  if (e.kind == entry_kind::members) {
-    auto at = bug(planted_bug::config_wrong_index) && !staged_.append.empty() ? staged_.append.front().index : e.index;
-    configs_.append(at, e.members);
-  }
+  if (e.kind == entry_kind::members)
+    configs_.append(e.index, e.members);
   staged().append.push_back(e);
   log_.append(std::move(e));
 }
@@ -136,8 +113,7 @@ void core::impl::truncate_from(log_index index) {
     return;
   staged().truncate_from = index;
   log_.truncate_from(index);
-  if (!bug(planted_bug::config_not_reverted))
-    configs_.truncate_from(index);
+  configs_.truncate_from(index);
   writes_.cut(index - 1);
 }
 

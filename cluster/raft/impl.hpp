@@ -13,7 +13,6 @@
 #include "cluster/raft/config_history.hpp"
 #include "cluster/raft/core.hpp"
 #include "cluster/raft/log.hpp"
-#include "cluster/raft/planted.hpp"
 #include "cluster/raft/progress.hpp"
 #include "cluster/raft/sighting_table.hpp"
 #include "cluster/raft/write_queue.hpp"
@@ -102,9 +101,7 @@ private:
   void fail(std::string why);
 
   // ---- election.cpp
-  const membership& members() const {
-    return bug(planted_bug::config_on_commit) ? configs_.at(commit_) : configs_.latest();
-  }
+  const membership& members() const { return configs_.latest(); }
 
   bool is_voter(node_id n) const { return members().voters.contains(n); }
 
@@ -119,13 +116,13 @@ private:
     std::size_t n = 0;
     for (auto v : m.voters)
       n += agrees(v) ? 1 : 0;
-    return bug(planted_bug::half_is_majority) ? 2 * n >= m.voters.size() && n > 0 : 2 * n > m.voters.size();
+    return 2 * n > m.voters.size();
   }
 
   bool may_campaign() const;
   bool hears_leader() const;
   bool as_complete_as_ours(const vote_request& m) const;
-  bool would_vote_for(node_id candidate, const vote_request& m) const;
+  bool would_vote_for(const vote_request& m) const;
   void note_refusal(const vote_request& m);
   void answer_pre_vote(node_id from, const vote_request& m);
   void election_timeout();
@@ -141,7 +138,6 @@ private:
 
   // ---- follower.cpp
   bool accept_leader(node_id from, log_term term);
-  void refuse_stale(node_id from, const append_request& m);
   bool trim_below_base(append_request& m);
   void take(append_request& m);
   void reject(node_id from, const append_request& m);

@@ -24,9 +24,9 @@ void core::impl::on(reconfigure& in) {
 bool core::impl::may_change_members() const {
   if (role_ != role::leader || as_leader_.transfer)
     return false;
-  if (!own_term_committed() && !bug(planted_bug::change_before_own_commit))
+  if (!own_term_committed())
     return false;
-  return configs_.latest_index() <= commit_ || bug(planted_bug::change_before_previous);
+  return configs_.latest_index() <= commit_;
 }
 
 /// Looked at with every heartbeat, and when a commit allows the next step: the way of a proposal stays short.
@@ -44,8 +44,6 @@ void core::impl::change_members() {
   if (!as_leader_.target && !outside)
     return;
   auto next = as_leader_.target ? next_step() : std::nullopt;
-  if (next && bug(planted_bug::changes_two_at_once))
-    next = as_leader_.target;
   if (next) {
     append({log_.last_index() + 1, term_, entry_kind::members, nullptr,
             std::make_shared<const membership>(std::move(*next))});

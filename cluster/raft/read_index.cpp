@@ -18,10 +18,6 @@ void core::impl::queue_read(std::uint64_t id, node_id from) {
   auto waiting = reads_.next.size() + (reads_.in_round ? reads_.in_round->reads.size() : 0);
   if (waiting >= settings_.reads_max)
     return answer_read({id, from}, 0, 0);
-  if (bug(planted_bug::read_without_round) && own_term_committed())
-    return answer_read({id, from}, commit_, log_.last_index());
-  if (bug(planted_bug::read_joins_round) && reads_.in_round)
-    return reads_.in_round->reads.push_back({id, from});
   reads_.next.push_back({id, from});
 }
 
@@ -36,7 +32,7 @@ void core::impl::serve_reads() {
       reads_.in_round.reset();
     }
     // Before an entry of our own term is committed, older ones may be committed without our knowing (thesis 6.4).
-    if (reads_.next.empty() || (!own_term_committed() && !bug(planted_bug::read_before_own_term)))
+    if (reads_.next.empty() || !own_term_committed())
       return;
     reads_.in_round = read_round{++as_leader_.round, commit_, log_.last_index(), std::move(reads_.next)};
     reads_.next.clear();
@@ -88,7 +84,7 @@ void core::impl::on(node_id, read_reply& m) {
   reads_.asked.erase(found);
   if (!asked.for_rejoin)
     out_->reads.push_back({asked.id, m.index});
-  else if (m.index > 0 && (m.term == term_ || bug(planted_bug::keeps_refill_mark)))
+  else if (m.index > 0 && m.term == term_)
     rejoin_.floor = m.last;
 }
 

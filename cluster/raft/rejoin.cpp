@@ -47,7 +47,7 @@ void core::impl::rejoin() {
 }
 
 raft::standing core::impl::own_standing() const {
-  return !rejoin_.due || bug(planted_bug::wiped_node_counts) ? standing::full : standing::rejoining;
+  return rejoin_.due ? standing::rejoining : standing::full;
 }
 
 /// As after a lost disk, but nobody misses it: the committed configuration's voters have among them all that was ever

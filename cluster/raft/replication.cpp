@@ -52,7 +52,7 @@ bool core::impl::recently_heard(node_id n) const {
 
 /// What it says is of the log it has, not of one it gave up since.
 bool core::impl::is_of_this_log(progress& p, std::uint64_t emptied) {
-  if (emptied > p.emptied && !bug(planted_bug::counts_given_up_log))
+  if (emptied > p.emptied)
     p.restarted(emptied);
   return emptied >= p.emptied;
 }
@@ -67,7 +67,7 @@ void core::impl::begin_round() {
 /// It was there within the last election timeout: it answers what was sent in that time. When an answer is read says nothing. In the
 /// inbox of a process that was paused lie those of nodes that have died since, and a change of members may lean on none of them.
 bool core::impl::answers(node_id n) const {
-  if (n == settings_.self || bug(planted_bug::late_answers_live))
+  if (n == settings_.self)
     return recently_heard(n);
   auto* p = find_peer(n);
   auto first = std::find_if(as_leader_.rounds.begin(), as_leader_.rounds.end(),
@@ -77,8 +77,6 @@ bool core::impl::answers(node_id n) const {
 
 /// A leader that cannot reach a majority must not hold up those who could elect another (thesis 6.2).
 void core::impl::check_quorum() {
-  if (bug(planted_bug::no_check_quorum))
-    return;
   if (!majority([this](node_id v) { return recently_heard(v); }))
     become_follower(term_, {});
 }
@@ -191,7 +189,7 @@ void core::impl::heartbeat() {
 }
 
 void core::impl::heartbeat(progress& p) {
-  if (p.state == flow::probe && !(bug(planted_bug::lost_probe) && p.probe_out)) {
+  if (p.state == flow::probe) {
     p.probe_bare = p.probe_bare || p.probe_out; // a node that is away is not sent the same entries over and over
     send_entries(p);
     return;
@@ -246,11 +244,8 @@ void core::impl::matched(progress& p, const append_reply& m) {
 
 void core::impl::mismatched(progress& p, const append_reply& m) {
   // The logs are known to be equal up to `match`: such a rejection is older than that knowledge.
-  if (m.rejected_prev <= p.match || p.state == flow::snapshot) {
-    if (bug(planted_bug::stale_rejection_freezes))
-      p.enter(flow::snapshot);
+  if (m.rejected_prev <= p.match || p.state == flow::snapshot)
     return;
-  }
   if (p.state == flow::probe ? m.rejected_prev + 1 != p.next : m.rejected_prev >= p.next)
     return;
   // Where the follower has a run of a term we know, the logs may meet at the end of ours; else before its run.

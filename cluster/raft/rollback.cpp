@@ -49,12 +49,8 @@ void core::impl::share_sightings() {
   if (!settings_.process)
     return;
   auto own = settings_.process->incarnation;
-  if (auto durable = writes_.durable_index(); log_.holds(durable, term_) || bug(planted_bug::reports_unsynced))
-    sightings_.merge({.node = settings_.self,
-                      .term = term_,
-                      .index = bug(planted_bug::reports_unsynced) ? log_.last_index() : durable,
-                      .reached_by = own},
-                     members());
+  if (auto durable = writes_.durable_index(); log_.holds(durable, term_))
+    sightings_.merge({.node = settings_.self, .term = term_, .index = durable, .reached_by = own}, members());
   if (sightings_.take_changed())
     for (auto& p : as_leader_.peers)
       p.sightings_due = true;
@@ -113,7 +109,7 @@ bool core::impl::is_behind(const sighting& own) const {
 
 void core::impl::check_own_sighting(node_id witness, const sighting& own) {
   rollback_.highest_incarnation = std::max(rollback_.highest_incarnation, own.incarnation);
-  if (rejoin_.due || !is_behind(own) || bug(planted_bug::rolled_back_node_votes) || bug(planted_bug::wiped_node_votes))
+  if (rejoin_.due || !is_behind(own))
     return;
   rollback_.witness = witness;
   become_follower(term_, {});

@@ -8,7 +8,7 @@ namespace sluice::raft {
 
 void core::impl::on(snapshot_taken& in) {
   auto index = in.ref.index;
-  if (index <= rejoin_.given_up && !bug(planted_bug::late_checkpoint)) {
+  if (index <= rejoin_.given_up) {
     ++dropped_; // it may have been under way when the log was given up, and went with it
     return;
   }
@@ -119,10 +119,6 @@ void core::impl::on(snapshot_fetched& in) {
 /// ends before it; what is committed is in the checkpoint, so it stays durable throughout.
 void core::impl::install(const snapshot_ref& ref) {
   writes_.cut(commit_);
-  if (bug(planted_bug::install_keeps_log) && log_.last_index() > ref.index) {
-    commit_to(ref.index);
-    return;
-  }
   log_.reset(ref.index, ref.term);
   configs_.reset(ref.index, ref.members);
   commit_ = ref.index;

@@ -24,15 +24,10 @@ void on_stop(int) {
   std::_Exit(3);
 }
 
-[[noreturn]] void play(const run_options& options, planted bug) {
+[[noreturn]] void play(const run_options& options) {
   for (auto signal : {SIGABRT, SIGSEGV, SIGALRM})
     std::signal(signal, on_stop);
   ::alarm(hangs_after);
-#ifdef SLUICE_PLANTED_BUGS
-  planted_now = bug;
-#else
-  static_cast<void>(bug);
-#endif
   auto alone = options;
   alone.trace = nullptr;
   auto r = run(alone);
@@ -40,13 +35,6 @@ void on_stop(int) {
                static_cast<unsigned long long>(r.step), static_cast<long long>(r.virtual_time),
                static_cast<unsigned long long>(r.fingerprint), r.checker.c_str(), r.what.c_str());
   std::_Exit(0);
-}
-
-/// The one in which the bug can strike.
-scenario scenario_for(planted bug) {
-  if (bug == planted::overtakes_notes)
-    return scenario::stalled_move;
-  return bug > planted::removes_at_once && bug < planted::overlooks_moved ? scenario::sales : scenario::plain;
 }
 
 run_report parse(const run_options& options, const std::string& text) {
@@ -74,7 +62,7 @@ run_report parse(const run_options& options, const std::string& text) {
 
 } // namespace
 
-run_report run_apart(const run_options& options, planted bug) {
+run_report run_apart(const run_options& options) {
   int ends[2];
   if (::pipe(ends) != 0)
     return {options.seed, false, "host", "no pipe", 0, 0, 0, false, {}};
@@ -84,7 +72,7 @@ run_report run_apart(const run_options& options, planted bug) {
     ::dup2(ends[1], STDERR_FILENO);
     ::close(ends[0]);
     ::close(ends[1]);
-    play(options, bug);
+    play(options);
   }
   ::close(ends[1]);
   std::string text;
@@ -96,10 +84,10 @@ run_report run_apart(const run_options& options, planted bug) {
   return parse(options, text);
 }
 
-run_options shrink(run_options failing, planted bug, const std::function<void(const run_options&)>& told) {
+run_options shrink(run_options failing, const std::function<void(const run_options&)>& told) {
   auto smallest = std::move(failing);
   auto attempt = [&](const run_options& smaller) {
-    if (run_apart(smaller, bug).ok)
+    if (run_apart(smaller).ok)
       return false;
     smallest = smaller;
     told(smallest);
@@ -134,21 +122,6 @@ run_options shrink(run_options failing, planted bug, const std::function<void(co
     any |= lower(&run_options::partitions_max, now.partitions, std::uint32_t{1});
   }
   return smallest;
-}
-
-catch_report hunt(planted bug, std::uint64_t first, std::uint64_t seeds_max) {
-  catch_report report;
-  run_options options;
-  options.seed = first;
-  options.kind = scenario_for(bug);
-  options.loses_cluster = bug >= planted::drops_failed_upload && bug <= planted::restore_forgets_erasure;
-  options.fails_entries = bug >= planted::suspends_alone && bug <= planted::release_drops_charges;
-  for (; report.seeds < seeds_max && !report.caught; ++options.seed) {
-    report.last = run_apart(options, bug);
-    report.caught = !report.last.ok;
-    ++report.seeds;
-  }
-  return report;
 }
 
 } // namespace sluice::simulation

@@ -72,7 +72,7 @@ bool set_option(run_options& options, std::string_view name, std::string_view va
   return false;
 }
 
-std::string command_line(const run_options& options, planted bug) {
+std::string command_line(const run_options& options) {
   const run_options usual;
   std::string text = "--seed " + std::to_string(options.seed);
   if (options.kind)
@@ -99,13 +99,11 @@ std::string command_line(const run_options& options, planted bug) {
   limit("level", options.level_max, usual.level_max);
   limit("crowd", options.crowd, usual.crowd);
   limit("storm", options.storm_max / ms, usual.storm_max / ms);
-  if (bug != planted::none)
-    text += " --bug " + std::string{name_of(bug)};
   return text;
 }
 
-std::optional<seed_file> read_seed_file(const std::string& text) {
-  seed_file file;
+std::optional<run_options> read_seed_file(const std::string& text) {
+  run_options options;
   std::istringstream lines{text};
   bool has_seed = false;
   for (std::string line; std::getline(lines, line);) {
@@ -116,27 +114,11 @@ std::optional<seed_file> read_seed_file(const std::string& text) {
       continue;
     if (!(words >> value))
       return std::nullopt;
-    if (auto bug = planted_by_name(value); bug && name == "catches")
-      file.catches = *bug;
-    else if (!set_option(file.options, name, value))
+    if (name != "catches" && !set_option(options, name, value))
       return std::nullopt;
     has_seed = has_seed || name == "seed";
   }
-  return has_seed ? std::make_optional(std::move(file)) : std::nullopt;
-}
-
-std::optional<planted> planted_by_name(std::string_view name) {
-  for (const auto& p : planted_names)
-    if (p.name == name)
-      return p.bug;
-  return std::nullopt;
-}
-
-std::string_view name_of(planted bug) {
-  for (const auto& p : planted_names)
-    if (p.bug == bug)
-      return p.name;
-  return "none";
+  return has_seed ? std::make_optional(std::move(options)) : std::nullopt;
 }
 
 } // namespace sluice::simulation

@@ -3,8 +3,6 @@
 
 #include "sim/plan.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,17 +14,10 @@ namespace sluice::simulation {
 bool set_option(run_options& options, std::string_view name, std::string_view value);
 
 /// The arguments that make this run again.
-std::string command_line(const run_options& options, planted bug = planted::none);
+std::string command_line(const run_options& options);
 
-struct seed_file {
-  run_options options;
-  planted catches = planted::none; // the bug this seed is kept for: with it, the run fails
-};
-
-/// A file of the corpus: an option and its value per line, `#` begins a comment. Empty: it does not parse.
-std::optional<seed_file> read_seed_file(const std::string& text);
-
-std::optional<planted> planted_by_name(std::string_view name);
-std::string_view name_of(planted bug);
+/// A file of the corpus: an option and its value per line, `#` begins a comment. The line `catches BUG` is for
+/// tests/planted. Empty: it does not parse.
+std::optional<run_options> read_seed_file(const std::string& text);
 
 } // namespace sluice::simulation

@@ -1,4 +1,4 @@
-// Seeds of the simulation as a test, and the proof that its checkers see: every planted bug is caught.
+// Seeds of the simulation as a test.
 #include "sim/run_apart.hpp"
 #include "sim/run_text.hpp"
 #include "sim/simulation.hpp"
@@ -143,13 +143,9 @@ TEST_CASE("sim: what once failed holds", "[sim]") {
     std::ifstream in{entry.path()};
     auto seed = read_seed_file({std::istreambuf_iterator<char>{in}, {}});
     REQUIRE(seed);
-    auto report = run(seed->options);
+    auto report = run(*seed);
     INFO(report.checker << ": " << report.what);
     CHECK(report.ok);
-#ifdef SLUICE_PLANTED_BUGS
-    if (seed->catches != planted::none)
-      CHECK_FALSE(run_apart(seed->options, seed->catches).ok); // else another seed has to take its place
-#endif
     ++files;
   }
   CHECK(files >= 5);
@@ -159,41 +155,27 @@ TEST_CASE("sim: a run is told by its command line", "[sim]") {
   auto file = read_seed_file(
       "# why\nseed 12\nwithout crash,power_cut # both\nusers 3\nnodes 1\nlevel 4\nstorm 2500\ncatches no_void\n");
   REQUIRE(file);
-  CHECK(command_line(file->options) ==
-        "--seed 12 --without crash,power_cut --users 3 --nodes 1 --level 4 --storm 2500");
-  CHECK(file->options.storm_max == 2'500 * ms);
-  CHECK(file->catches == planted::no_void);
+  CHECK(command_line(*file) == "--seed 12 --without crash,power_cut --users 3 --nodes 1 --level 4 --storm 2500");
+  CHECK(file->storm_max == 2'500 * ms);
   auto sales = read_seed_file("seed 4\nscenario sales\n");
   REQUIRE(sales);
-  CHECK(command_line(sales->options) == "--seed 4 --scenario sales");
-  CHECK(plan::of(sales->options).kind == scenario::sales);
+  CHECK(command_line(*sales) == "--seed 4 --scenario sales");
+  CHECK(plan::of(*sales).kind == scenario::sales);
   CHECK_FALSE(read_seed_file("seed 1\nscenario storm\n"));
   CHECK_FALSE(read_seed_file("users 3\n"));
   CHECK_FALSE(read_seed_file("seed 1\nlevel 3\n"));
   CHECK_FALSE(read_seed_file("seed 1\nwithout rain\n"));
-  for (const auto& p : planted_names)
-    CHECK(planted_by_name(p.name) == p.bug);
 }
 
-#ifdef SLUICE_PLANTED_BUGS
-TEST_CASE("sim: every planted bug is caught", "[sim]") {
-  constexpr std::uint64_t seeds_max = 3'000;
-  for (const auto& p : planted_names) {
-    auto report = hunt(p.bug, 1, seeds_max);
-    INFO(p.name << " was not caught by " << seeds_max << " seeds");
-    CHECK(report.caught);
-  }
-}
-
-TEST_CASE("sim: a failure shrinks to a smaller one", "[sim]") {
+// tools/check --all planted runs this with the bug second_ticket.
+TEST_CASE("sim: a failure shrinks to a smaller one", "[.shrinking]") {
   run_options options;
   options.seed = 5;
-  REQUIRE_FALSE(run_apart(options, planted::second_ticket).ok);
-  auto smallest = shrink(options, planted::second_ticket, [](const run_options&) {});
-  CHECK_FALSE(run_apart(smallest, planted::second_ticket).ok);
+  REQUIRE_FALSE(run_apart(options).ok);
+  auto smallest = shrink(options, [](const run_options&) {});
+  CHECK_FALSE(run_apart(smallest).ok);
   CHECK(smallest.users_max <= 2);
   CHECK(plan::of(smallest).faults.none());
 }
-#endif
 
 } // namespace sim_test

@@ -40,7 +40,7 @@ sanitized_build() {
 
 lint() {
   local label=lint niceness=19
-  also lint 90 1200 "$PWD/tools/lint" layout includes links scripts python pages
+  also lint 90 1200 "$PWD/tools/lint" layout includes links planted scripts python pages
   also clang_tidy 120 4800 "$PWD/tools/lint" cpp
 }
 
@@ -117,16 +117,18 @@ check_platforms() {
 }
 
 check_planted() {
-  local bin=$PWD/build-planted/bin bug
+  local planted=(python3 -B "$PWD/tests/planted/planted.py") tree=$PWD/build-planted/source bug
   need_packages tests
-  configure build-planted -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON -DSLUICE_PLANTED_BUGS=ON
-  build_strictly build-planted sluice-sim raft-sim sim_tests
-  # Most bugs take a few seeds, and some take thousands. Too few seeds trigger answers_too_early, which has a unit test.
-  for bug in $(grep -oP '(?<!#define )SLUICE_PLANTED\(\K\w+' src/base/core/planted.hpp | grep -vx answers_too_early); do
-    also "planted_$bug" 15 3600 "$bin/sluice-sim" --bugs --bug "$bug"
+  "${planted[@]}" copy "$tree"
+  (
+    cd "$tree"
+    configure build -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON
+    build build sluice-sim raft-sim sim_tests cluster_tests
+  )
+  for bug in $("${planted[@]}" list); do
+    also "planted_$bug" 15 3600 "${planted[@]}" search "$tree/build/bin" "$bug"
   done
-  also planted_corpus 60 600 "$bin/sim_tests" "sim: what once failed holds,sim: a failure shrinks to a smaller one"
-  also planted_raft_faults 300 1800 "$bin/raft-sim" --seeds 1..5000 --bugs
+  also shrinking 10 600 env SLUICE_BUG=second_ticket "$tree/build/bin/sim_tests" "[shrinking]"
 }
 
 check_sanitizers() {

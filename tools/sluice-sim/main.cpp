@@ -22,7 +22,6 @@ namespace {
 using namespace sluice;
 using namespace sluice::simulation;
 
-constexpr std::uint64_t hunt_seeds_max = 5'000;
 constexpr std::uint64_t range_of_ledger = 250; // seeds a line
 
 struct arguments {
@@ -31,8 +30,6 @@ struct arguments {
   std::string corpus;
   std::string ledger, commit;
   bool summary = false, speed = false;
-  planted bug = planted::none;
-  bool all_bugs = false;
   bool trace = false, keep_going = false, shrink = false, json = false;
   double minutes = 0; // 0: no limit
 };
@@ -40,7 +37,7 @@ struct arguments {
 int usage() {
   std::puts(
       "sluice-sim [--seed N | --seeds A..B | --corpus DIR] [--trace] [--keep-going] [--shrink] [--minutes REAL]\n"
-      "           [--json] [--bug NAME | --bugs] [--ledger FILE [--commit ID] [--summary]] [--speed]\n"
+      "           [--json] [--ledger FILE [--commit ID] [--summary]] [--speed]\n"
       "  --seed N, --seeds A..B  which runs (1..100)\n"
       "  --corpus DIR            every *.seed file in it\n"
       "  --trace                 every event as a line\n"
@@ -48,7 +45,6 @@ int usage() {
       "  --shrink                the smallest command that still fails\n"
       "  --minutes REAL          begin no new seed after that\n"
       "  --json                  nothing but violations and the last line\n"
-      "  --bug NAME              with this planted bug; --bugs: seeds to catch each of them\n"
       "  --ledger FILE           a line per 250 finished seeds of --commit ID; those that are in it are not run again\n"
       "  --summary               adds up the ledger\n"
       "  --speed                 three nodes in peace, 1 000 commands a second: how fast is it? (--crowd N: N, in bursts)\n"
@@ -61,9 +57,7 @@ int usage() {
       "  --users N, --events N, --partitions N, --nodes N, --storm MS  at most\n\nfault classes:");
   for (auto name : fault_names)
     std::printf("  %.*s", static_cast<int>(name.size()), name.data());
-  std::puts("\n\nplanted bugs (in a build with -DSLUICE_PLANTED_BUGS=ON):");
-  for (const auto& p : planted_names)
-    std::printf("  %.*s\n", static_cast<int>(p.name.size()), p.name.data());
+  std::puts("");
   return 2;
 }
 
@@ -75,8 +69,7 @@ bool set_flag(arguments& a, std::string_view name) {
 
   constexpr flag flags[] = {{"trace", &arguments::trace},     {"keep-going", &arguments::keep_going},
                             {"shrink", &arguments::shrink},   {"json", &arguments::json},
-                            {"summary", &arguments::summary}, {"speed", &arguments::speed},
-                            {"bugs", &arguments::all_bugs}};
+                            {"summary", &arguments::summary}, {"speed", &arguments::speed}};
   for (const auto& f : flags)
     if (f.name == name)
       return a.*f.value = true;
@@ -89,11 +82,6 @@ bool set_value(arguments& a, std::string_view name, const char* value) {
     a.first = std::strtoull(value, nullptr, 10);
     a.last = dots != nullptr ? std::strtoull(dots + 2, nullptr, 10) : a.first;
     return a.first <= a.last;
-  }
-  if (name == "bug") {
-    auto bug = planted_by_name(value);
-    a.bug = bug.value_or(planted::none);
-    return bug.has_value();
   }
   if (name == "corpus") {
     a.corpus = value;
@@ -161,7 +149,7 @@ public:
     auto traced = options;
     if (arguments_.trace)
       traced.trace = [](const std::string& line) { std::puts(line.c_str()); };
-    auto report = arguments_.bug == planted::none ? run(traced) : run_with_bug(traced);
+    auto report = run(traced);
     ++seeds_;
     fingerprint_ += report.fingerprint;
     counts_ += report.counts;
@@ -173,7 +161,7 @@ public:
     ++violations_;
     std::printf("seed=%llu step=%llu at=%.6f %s: %s\nagain: sluice-sim %s --trace\n", whole(report.seed),
                 whole(report.step), static_cast<double>(report.virtual_time) / 1e6, report.checker.c_str(),
-                report.what.c_str(), command_line(options, arguments_.bug).c_str());
+                report.what.c_str(), command_line(options).c_str());
     if (arguments_.shrink)
       make_smaller(options);
   }
@@ -226,7 +214,7 @@ public:
       }
       if (over())
         return true;
-      one(seed->options);
+      one(*seed);
     }
     return true;
   }
@@ -244,19 +232,12 @@ private:
 
   static unsigned long long whole(std::uint64_t n) { return n; }
 
-  run_report run_with_bug(const run_options& options) {
-#ifdef SLUICE_PLANTED_BUGS
-    planted_now = arguments_.bug;
-#endif
-    return arguments_.trace ? run(options) : run_apart(options, arguments_.bug);
-  }
-
   void make_smaller(const run_options& failing) {
-    auto smallest = shrink(failing, arguments_.bug, [&](const run_options& o) {
+    auto smallest = shrink(failing, [&](const run_options& o) {
       if (!arguments_.json)
-        std::printf("  still fails: %s\n", command_line(o, arguments_.bug).c_str());
+        std::printf("  still fails: %s\n", command_line(o).c_str());
     });
-    std::printf("smallest: sluice-sim %s --trace\n", command_line(smallest, arguments_.bug).c_str());
+    std::printf("smallest: sluice-sim %s --trace\n", command_line(smallest).c_str());
   }
 
   template <class Names, class Counts>
@@ -267,13 +248,9 @@ private:
     std::fputs("}", stdout);
   }
 
-  double seconds() const {
-    return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count();
-  }
+  double seconds() const { return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count(); }
 
-  double hours() const {
-    return virtual_time_ / 1e6 / 3600;
-  }
+  double hours() const { return virtual_time_ / 1e6 / 3600; }
 
   const arguments& arguments_;
   std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
@@ -283,43 +260,13 @@ private:
   std::uint64_t seeds_ = 0, violations_ = 0, thin_ = 0, steps_ = 0;
 };
 
-/// Searches for the bug that --bug names, or else for each.
-int hunt_all(const arguments& a) {
-  unsigned missed = 0;
-  std::vector<std::uint64_t> needed;
-  for (const auto& p : planted_names) {
-    // One seed in 23 000 meets answers_too_early; replicas_test.cpp always does.
-    if (a.bug == planted::none ? p.bug == planted::answers_too_early : p.bug != a.bug)
-      continue;
-    auto report = hunt(p.bug, a.first, hunt_seeds_max);
-    missed += report.caught ? 0 : 1;
-    needed.push_back(report.seeds);
-    std::printf("| %-18.*s | %5llu | %-9s | %s\n", static_cast<int>(p.name.size()), p.name.data(),
-                static_cast<unsigned long long>(report.seeds), report.caught ? report.last.checker.c_str() : "MISSED",
-                report.caught && !a.json ? report.last.what.substr(0, 110).c_str() : "");
-    std::fflush(stdout);
-  }
-  std::nth_element(needed.begin(), needed.begin() + static_cast<std::ptrdiff_t>(needed.size() / 2), needed.end());
-  std::printf("{\"bugs\":%zu,\"missed\":%u,\"median_seeds\":%llu}\n", needed.size(), missed,
-              static_cast<unsigned long long>(needed[needed.size() / 2]));
-  return missed > 0 ? 1 : 0;
-}
-
 } // namespace
 
 int main(int argc, char** argv) {
   arguments a;
   if (!parse(argc, argv, a))
     return usage();
-#ifndef SLUICE_PLANTED_BUGS
-  if (a.bug != planted::none || a.all_bugs) {
-    std::fputs("this build knows no planted bugs; configure with -DSLUICE_PLANTED_BUGS=ON\n", stderr);
-    return 2;
-  }
-#endif
   std::setvbuf(stdout, nullptr, _IOLBF, 0);
-  if (a.all_bugs)
-    return hunt_all(a);
   if (a.summary) {
     std::fputs(ledger{a.ledger}.summary().c_str(), stdout);
     return 0;

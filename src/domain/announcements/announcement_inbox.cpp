@@ -1,6 +1,5 @@
 #include "domain/announcements/announcement_inbox.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/session/reservation_table.hpp"
 #include "domain/session/session_context.hpp"
 #include "domain/tickets/check_in.hpp"
@@ -58,8 +57,6 @@ void readmit(reservation_handle r, wall_time until, user_rescheduled& told) {
       continue;
     }
     told.is_readmitted = true;
-    if (is_planted(planted::postponement_keeps_scans))
-      continue;
     undo_scan(*r, ticket.key, ticket.used->scan_id);
     r.context().tell_event(check_ins_changed{-1});
     r.context().record(
@@ -93,7 +90,7 @@ void announcement_inbox::on(const session_context& ctx, const event_rescheduled&
 void announcement_inbox::on(const session_context& ctx, const deliver_message& t,
                             const reservation_table& reservations) {
   const auto& message = *t.message;
-  if (message.number <= last_message_ && !is_planted(planted::repeats_holder_message))
+  if (message.number <= last_message_)
     return;
   for (const auto& id : addressed_bookings(reservations, message.blocks, message.is_after_cancellation)) {
     last_message_ = message.number;

@@ -1,6 +1,5 @@
 #include "domain/billing/tax_statement.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/billing/apportion.hpp"
 #include "domain/stock/parts.hpp"
 
@@ -151,7 +150,7 @@ taxed_amount taxed_amount::take(std::int64_t amount, const std::vector<amount_sh
   auto left = gross_by_rate();
   for (const auto& [rate, gross] : taken.gross_by_rate()) {
     auto remaining = tax_in(std::max<std::int64_t>(left[rate], 0), rate);
-    taken.taxes[rate] = is_planted(planted::rounds_refund_tax) ? tax_in(gross, rate) : taxes[rate] - remaining;
+    taken.taxes[rate] = taxes[rate] - remaining;
     taxes[rate] = remaining;
   }
   return taken;

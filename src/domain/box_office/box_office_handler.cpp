@@ -1,6 +1,5 @@
 #include "domain/box_office/box_office_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
@@ -128,8 +127,7 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
   r->box_office->overrides = ctx.now.level >= counter_level ? needs.which : override_set{};
   bool is_paid_later = c.sale.paid_by == tender::invoice || c.sale.paid_by == tender::moved;
   r->box_office->is_unpaid = is_paid_later && r->amount > 0 && ctx.now.level >= payment_split_level;
-  if (!is_planted(planted::box_office_hides_owner))
-    ctx.tell_event(owner_changed{c.reservation, std::nullopt, ctx.user});
+  ctx.tell_event(owner_changed{c.reservation, std::nullopt, ctx.user});
   r.confirm_seats();
   r.record_contact();
   r.move_to(reservation_state::confirmed);

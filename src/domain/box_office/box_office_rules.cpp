@@ -1,6 +1,5 @@
 #include "domain/box_office/box_office_rules.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/changes/override_rules.hpp"
 #include "domain/event/owner_directory.hpp"
 #include "domain/event/sale_guard.hpp"
@@ -13,7 +12,7 @@ namespace sluice::domain {
 
 std::optional<refusal> why_id_is_unusable(const owner_directory& owners, const hold_spec& wish, bool is_granted) {
   const auto& terms = wish.booking.value();
-  if ((is_granted || owners.restored().contains(terms.reservation)) && !is_planted(planted::box_office_books_twice))
+  if (is_granted || owners.restored().contains(terms.reservation))
     return refusal{errc::idempotency_key_reused, "the key was used for another booking of this event", {}};
   if (owners.restored().contains(reservation_id{wish.hold.bytes}) && terms.is_late_order)
     return refusal{errc::order_conflict, "the hold was booked after a restore", {}};

@@ -1,6 +1,5 @@
 #include "domain/cancellation/event_cancellation.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/changes/change_rules.hpp"
 
 namespace sluice::domain {
@@ -91,7 +90,7 @@ void event_cancellation::begin_pass(const waiting_room& room) {
 
 std::int64_t event_cancellation::walk_queue(event_context& ctx, const refund_sources& from, std::int64_t budget) {
   const auto& index = from.owners.index();
-  bool is_indexed = index.is_complete && !is_planted(planted::cancel_visits_queue);
+  bool is_indexed = index.is_complete;
   auto rows_per_step = is_indexed ? owner_index::rows_per_step : unindexed_rows_per_step;
   auto& walk = *walk_;
   const auto& owners = walk.refunds ? index.buyers : index.holders;
@@ -101,7 +100,7 @@ std::int64_t event_cancellation::walk_queue(event_context& ctx, const refund_sou
     walk.next = {row.value - 1};
     bool may_own =
         is_indexed ? owners.contains(row) : may_have_session(book.state_of(row), from.has_used_waiting_lists);
-    if (!may_own || (is_planted(planted::cancel_skips_buyer) && row.value % 2 == 0))
+    if (!may_own)
       continue;
     notify(ctx, std::string{book.user_of(row)}, walk.refunds);
     --budget;

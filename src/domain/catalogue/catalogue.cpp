@@ -2,7 +2,6 @@
 
 #include "base/core/assert.hpp"
 #include "base/core/hash/sha256.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/slot.hpp"
 #include "domain/catalogue/lost_event.hpp"
 #include "domain/payment/restores.hpp"
@@ -14,7 +13,7 @@ namespace sluice::domain {
 void catalogue::apply(const moment& at, const catalogue_message& m, effects& out) {
   std::visit(
       [&](const auto& body) {
-        auto request = is_planted(planted::blocks_again) ? std::string{} : request_id_of(body);
+        auto request = request_id_of(body);
         once(state_.requests, request, out, [&] { on(at, body, out); });
       },
       m);

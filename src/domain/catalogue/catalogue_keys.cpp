@@ -1,6 +1,5 @@
 // The catalogue's credentials: keys and staff, sign-outs, and the secrets that sign tokens and tickets.
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 #include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
@@ -122,8 +121,6 @@ void catalogue::on(const moment& at, const revoke_access& c, effects& out) {
 void catalogue::revoke(const moment& at, std::uint64_t subject, effects& out) {
   auto added = state_.revocations.add(subject, at.now.wall);
   out.push_back(publish{revocations_update{{added}}});
-  if (is_planted(planted::forgets_revocation))
-    state_.revocations = {};
 }
 
 void catalogue::on(const moment&, const change_ticket_secrets& c, effects& out) {

@@ -1,7 +1,6 @@
 #include "domain/catalogue/consumers.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "domain/privacy/free_text.hpp"
@@ -161,8 +160,7 @@ void take_sent(consumer& of, const fact_outcome& outcome, const entry_time& now)
     count_failure(of, outcome, now.wall);
   if (known != of.letters.end() && known->attempts == 0)
     known->since = now.wall; // the time for retries begins with the first attempt
-  if (!is_planted(planted::forgets_failed))
-    take_outcome(of, outcome, now.wall);
+  take_outcome(of, outcome, now.wall);
 }
 
 } // namespace
@@ -306,7 +304,7 @@ reply consumers::on(const moment& at, consumer& of, const change_member& c, effe
 
 reply consumers::on(const moment& at, consumer& of, const commit_offset& c, effects&) {
   auto known = of.members.find(c.member);
-  if (known == of.members.end() || (c.generation != of.generation && !is_planted(planted::any_generation)))
+  if (known == of.members.end() || c.generation != of.generation)
     return generation_is_over();
   auto& member = known->second;
   if (c.request_id.empty() || c.request_id != member.last_commit) {
@@ -319,7 +317,7 @@ reply consumers::on(const moment& at, consumer& of, const commit_offset& c, effe
           {}};
     member = {at.now.log + std::chrono::seconds{of.terms.lease_seconds}, at.now.log + commit_every, c.request_id};
     for (const auto& [partition, position] : c.offset)
-      if (of.gives(c.member, partition) || is_planted(planted::commits_for_others))
+      if (of.gives(c.member, partition))
         move_on(of, partition, position, at.now);
     for (const auto& outcome : c.outcomes)
       take_outcome(of, outcome, at.now.wall);

@@ -1,7 +1,5 @@
 #include "domain/catalogue/sign_outs.hpp"
 
-#include "base/core/planted.hpp"
-
 namespace sluice::domain {
 
 bool sign_out_list::add(const ended_login& login, wall_time now) {
@@ -37,7 +35,7 @@ void sign_out_list::index(const ended_login& login) {
 }
 
 void sign_out_list::drop_expired(wall_time now) {
-  auto ended_before = is_planted(planted::drops_sign_out_early) ? now + margin : now - margin;
+  auto ended_before = now - margin;
   for (; !by_end_.empty() && by_end_.begin()->first <= ended_before; by_end_.erase(by_end_.begin())) {
     auto person = logins_.extract(by_end_.begin()->second).mapped().person;
     if (--per_person_[person] == 0)

@@ -1,7 +1,6 @@
 #include "domain/changes/change_rules.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "domain/rebooking/moved_value.hpp"
 #include "domain/session/reservation.hpp"
@@ -27,7 +26,7 @@ refusal outdated_refusal() {
 std::optional<reply> stop_before_commit(const change_terms& terms, change_preview outcome) {
   if (terms.is_preview)
     return outcome;
-  if (terms.expected && *terms.expected != outcome.fingerprint() && !is_planted(planted::ignores_preview))
+  if (terms.expected && *terms.expected != outcome.fingerprint())
     return outdated_refusal();
   return std::nullopt;
 }
@@ -46,7 +45,7 @@ change_preview preview_of_return(const reservation& r, const divided_parts& part
 }
 
 void keep_off_sale(const session_context& ctx, const std::vector<priced_part>& parts, const std::string& by) {
-  if (parts.empty() || is_planted(planted::restocks_written_off))
+  if (parts.empty())
     return;
   auto items = wanted_of(parts);
   for (const auto& part : items)

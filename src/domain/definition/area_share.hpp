@@ -1,7 +1,6 @@
 // Places of an area that only some buyer groups can have.
 #pragma once
 
-#include "base/core/planted.hpp"
 #include "base/core/time/time.hpp"
 
 #include <algorithm>
@@ -48,8 +47,7 @@ inline std::uint32_t usable_places(std::uint32_t available, const area_shares& u
 /// Whether a hold of `quantity` would take places that are reserved for others.
 inline bool takes_reserved_places(std::uint32_t quantity, std::uint32_t available, const area_shares& untaken,
                                   const std::vector<std::string>& buyer_groups, wall_time now) {
-  return std::min(quantity, available) > usable_places(available, untaken, buyer_groups, now) &&
-         !is_planted(planted::sells_reserved);
+  return std::min(quantity, available) > usable_places(available, untaken, buyer_groups, now);
 }
 
 } // namespace sluice::domain

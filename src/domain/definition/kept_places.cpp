@@ -1,7 +1,5 @@
 #include "domain/definition/kept_places.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <map>
 
@@ -96,8 +94,7 @@ std::optional<error> keep_owned_places(const placed_event& before, placed_event&
   }
   if (auto why = keep_sold_names(before, made, taken))
     return why;
-  if (!is_planted(planted::sells_the_twin))
-    share_rooms(made);
+  share_rooms(made);
   return std::nullopt;
 }
 

@@ -1,6 +1,5 @@
 #include "domain/definition/kept_seats.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>
@@ -72,8 +71,7 @@ public:
       if (!o.tickets.empty())
         seat.sold_as = o.tickets.front();
     }
-    if (!is_planted(planted::sells_the_twin))
-      withhold();
+    withhold();
     return std::nullopt;
   }
 

@@ -1,6 +1,5 @@
 #include "domain/definition/placement.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/kept_places.hpp"
 #include "domain/definition/kept_seats.hpp"
 #include "domain/definition/lookups.hpp"
@@ -233,9 +232,6 @@ stock_question question_for(const placed_event& before, const event_definition& 
     bool is_renamed = was != were.end() && is != are.end() && was->second != is->second;
     for (seat_index i = 0; i < block.seats.size(); ++i) {
       auto found = listed.find(block.seats[i].id);
-      bool is_moved = found != listed.end() && found->second.block->id != block.id;
-      if (is_moved && is_planted(planted::overlooks_moved))
-        continue;
       if (is_renamed || !block.seats[i].sold_as.empty() || found == listed.end() ||
           !is_at(found->second, block, block.seats[i]))
         q.seats[block.number].push_back(i);

@@ -1,7 +1,6 @@
 // How a removal or an erasure waits until everything else in its log entry is done.
 #pragma once
 
-#include "base/core/planted.hpp"
 #include "domain/event/event_context.hpp"
 #include "domain/feature_level.hpp"
 
@@ -11,7 +10,7 @@ namespace sluice::domain {
 
 /// True: the partition holds a deferred tell back until the group is idle. False: the event counts supersteps.
 inline bool has_deferred_tells(const event_context& ctx) {
-  return ctx.is_active(deferral_level) && !is_planted(planted::counts_supersteps);
+  return ctx.is_active(deferral_level);
 }
 
 /// How often to defer a message. The first delivery can find a timeout due, which begins another chain of messages.

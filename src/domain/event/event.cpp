@@ -1,7 +1,6 @@
 #include "domain/event/event.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 
@@ -55,16 +54,13 @@ void event::begin(const moment& at, effects& out) {
   waitlists_.follow_shares(ctx, for_waitlists());
   follow_schedule(ctx);
   // Expire before the messages: a visit that ended a millisecond ago must not keep its slot from the next user.
-  if (!is_planted(planted::late_claim))
-    queue_.expire(ctx, waitlists_);
+  queue_.expire(ctx, waitlists_);
 }
 
 void event::finish(const moment& at, effects& out) {
   if (!is_defined())
     return;
   auto ctx = context(at, out);
-  if (is_planted(planted::late_claim))
-    queue_.expire(ctx, waitlists_);
   follow_schedule(ctx); // the messages may have opened the sale
   sync_sale_window(ctx);
   start_self_check(ctx);

@@ -2,7 +2,6 @@
 #include "domain/event/event.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 #include "domain/definition/issuer.hpp"
 #include "domain/event/deferral.hpp"
 #include "domain/feature_level.hpp"
@@ -180,8 +179,7 @@ void event::on(event_context& ctx, const sale_settled& t) {
   if (t.user.empty())
     return;
   owners_.add_buyer(t.user, queue_.book());
-  if (!is_planted(planted::keeps_late_payment))
-    cancellation_.refund_late_owner(ctx, for_refunds(ctx.now()), t.user);
+  cancellation_.refund_late_owner(ctx, for_refunds(ctx.now()), t.user);
 }
 
 // ---- reconciliation and restores ------------------------------------------------------------------------------------
@@ -238,7 +236,7 @@ void event::on(event_context& ctx, const cancel_event& c) {
 /// that still know the old one, and a refund that begins in this entry would be forgotten.
 void event::on(event_context& ctx, const put_off_removal& t) {
   bool awaits_erasure = erasure_.is_in_progress() && has_deferred_tells(ctx);
-  if ((t.steps > 0 || awaits_erasure) && !is_planted(planted::removes_at_once))
+  if (t.steps > 0 || awaits_erasure)
     return defer_to_self(ctx, put_off_removal{t.wish, std::max(t.steps, 1U) - 1});
   if (auto why = why_not_remove(t.wish.force); !why.empty())
     return ctx.refuse(errc::event_in_sale, std::move(why));
@@ -262,7 +260,7 @@ std::string event::why_not_remove(bool force) const {
            " refunds are owed; retry or resolve them (sluicectl refund list EVENT --owed)";
   if (stock_.total().held > 0)
     return "seats are held or being paid for; close it and wait";
-  if (payments.charges_open > 0 && !is_planted(planted::removes_in_payment))
+  if (payments.charges_open > 0)
     return "payments or refunds are under way; wait for them";
   if (force)
     return {};

@@ -1,6 +1,5 @@
 #include "domain/event/owner_directory.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -69,9 +68,8 @@ bool owner_directory::set_owner(const owner_changed& t) {
 }
 
 void owner_directory::rename(const alias_table& aliases) {
-  if (!is_planted(planted::erasure_forgets_owner))
-    for (auto& [id, entry] : state_.restored)
-      replace_by_alias(entry.user, aliases);
+  for (auto& [id, entry] : state_.restored)
+    replace_by_alias(entry.user, aliases);
 }
 
 bool owner_directory::accept_restore(event_context& ctx, const restore_payment& c, const sale_guard& guard) const {

@@ -1,6 +1,5 @@
 #include "domain/event/sale_guard.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/payment/restores.hpp"
 
@@ -20,13 +19,13 @@ bool sale_guard::is_frozen(const entry_time& now, const reservation_id& id) cons
 }
 
 bool sale_guard::has_frozen(const entry_time& now) const {
-  return now.level >= freeze_level && state_.found.freezes_any() && !is_planted(planted::refunds_frozen);
+  return now.level >= freeze_level && state_.found.freezes_any();
 }
 
 void sale_guard::record_warm_up(event_context& ctx, const note_warm_up& c) {
   if (c.revision != ctx.placed().revision)
     return ctx.refuse(errc::action_not_allowed, "the event changed during its warm-up; run it again");
-  state_.warm = {ctx.now().wall, is_planted(planted::opens_cold) ? std::string{} : c.failure};
+  state_.warm = {ctx.now().wall, c.failure};
   ctx.mark_board_changed();
   ctx.record(sale_checked{c.failure.empty() ? "warmed_up" : "warm_up_failed", {}, c.failure, c.by});
   ctx.respond(done{});
@@ -60,7 +59,7 @@ void sale_guard::set_mismatches(event_context& ctx, mismatches found) {
     return;
   for (const auto& block : blocks)
     if (bool stops = std::ranges::binary_search(found.stopped, block.number); stops != is_stopped(block.number))
-      ctx.send(ctx.address_of(block), sale_stop{stops && !is_planted(planted::sells_in_doubt)});
+      ctx.send(ctx.address_of(block), sale_stop{stops});
   ctx.record(sale_checked{found.count > 0 ? "mismatch" : "agreed", {}, found.first, {}, found.stopped});
   state_.found = std::move(found);
   ctx.mark_board_changed();

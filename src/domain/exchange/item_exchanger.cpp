@@ -1,6 +1,5 @@
 #include "domain/exchange/item_exchanger.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/exchange/exchange_rules.hpp"
@@ -113,7 +112,7 @@ change_preview item_exchanger::outcome_of(const exchange_items& c, const hold_sp
   if (c.of_hold)
     return {.gives = parts.returned, .takes = taken, .keeps = parts.kept, .currency = holds_.at(*c.of_hold).currency};
   const auto& r = reservations_.at(*c.reservation);
-  auto new_price = is_planted(planted::exchange_refunds_all) ? 0 : price_of(taken);
+  auto new_price = price_of(taken);
   // An operator repeats an exchange that a restore has lost, whose difference the buyer has already got.
   bool is_refunded = spec.terms.is_frozen && r.pays_out(c.source);
   auto outcome =
@@ -164,8 +163,6 @@ void item_exchanger::change_booking(items_exchanged change, const hold_spec& spe
 void item_exchanger::replace_parts(replace_part change, const std::vector<priced_part>& before,
                                    const std::vector<priced_part>& after) const {
   for (auto& block : block_changes(before, after)) {
-    if (block.after.empty() && is_planted(planted::exchange_keeps_old))
-      continue;
     change.before = std::move(block.before);
     change.after = std::move(block.after);
     ctx_.tell_stock(block, change);

@@ -1,6 +1,5 @@
 #include "domain/idempotency/key_store.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>
@@ -18,7 +17,7 @@ std::optional<reply> key_store::replay(log_time now, const idempotency& once, co
       return refusal{errc::rate_limited, "too many idempotency keys within 24 hours", {}};
     return std::nullopt;
   }
-  if (known->second.once != once && !is_planted(planted::any_request))
+  if (known->second.once != once)
     return key_reused_refusal();
   return first_answer(known->second, buyer.reservations);
 }
@@ -44,8 +43,7 @@ bool key_store::has_made(const hold_id& hold) const {
 }
 
 void key_store::remember_hold(log_time now, const idempotency& once, const hold_reply& hold) {
-  if (!is_planted(planted::forgets_key))
-    keys_.emplace(once.key, remembered{once, now, hold, std::nullopt, {}});
+  keys_.emplace(once.key, remembered{once, now, hold, std::nullopt, {}});
 }
 
 const remembered& key_store::remember_payment(log_time now, const idempotency& once, const reservation_id& id,
@@ -99,7 +97,7 @@ refusal key_in_use_refusal() {
 }
 
 keyed_refusal refusal_under(const session_context& ctx, std::optional<idempotency> key, const refusal& why) {
-  if (!key || ctx.now.level < final_answers_level || is_planted(planted::forgets_refusal))
+  if (!key || ctx.now.level < final_answers_level)
     return std::nullopt;
   return refused_request{std::move(*key), ctx.now.log, why};
 }

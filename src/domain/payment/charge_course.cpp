@@ -1,7 +1,6 @@
 #include "domain/payment/charge_course.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <array>
@@ -128,10 +127,6 @@ charge_move charge_course::on(milliseconds now, const provider_answer& a) {
   auto said = a;
   if (!has_details() && said.fault != call_fault::busy)
     said.fault = call_fault::none; // a session below level 5 knows no faults
-  if (is_planted(planted::believes_proxies) && !said.payment && said.status == 404)
-    said.payment = payment_state::none;
-  if (is_planted(planted::status_decides) && !asking_ && said.status == 409)
-    return settle(charge_outcome::refused, said);
   learn(said);
   if (!asking_ && said.fault == call_fault::busy && said.may_be_replayed && is_recorded_refund())
     return on_refund_deferred(said);
@@ -197,8 +192,6 @@ void charge_course::learn(const provider_answer& a) {
   may_have_acted_ = may_have_acted_ || !did_nothing(a.fault);
   stored_errors_ = a.fault == call_fault::stored_error ? stored_errors_ + 1 : 0;
   rejected_ = {a.fault, a.is_final, a.reason};
-  if (is_planted(planted::new_key_after_silence) && has_details() && a.status == 0)
-    ++details_.generation;
 }
 
 charge_move charge_course::on_sent_away(const provider_answer& a) {
@@ -301,13 +294,7 @@ std::optional<charge_move> charge_course::after_error(const provider_answer& rea
     return std::nullopt;
   // The failed call may still take effect. Capture and cancel cannot happen twice, so the session may use a new key for them.
   if (charge_.step != charge_step::refund)
-    return settle(charge_outcome::unknown, read,
-                  is_planted(planted::repeats_spent_key) ? call_fault::none : call_fault::stored_error);
-  if (is_planted(planted::resends_uncertain_refund) && is_partial_) {
-    ++details_.generation;
-    acts_ = stored_errors_ = 0;
-    return std::nullopt;
-  }
+    return settle(charge_outcome::unknown, read, call_fault::stored_error);
   // An operator decides. Only a whole refund in Sluice's protocol is retried, since its error may be a passing one.
   return settle(charge_outcome::unknown, read,
                 is_partial_ || is_redirect() ? call_fault::stored_error : call_fault::none);
@@ -323,8 +310,7 @@ charge_move charge_course::on_refusal(const provider_answer& a) {
   if (is_recorded_refund())
     return a.payment == payment_state::captured ? settle(charge_outcome::unknown, a) : refuse(a, nothing_captured);
   // A capture that may be under way is never taken for refused.
-  bool may_come = (a.status < 300 && a.payment != payment_state::none) ||
-                  (charge_.step == charge_step::capture && !is_planted(planted::refuses_in_progress));
+  bool may_come = (a.status < 300 && a.payment != payment_state::none) || charge_.step == charge_step::capture;
   return settle(may_come ? charge_outcome::unknown : charge_outcome::refused, a);
 }
 

@@ -1,6 +1,5 @@
 #include "domain/payment/charge_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/payment/provider_calls.hpp"
 #include "domain/payment/refund_ledger.hpp"
 
@@ -107,7 +106,7 @@ void charge_handler::on_voided(reservation_handle r, const charge_settled& c) {
     return retry_later(r);
   if (pay.is_at(checkout_stage::closing))
     checkout_.finish_closing(r, true);
-  bool may_come = pay.given_up && may_still_come(*r, c) && !is_planted(planted::forgets_given_up);
+  bool may_come = pay.given_up && may_still_come(*r, c);
   if (may_come && !is_over) {
     if (!std::exchange(pay.resting, true))
       count_charges(r, -1, 1);

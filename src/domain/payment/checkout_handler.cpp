@@ -1,6 +1,5 @@
 #include "domain/payment/checkout_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/payment/provider_calls.hpp"
 
 #include <algorithm>
@@ -29,7 +28,7 @@ bool is_usable_link(const std::string& url) {
 std::string mismatch_of(const payment_approval& approval, const reservation& r) {
   if (approval.payment.empty() || approval.payment != r.pay.ref.payment)
     return "the buyer's return names another payment than this reservation's";
-  if (approval.amount != r.amount && !is_planted(planted::captures_wrong_amount))
+  if (approval.amount != r.amount)
     return "the buyer's return has the amount " + std::to_string(approval.amount) + " instead of " +
            std::to_string(r.amount);
   return {};
@@ -114,11 +113,6 @@ void checkout_handler::on(const payment_hint& c) {
   if (!r)
     return;
   bool applies = r->pay.method == payment_method::redirect && c.account == r->pay.account.name;
-  if (applies && is_planted(planted::captures_after_expiry) && r->pay.step == charge_step::cancel &&
-      r->state == reservation_state::failed) {
-    close_call(r);
-    call_provider(r, charge_step::capture);
-  }
   if (applies && r->pay.is_at(checkout_stage::waiting)) {
     auto& checkout = *r->pay.checkout;
     if (!c.approval) {
@@ -231,8 +225,7 @@ void checkout_handler::capture(reservation_handle r) {
   r->changed = ctx_.now.wall;
   ctx_.tell_event(charges_changed{.by = 1, .checkouts = -1});
   // Seats first, money second: capture leaves only after this entry is complete.
-  if (!is_planted(planted::capture_first))
-    r.confirm_seats();
+  r.confirm_seats();
   call_provider(r, charge_step::capture);
   r.announce();
 }
@@ -249,7 +242,7 @@ void checkout_handler::fail(reservation_handle r, std::string reason) {
   ctx_.tell_event(charges_changed{.by = (has_page ? 1 : 0) - (was_open ? 0 : 1), .checkouts = was_open ? -1 : 0});
   if (has_page)
     void_payment(r);
-  if (has_page && was_open && saga_.can_restore_hold(*r) && !is_planted(planted::two_open_pages)) {
+  if (has_page && was_open && saga_.can_restore_hold(*r)) {
     checkout.stage = checkout_stage::closing;
     checkout.failure = std::move(reason);
     r->pay.give_up = ctx_.now.log + closing_wait;

@@ -1,6 +1,5 @@
 #include "domain/payment/payment_saga.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/payment/charge_course.hpp"
 #include "domain/payment/provider_calls.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
@@ -41,10 +40,7 @@ void payment_saga::on_authorised(reservation_handle r, const charge_settled& c) 
       return void_payment(r);
     }
     // Seats first, money second: capture leaves only after this entry is complete.
-    if (!is_planted(planted::capture_first))
-      r.confirm_seats();
-    if (is_planted(planted::confirms_unpaid))
-      confirm(r);
+    r.confirm_seats();
     return call_provider(r, charge_step::capture);
   case charge_outcome::refused:
     if (c.reason != card_needed_again && !is_unavailable(c))
@@ -61,8 +57,7 @@ void payment_saga::on_authorised(reservation_handle r, const charge_settled& c) 
 }
 
 void payment_saga::on_captured(reservation_handle r, const charge_settled& c) const {
-  bool is_stored = c.outcome == charge_outcome::unknown && c.fault == call_fault::stored_error &&
-                   !is_planted(planted::repeats_stored_error);
+  bool is_stored = c.outcome == charge_outcome::unknown && c.fault == call_fault::stored_error;
   if (is_stored && retry_with_new_key(r))
     return;
   // Every key met an error, and the provider says that it has captured nothing.
@@ -72,15 +67,13 @@ void payment_saga::on_captured(reservation_handle r, const charge_settled& c) co
   auto lost_at = r->pay.give_up + std::chrono::minutes{r->pay.checkout ? 60 : 0};
   bool is_lost =
       ctx_.now.level >= payment_recovery_level && c.payment == payment_state::none && ctx_.now.log >= lost_at;
-  if (c.outcome == charge_outcome::unknown && !is_lost && !is_hopeless && !is_planted(planted::guesses_outcome)) {
+  if (c.outcome == charge_outcome::unknown && !is_lost && !is_hopeless) {
     note_silence(r, !c.payment);
     return retry_later(r); // never compensate blindly: the money may have moved
   }
   r->pay.silent_since.reset();
   close_call(r);
   if (c.outcome == charge_outcome::done) {
-    if (is_planted(planted::capture_first))
-      r.confirm_seats();
     confirm(r);
     return count_charges(r, -1);
   }
@@ -137,7 +130,7 @@ void payment_saga::forfeit_hold(reservation& r) const {
 bool payment_saga::restore_hold(reservation& r) const {
   auto kept = std::exchange(r.pay.hold, std::nullopt);
   bool may_hold = visit_ || !buyer_.needs_visit(r.hold);
-  bool is_kept = kept && may_hold && kept->declined < declines_max && !is_planted(planted::decline_lets_go);
+  bool is_kept = kept && may_hold && kept->declined < declines_max;
   if (!is_kept || kept->deadline <= ctx_.now.log) {
     if (is_kept)
       holds_.remember_lapsed(r.hold);

@@ -1,6 +1,5 @@
 #include "domain/payment/provider_calls.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/session/session_context.hpp"
 
@@ -54,8 +53,6 @@ charge_details details_of(const reservation& r, charge_step step) {
 } // namespace
 
 void call_provider(reservation_handle r, charge_step step) {
-  if (step == charge_step::cancel && is_planted(planted::no_void))
-    return count_charges(r, -1);
   const auto& ctx = r.context();
   auto& pay = r->pay;
   if (step != charge_step::authorise)

@@ -1,6 +1,5 @@
 #include "domain/payment/provider_change.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/refund_ledger.hpp"
 #include "domain/session/session_context.hpp"
@@ -178,7 +177,7 @@ void update_dispute(reservation_handle r, const payment_report& report) {
       move_refund(r, refund.number, is_uncertain ? refund_state::uncertain : refund_state::failed);
     }
   }
-  while (is_money_back && r->refunds_reviewed < r->refunds.size() && !is_planted(planted::keeps_withheld_refund)) {
+  while (is_money_back && r->refunds_reviewed < r->refunds.size()) {
     const auto& refund = r->refunds[r->refunds_reviewed++];
     if (auto amount = withheld_from(*r, refund, r.context().now.level); amount > 0)
       add_refund(r, owed_after_dispute(refund, amount), true);

@@ -1,6 +1,5 @@
 #include "domain/payment/refund_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/definition/cancel_policy.hpp"
@@ -121,8 +120,7 @@ void refund_handler::execute(const cancel_reservation& c, const refund_checked* 
       cancel_booking(r, refund_by(refund_source::admin));
       return r.respond();
     }
-    if (auto why = why_too_late(checked->deadline, ctx_.now.wall);
-        why && !(checked->deadline && is_planted(planted::cancels_late)))
+    if (auto why = why_too_late(checked->deadline, ctx_.now.wall))
       return ctx_.respond(std::move(*why));
     if (r->tickets.would_void_used(r->parts, {}))
       return ctx_.refuse(errc::already_checked_in, "a ticket of this booking was used; contact the organiser");
@@ -175,8 +173,7 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
       std::ranges::count(r->refunds, refund_source::provider, &refund_record::source) > 0)
     record.given_up = shift_for_return(statement_of(r->bought.empty() ? r->parts : r->bought, r->amount, r->refunds),
                                        r->refunds, plan.parts.returned, plan.parts.kept);
-  if (!is_planted(planted::refunds_twice))
-    r->digests.push_back({static_cast<std::uint32_t>(r->refunds.size()) + 1, digest});
+  r->digests.push_back({static_cast<std::uint32_t>(r->refunds.size()) + 1, digest});
   make_refund(r, std::move(record), std::move(plan.parts));
   r.respond();
 }

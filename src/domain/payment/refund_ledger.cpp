@@ -1,6 +1,5 @@
 #include "domain/payment/refund_ledger.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/billing/ledger.hpp"
 #include "domain/payment/dispute_failures.hpp"
 #include "domain/payment/provider_calls.hpp"
@@ -20,7 +19,7 @@ refund_moved refund_fact(reservation_handle r, std::uint32_t number) {
   moved.refund.key.clear();
   moved.cancels = r->cancelled_by != 0;
   moved.is_by_hand = r->box_office.has_value();
-  moved.link_generation = is_planted(planted::mails_replaced_link) ? 0 : r->link_generation;
+  moved.link_generation = r->link_generation;
   if (moved.cancels && number >= r->cancelled_by && moved.refund.state == refund_state::succeeded &&
       r.context().now.level >= payment_split_level) {
     auto next = r->cancelled_state();
@@ -88,8 +87,7 @@ void cancel_booking(reservation_handle r, refund_record refund) {
   if (ctx.now.level >= accounts_level)
     return return_items(r, std::move(refund), {r->parts, {}});
   r.return_seats(r->parts, {});
-  if (!is_planted(planted::keeps_sold))
-    ctx.tell_event(sale_settled{-std::int64_t{r->count()}, -r->amount});
+  ctx.tell_event(sale_settled{-std::int64_t{r->count()}, -r->amount});
   if (r->amount == 0)
     return r.move_to(reservation_state::cancelled);
   r->pay.give_up = ctx.now.log + refund_timeout;
@@ -139,7 +137,7 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   bool has_stamp_of_cancellation = refund.source == refund_source::event && !refund.parts.empty() && !r->restored;
   if (!has_stamp_of_cancellation)
     refund.stamp = refund_stamp(ctx.now);
-  if (r->is_unpaid() && !is_planted(planted::owes_unpaid_invoice))
+  if (r->is_unpaid())
     refund.credited = std::exchange(refund.amount, 0);
   if (refund.amount > 0 && r->box_office && refund.state == refund_state::pending && ctx.now.level >= counter_level) {
     refund.state = refund_state::payout_due;
@@ -150,8 +148,7 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
   if (refund.is_owed())
     ctx.tell_event(charges_changed{.failed = 1, .owed = refund.amount});
   note_payout(ctx.now, refund, false);
-  bool cancels = refund.number == r->cancelled_by;
-  if (is_new && !(cancels && is_planted(planted::keeps_sold)))
+  if (is_new)
     ctx.tell_event(sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.deducted()});
   r->refunds.push_back(std::move(refund));
   auto added = refund_fact(r, r->refunds.back().number);
@@ -245,7 +242,7 @@ void settle_refund(reservation_handle r, const charge_settled& c) {
     r->cancelled_by = 1;
     r->pay.refund_attempts = r->pay.attempt;
     add_refund(r, std::move(owed), false);
-  } else if (c.outcome == charge_outcome::done || is_planted(planted::forgets_failed_refund)) {
+  } else if (c.outcome == charge_outcome::done) {
     accept_refund(r, call->number, c);
   } else {
     r->refunds.at(call->number - 1).failure = std::move(failure);

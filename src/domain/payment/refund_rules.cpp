@@ -1,6 +1,5 @@
 #include "domain/payment/refund_rules.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
 
@@ -52,7 +51,7 @@ std::variant<refund_plan, refusal> plan_refund(const reservation& r, const refun
     return missing_items_refusal();
   if (c.all_seats || (c.parts.empty() && !c.amount))
     std::swap(parts->returned, parts->kept);
-  auto left = is_planted(planted::refunds_too_much) ? r.amount : r.left();
+  auto left = r.left();
   auto value = r.value_of(*parts, level);
   if (!c.parts.empty() && level < payment_split_level)
     value = std::min(value, price_of(parts->returned));

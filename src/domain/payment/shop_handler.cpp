@@ -1,7 +1,5 @@
 #include "domain/payment/shop_handler.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <utility>
 
 namespace sluice::domain {
@@ -65,7 +63,7 @@ void shop_handler::execute(const book_external& c) {
   if (r->pay.method != payment_method::external)
     return ctx_.respond(paid_otherwise(*r));
   bool is_booked = r->state != reservation_state::paying;
-  if (is_booked && r->order_id != c.order_id && !is_planted(planted::books_second_order))
+  if (is_booked && r->order_id != c.order_id)
     return ctx_.refuse(errc::order_conflict, "the hold is booked under another orderId; void this order's payment");
   if (auto why = why_not_amount(c, r->amount, r->currency))
     return ctx_.respond(std::move(*why));

@@ -1,6 +1,5 @@
 #include "domain/privacy/event_erasure.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/event/deferral.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/retention.hpp"
@@ -51,7 +50,7 @@ void move_sessions(event_context& ctx, const waiting_room& room, const std::vect
       ctx.send_to_session(aliases->at(user), adopt_session{std::move(moved)});
   }
   for (const auto& partner : partners)
-    if (!aliases->contains(partner) && !is_planted(planted::erasure_skips_partners))
+    if (!aliases->contains(partner))
       ctx.send_to_session(partner, rename_partners{aliases});
 }
 

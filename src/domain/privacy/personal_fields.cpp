@@ -1,6 +1,5 @@
 #include "domain/privacy/personal_fields.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/catalogue/client_name.hpp"
 #include "domain/privacy/audit_fields.hpp"
 #include "domain/privacy/free_text.hpp"
@@ -151,8 +150,7 @@ void anonymise(session_state& state) {
     state.groups = {}; // otherwise they decide which exchanges are allowed
   state.exchanges.erase_keys();
   state.reservations.redact_each([](reservation& r) {
-    if (!is_planted(planted::erasure_keeps_address))
-      r.contact = {};
+    r.contact = {};
     r.booking_digest = 0;
     r.pay.card.clear();
     if (r.pay.hold)

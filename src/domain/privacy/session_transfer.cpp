@@ -1,6 +1,5 @@
 #include "domain/privacy/session_transfer.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
 #include "domain/session/session_context.hpp"
@@ -33,7 +32,7 @@ void adopt_state(const session_context& ctx, session_state& state, const session
   state.limit.merge_charges(before.limit);
   state.limit.take_unreported(before.limit);
   state.reservations.merge(before.reservations);
-  if (ctx.now.level >= free_text_level && !is_planted(planted::erasure_keeps_reason))
+  if (ctx.now.level >= free_text_level)
     drop_free_text(state);
 }
 

@@ -1,7 +1,5 @@
 #include "domain/queue/absences.hpp"
 
-#include "base/core/planted.hpp"
-
 namespace sluice::domain {
 
 absences::absences(std::map<ticket_number, absence> saved) : all_{std::move(saved)} {
@@ -26,7 +24,7 @@ void absences::leave(ticket_number t, log_time until) {
 
 void absences::come_back(ticket_number t, bool passed) {
   end(t);
-  if (!passed || is_planted(planted::forgets_who_was_away))
+  if (!passed)
     return;
   all_.emplace(t, absence{{}, true});
   back_.insert(t);

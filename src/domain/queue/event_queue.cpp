@@ -1,6 +1,5 @@
 #include "domain/queue/event_queue.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/queue/join_rules.hpp"
@@ -299,8 +298,6 @@ void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
 }
 
 bool event_queue::clear(event_context& ctx, event_waitlists& waitlists) {
-  if (is_planted(planted::phase_keeps_queue))
-    return true;
   for (const auto& ended : room_.expire_all())
     report_end(ctx, ended, waitlists);
   return room_.count().waiting == 0;
@@ -311,8 +308,7 @@ void event_queue::suspend_timeouts(event_context& ctx, const queue_conditions& s
     return;
   bool is_paused = sale.phase == event_phase::paused;
   bool is_early = is_before_opening(sale.phase) || (is_paused && sale.awaits_draw);
-  waiting_room::suspension wanted{(is_early || is_paused) && !is_planted(planted::expires_while_held),
-                                  is_early && !is_planted(planted::keeps_turn_when_postponed)};
+  waiting_room::suspension wanted{is_early || is_paused, is_early};
   auto before = room_.suspend(wanted);
   if (sale.phase == event_phase::closed)
     return;
@@ -384,8 +380,7 @@ void event_queue::report_end(event_context& ctx, const ended_ticket& ended, even
   if (!ended.was_active)
     return;
   waitlists.reconsider_skipped(errc::in_a_party);
-  if (!is_planted(planted::gate_stays_open))
-    exited_.push_back(ended.ticket);
+  exited_.push_back(ended.ticket);
   bool keeps_holds = ended.state == ticket_state::expired && ctx.is_active(lasting_hold_level);
   ctx.send_to_session(std::string{book().user_of(ended.ticket)}, close_visit{ended.ticket, keeps_holds});
 }

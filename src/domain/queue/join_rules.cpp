@@ -1,6 +1,5 @@
 #include "domain/queue/join_rules.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/rules/rule_check.hpp"
@@ -48,7 +47,7 @@ std::optional<refusal> why_not_join(const event_context& ctx, const queue_condit
   if (ctx.is_active(queue_bound_level) && room.book().last().value >= queue_entries_max)
     return refusal{errc::line_full, "the event has used all of its queue numbers", {}};
   // Before shares were recorded, keeping people apart was the only way to keep their limits.
-  bool has_shares = ctx.is_active(queue_rules_level) && !is_planted(planted::keeps_party_bound);
+  bool has_shares = ctx.is_active(queue_rules_level);
   if (room.together().has(c.user) && (!has_shares || room.is_queued(c.user)))
     return refusal{errc::in_a_party, "they share the place of somebody who joined for them", {}};
   if (!c.party.empty() && c.party.size() >= d.party_size)
@@ -72,8 +71,6 @@ bool needs_session_groups(const event_context& ctx, const queue_conditions& sale
 
 std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_conditions& sale,
                                           std::vector<std::string> groups, const join_checked* checked) {
-  if (is_planted(planted::phase_admits_anybody))
-    return std::nullopt;
   const auto& d = ctx.definition();
   if (checked != nullptr) {
     groups.insert(groups.end(), checked->granted.begin(), checked->granted.end());
@@ -87,8 +84,6 @@ std::optional<refusal> why_not_join_phase(const event_context& ctx, const queue_
 
 std::optional<refusal> why_not_rejoin(const waiting_room& room, ticket_number t, const join& c,
                                       std::optional<std::uint32_t> lane) {
-  if (is_planted(planted::ignores_rejoin))
-    return std::nullopt;
   if (!lane)
     return unknown_access_code();
   // Once the ticket is admitted, a code has nothing left to do.

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -171,7 +170,7 @@ private:
       }
     if (turns.size() <= lane)
       turns.resize(lane + std::size_t{1});
-    if (level && !is_planted(planted::saves_turns_up))
+    if (level)
       turns[lane] = std::clamp(turns[lane], *level, *level + weight(lane));
   }
 

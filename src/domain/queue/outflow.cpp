@@ -1,7 +1,6 @@
 #include "domain/queue/outflow.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 
@@ -36,8 +35,6 @@ log_time outflow::next(log_time now) const {
 
 std::uint32_t outflow::batch() const {
   auto users = (std::int64_t{state_.users_per_minute} * state_.batch_ms + unit - 1) / unit;
-  if (is_planted(planted::double_admission))
-    ++users;
   return static_cast<std::uint32_t>(std::max<std::int64_t>(users, 1));
 }
 

@@ -1,6 +1,5 @@
 #include "domain/queue/queue_raffle.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 
 #include <algorithm>
@@ -8,8 +7,6 @@
 namespace sluice::domain {
 
 void queue_raffle::change_phase(event_context& ctx, std::string from, const std::string& to, ticket_number last_entry) {
-  if (is_planted(planted::phase_skips_draw) && progress().replaced)
-    return;
   if (is_closed()) {
     record_undrawn(ctx, "raffle_removed");
     state_.progress.at = raffle_state::stage::over;
@@ -42,8 +39,7 @@ void queue_raffle::follow_schedule(event_context& ctx, const sale_phase& phase, 
   }
   bool has_raffle = phase.raffle;
   if (r.at == closed && !has_raffle) {
-    if (!is_planted(planted::hides_raffle_removal))
-      record_undrawn(ctx, "raffle_removed");
+    record_undrawn(ctx, "raffle_removed");
     r.at = over;
     ctx.mark_board_changed();
   }

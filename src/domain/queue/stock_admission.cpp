@@ -1,6 +1,5 @@
 #include "domain/queue/stock_admission.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/feature_level.hpp"
 
 #include <utility>
@@ -16,7 +15,7 @@ std::uint32_t people_to_admit(const waiting_room& room, const queue_conditions& 
     return waiting_room::everybody;
   std::uint64_t each = sale.supply->per_buyer;
   auto seekers = level >= queue_rules_level ? room.seekers() : room.active() - room.holders();
-  auto reserved = is_planted(planted::oversees_stock) ? 0 : seekers * each;
+  auto reserved = seekers * each;
   if (sale.supply->available <= reserved)
     return 0;
   return static_cast<std::uint32_t>((sale.supply->available - reserved + each - 1) / each);
@@ -56,7 +55,7 @@ bool stock_admission::start_counting(const event_context& ctx, waiting_room& roo
 
 void stock_admission::ask_admitted(event_context& ctx, const waiting_room& room, bool has_owners) {
   auto admitted = std::exchange(unasked_, {});
-  if (!has_owners || is_planted(planted::reserves_for_sated))
+  if (!has_owners)
     return;
   for (auto t : admitted) {
     ctx.send_to_session(std::string{room.book().user_of(t)}, check_served{t});

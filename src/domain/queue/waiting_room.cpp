@@ -2,7 +2,6 @@
 
 #include "base/core/assert.hpp"
 #include "base/core/hash/sha256.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 
@@ -23,8 +22,6 @@ waiting_room::waiting_room(ticket_book book, std::map<ticket_number, visit> visi
   for (const auto& [ticket, party] : parties_.all())
     if (book_.contains(ticket) && book_.state_of(ticket) == ticket_state::waiting)
       members_waiting_ += parties_.others_with(ticket);
-  if (is_planted(planted::refills_bucket))
-    flow_.refill();
 }
 
 std::vector<ticket_number> waiting_room::configure(log_time now, const admission_settings& settings) {
@@ -59,7 +56,7 @@ bool waiting_room::set_cap(log_time now, std::uint32_t users_per_minute) {
 }
 
 std::uint32_t waiting_room::rate() const {
-  bool is_capped = count_.cap > 0 && !is_planted(planted::ignores_provider_cap);
+  bool is_capped = count_.cap > 0;
   return is_capped ? std::min(count_.cap, steered_rate()) : steered_rate();
 }
 
@@ -72,7 +69,7 @@ std::uint32_t waiting_room::steered_rate() const {
 waiting_room::joined waiting_room::join(std::string_view user, log_time now, bool may_pass,
                                         const std::vector<std::string>& party, std::uint32_t lane) {
   auto known = book_.find(user);
-  if (known && !is_terminal(book_.state_of(known)) && !is_planted(planted::second_ticket))
+  if (known && !is_terminal(book_.state_of(known)))
     return {known, false, false};
   auto ticket = book_.append(user, now);
   ++count_.waiting;
@@ -94,8 +91,6 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
   traffic{count_.rush}.joined(now, settings_.queue_above_per_minute);
   // Whoever waits goes first: only an empty line lets a newcomer through at once.
   bool passes = may_pass && present() == 1 && room(now) > 0 && ripe(ticket) <= now;
-  if (is_planted(planted::newcomer_passes) && is_free_for_all() && count_.suspended.waiting)
-    passes = true;
   if (passes)
     admit(ticket, now);
   return {ticket, true, passes};
@@ -221,9 +216,6 @@ std::vector<ticket_number> waiting_room::lots(std::string_view seed, ticket_numb
     drawn.emplace_back(sha256(lot), t);
   }
   std::sort(drawn.begin(), drawn.end());
-  if (is_planted(planted::first_stays_first) && !drawn.empty())
-    std::swap(drawn.front(), *std::min_element(drawn.begin(), drawn.end(),
-                                               [](const auto& a, const auto& b) { return a.second < b.second; }));
   std::vector<ticket_number> order;
   order.reserve(drawn.size() + later.size());
   for (const auto& [digest, ticket] : drawn)
@@ -334,13 +326,13 @@ std::optional<log_time> waiting_room::limit_of(const visit& v, log_time now) con
   if (settings_.max_visit_seconds == 0)
     return v.limit;
   auto limit = now + std::chrono::seconds{settings_.max_visit_seconds};
-  return is_planted(planted::renews_past_limit) ? limit : std::min(limit, v.limit.value_or(limit));
+  return std::min(limit, v.limit.value_or(limit));
 }
 
 bool waiting_room::restart(ticket_number t, visit& v, entry_time now) {
   auto limit = v.claimed ? limit_of(v, now.log) : std::nullopt;
   auto deadline = std::min(now.log + full_time_of(v), limit.value_or(log_time::max()));
-  if (v.deadline >= deadline || (v.is_ending && !is_planted(planted::renews_ended_visit)))
+  if (v.deadline >= deadline || v.is_ending)
     return false;
   v.limit = limit;
   move_deadline(t, v, now, deadline);
@@ -359,8 +351,7 @@ void waiting_room::move_deadline(ticket_number t, visit& v, entry_time now, log_
 ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
   auto before = book_.state_of(t);
   SLUICE_ASSERT(!is_terminal(before) && is_terminal(state), "a ticket ends once");
-  bool frees_party =
-      before != ticket_state::active || (visits_.at(t).frees_party && !is_planted(planted::keeps_party_bound));
+  bool frees_party = before != ticket_state::active || visits_.at(t).frees_party;
   if (before == ticket_state::waiting) {
     --count_.waiting;
     members_waiting_ -= parties_.others_with(t);
@@ -467,7 +458,7 @@ milliseconds waiting_room::full_time_of(const visit& v) const {
 }
 
 std::uint32_t waiting_room::people_of(ticket_number t) const {
-  return is_planted(planted::party_counts_as_one) ? 1 : 1 + parties_.others_with(t);
+  return 1 + parties_.others_with(t);
 }
 
 std::uint32_t waiting_room::seekers_of(ticket_number t, const visit& v) const {
@@ -507,7 +498,7 @@ std::set<std::uint32_t> waiting_room::take_changed_visits() {
 }
 
 std::uint32_t waiting_room::cap() const {
-  return settings_.max_active_users + (is_planted(planted::cap_off_by_one) ? 1 : 0);
+  return settings_.max_active_users;
 }
 
 std::uint32_t waiting_room::room(log_time now) const {
@@ -525,8 +516,7 @@ std::optional<ticket_number> waiting_room::first_present() const {
   if (others() == 0)
     return std::nullopt;
   auto t = count_.head;
-  while (book_.state_of(t) != ticket_state::waiting || (absent_.is_away(t) && !is_planted(planted::stops_for_absent)) ||
-         lanes_.has(t))
+  while (book_.state_of(t) != ticket_state::waiting || absent_.is_away(t) || lanes_.has(t))
     ++t.value;
   return t;
 }
@@ -541,13 +531,7 @@ std::optional<ticket_number> waiting_room::next_in_line() const {
     return *absent_.back().begin();
   if (auto other = lanes_.next(count_.turns, others() > 0))
     return other;
-  auto first = first_present();
-  if (first && is_planted(planted::skips_the_first)) {
-    ticket_number second{first->value + 1};
-    if (second <= book_.last() && book_.state_of(second) == ticket_state::waiting)
-      return second;
-  }
-  return first;
+  return first_present();
 }
 
 void waiting_room::admit(ticket_number t, log_time now) {

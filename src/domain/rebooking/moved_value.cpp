@@ -1,6 +1,5 @@
 #include "domain/rebooking/moved_value.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/billing/tax_statement.hpp"
 #include "domain/payment/dispute_failures.hpp"
@@ -105,8 +104,7 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   auto r = reservations_.open(ctx_, m.reservation);
   if (!r)
     return std::string{code_of(errc::reservation_unknown)};
-  if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0 &&
-      !is_planted(planted::forwards_twice))
+  if (std::ranges::count(r->refunds, m.refund, &refund_record::forwarded_from) > 0)
     return {};
   auto due = std::min(m.amount, std::max<std::int64_t>(r->amount - refunded_amount(r->refunds), 0));
   auto refunded = refunded_at_provider(*r, m);

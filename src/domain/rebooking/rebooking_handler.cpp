@@ -1,6 +1,5 @@
 #include "domain/rebooking/rebooking_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/box_office/receivables.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 #include "domain/payment/refund_ledger.hpp"
@@ -67,8 +66,7 @@ void rebooking_handler::advance() {
     const auto& own = r->replaces;
     if (!own)
       return;
-    bool is_booked = r->state == reservation_state::confirmed ||
-                     (r->state == reservation_state::paying && is_planted(planted::replaces_before_paid));
+    bool is_booked = r->state == reservation_state::confirmed;
     if (own->due && *own->due <= ctx_.now.log)
       fail_rebooking(r, std::string{code_of(errc::timed_out)});
     if (own->due || own->state == rebooking_state::done || own->state == rebooking_state::resolved)

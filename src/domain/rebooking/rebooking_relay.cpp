@@ -1,7 +1,6 @@
 #include "domain/rebooking/rebooking_relay.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 #include "domain/event/event_context.hpp"
 #include "domain/event/owner_directory.hpp"
 #include "domain/event/sale_guard.hpp"
@@ -16,7 +15,7 @@ void rebooking_relay::on(const begin_replacement& t) const {
   // A payment that was under way completes, and is then refunded. The buyer must keep the old seats.
   auto areas = cancelled_areas(ctx.placed());
   bool loses_new_items = is_cancelled || std::ranges::find_first_of(t.blocks, areas) != t.blocks.end();
-  if (loses_new_items && !is_planted(planted::replaces_if_cancelled))
+  if (loses_new_items)
     return pass_on(replacement_settled{t.request.booking, std::string{code_of(errc::event_closed)}});
   send_to_event(ctx.out(), ctx.number(), t.request.old.event, t.request);
 }

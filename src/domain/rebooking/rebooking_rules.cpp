@@ -1,6 +1,5 @@
 #include "domain/rebooking/rebooking_rules.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/payment/refund_rules.hpp"
 #include "domain/rebooking/moved_value.hpp"
 #include "domain/session/buyer_view.hpp"
@@ -34,7 +33,7 @@ std::optional<std::vector<wanted_part>> pinned_items(const buyer_view& buyer, co
         !spec.replaces.empty() && !spec.terms.is_trial && spec.terms.reservation == booking)
       return wanted_of(spec.replaces);
   for (const auto& [id, r] : buyer.reservations) {
-    if (id == booking && r.pin && !is_planted(planted::ignores_pin))
+    if (id == booking && r.pin)
       return r.pin->parts;
     if (r.is_replacing() && r.replaces->old.reservation == booking && counts_against_limit(r))
       return r.replaces->old.parts;

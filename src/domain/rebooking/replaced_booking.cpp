@@ -1,6 +1,5 @@
 #include "domain/rebooking/replaced_booking.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/key_store.hpp"

@@ -1,6 +1,5 @@
 #include "domain/rules/group_membership.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/payment/payment_types.hpp"
 #include "domain/session/session_context.hpp"
@@ -41,7 +40,7 @@ void group_membership::on(const session_context& ctx, const set_group_grant& c) 
                       "staff can add one user to " + std::to_string(grants_max) + " groups; remove them from another");
   if (c.is_granted)
     granted_.push_back(c.group);
-  else if (!is_planted(planted::revoked_group_stays))
+  else
     std::erase(granted_, c.group);
   ctx.record(group_grant_changed{ctx.user, c.group, c.is_granted, clipped(c.by, reason_max)});
   ctx.respond(done{});

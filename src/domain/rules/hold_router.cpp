@@ -1,6 +1,5 @@
 #include "domain/rules/hold_router.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/seating/seat_request.hpp"
 #include "domain/session/reservation.hpp"
@@ -50,8 +49,6 @@ buyer_position hold_router::position_of(const route_hold& t) const {
   auto add = [&](const std::vector<line_item>& items) {
     buyer.has.insert(buyer.has.end(), items.begin(), items.end());
   };
-  if (is_planted(planted::rules_forget_pending))
-    return buyer;
   for (const auto& part : t.asked)
     if (auto items = items_in({part}))
       add(*items);

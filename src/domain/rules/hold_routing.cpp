@@ -193,7 +193,7 @@ std::optional<refusal> hold_routing::decide(const event_context& ctx, const sour
   if (wish.booking)
     if (auto why = why_id_is_unusable(from.owners, wish, router_.has_granted(wish.booking->reservation)))
       return why;
-  if (wish.terms.has_no_visit && !is_planted(planted::exchanges_out_of_phase))
+  if (wish.terms.has_no_visit)
     if (auto why = why_not_their_phase(ctx.definition(), ctx.now().wall, from.phase, t.groups))
       return why;
   if (auto why = price(ctx, from, t, routed)) {
@@ -346,7 +346,6 @@ void hold_routing::grant(event_context& ctx, const sources& from, const route_ho
       continue;
     }
     auto allowed = ctx.placed().blocks[part.block.value - 1].retired ? override_set{} : terms.allowed;
-    allowed.capacity = allowed.capacity || (terms.is_by_operator && is_planted(planted::overrides_unasked));
     ctx.send(entity_ref::of_area(ctx.number(), part.block),
              hold_places{wish.hold, t.user, part.quantity, wish.deadline, std::nullopt, true, by_box_office, pins,
                          allowed, terms.is_trial, router_.has_shares() ? t.groups : std::vector<std::string>{},

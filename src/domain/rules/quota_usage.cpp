@@ -1,6 +1,5 @@
 #include "domain/rules/quota_usage.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <utility>
@@ -16,7 +15,7 @@ void quota_usage::report(const session_context& ctx, const buyer_view& buyer) {
       add_tickets(has, pending.routed.parts);
   for (const auto& [id, r] : buyer.reservations)
     if (counts_against_limit(r))
-      add_tickets(has, !r.bought.empty() && is_planted(planted::quota_keeps_returned) ? r.bought : r.parts);
+      add_tickets(has, r.parts);
   if (has == counted_)
     return;
   types_changed changed{has};

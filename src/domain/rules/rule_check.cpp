@@ -1,6 +1,5 @@
 #include "domain/rules/rule_check.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/credits.hpp"
 
 #include <algorithm>
@@ -125,7 +124,7 @@ private:
   std::optional<refusal> check_credits() const {
     broken_rule rule{rule_kind::credits};
     auto credits = [](const ruled_item& item) { return item.area != nullptr ? item.count * item.area->credits : 0; };
-    auto cap = is_planted(planted::ignores_group_credits) ? rules_.credits : rules_.credits_for(groups_);
+    auto cap = rules_.credits_for(groups_);
     if (cap == 0 || !exceeds(cap, credits, rule))
       return std::nullopt;
     rule.conflicts_with.reset(); // all items add up, and none is more to blame than another

@@ -1,6 +1,5 @@
 #include "domain/schedule/sale_schedule.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/rules/rule_check.hpp"
@@ -109,8 +108,7 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     if (d.phases.empty() && !has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
       return "the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens";
     state_.closed_by_hand = true;
-    if (ctx.is_active(schedule_level) && d.phases.empty() && due->opens_after(now) &&
-        !is_planted(planted::closed_for_good))
+    if (ctx.is_active(schedule_level) && d.phases.empty() && due->opens_after(now))
       clear_overrides(); // closed until the schedule opens it
     break;
   case event_action::say:
@@ -124,8 +122,7 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
 }
 
 void sale_schedule::follow_definition(const event_context& ctx, const event_definition& before) {
-  if (!ctx.is_active(schedule_level) || is_planted(planted::opened_for_good) ||
-      !schedules_opening(before, ctx.definition(), ctx.now().wall))
+  if (!ctx.is_active(schedule_level) || !schedules_opening(before, ctx.definition(), ctx.now().wall))
     return;
   // No status shows a pause between phases, so no dry run could warn that it ends.
   bool stays_paused = state_.paused && !ctx.definition().phases.empty();

@@ -1,6 +1,5 @@
 #include "domain/seating/off_sale.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 
@@ -64,8 +63,7 @@ void place_off_sale(const placed_event* before, placed_event& made) {
   for (auto& block : made.blocks)
     for (auto& seat : block.seats) {
       bool is_listed = listed.contains(seat.id);
-      bool follows_file = is_listed != were_listed.contains(seat.id) || were_kept.contains(seat.id) ||
-                          is_planted(planted::file_withholds_again);
+      bool follows_file = is_listed != were_listed.contains(seat.id) || were_kept.contains(seat.id);
       seat.off_sale = !seat.retired && (follows_file ? is_listed : were_off_sale.contains(seat.id));
     }
 }

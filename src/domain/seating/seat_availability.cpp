@@ -1,7 +1,5 @@
 #include "domain/seating/seat_availability.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 
 namespace sluice::domain {
@@ -38,7 +36,7 @@ void seat_availability::update(const event_context& ctx, const sale_guard& guard
 }
 
 void seat_availability::claim(const event_context& ctx, const sale_guard& guard, const std::vector<seat_ref>& seats) {
-  if (state_.is_tracking && !is_planted(planted::best_ignores_claims))
+  if (state_.is_tracking)
     tracker_.claim(source(ctx, guard), seats);
 }
 

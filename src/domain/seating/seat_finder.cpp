@@ -1,7 +1,5 @@
 #include "domain/seating/seat_finder.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <span>
 #include <tuple>
@@ -73,9 +71,7 @@ seat_finder::seat_finder(hall_layout layout)
     of_block[seat.ref.seat] = i + 1;
 
     auto at = middle_of(i, 1);
-    bool overlooks_aisle = is_planted(planted::best_crosses_aisle) && i > 0 && seats_[i - 1].y == seat.y &&
-                           seats_[i - 1].ref.block == seat.ref.block;
-    if (seat.starts_segment && !overlooks_aisle)
+    if (seat.starts_segment)
       segments_.push_back({i, i, 0, false, at, at});
     auto& last = segments_.back();
     last.end = i + 1;

@@ -1,7 +1,5 @@
 #include "domain/session/buyer_view.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 
 namespace sluice::domain {
@@ -78,7 +76,7 @@ refusal buyer_view::unknown_hold(const hold_id& id) const {
 }
 
 bool counts_against_limit(const reservation& r) {
-  bool is_paid = r.state == reservation_state::confirmed && !is_planted(planted::limit_forgets_paid);
+  bool is_paid = r.state == reservation_state::confirmed;
   // STUCK can also be a cancelled booking whose refund is unanswered. Below feature level 5, that has no `cancelled_by`.
   return is_paid || r.state == reservation_state::paying ||
          (r.state == reservation_state::stuck && r.cancelled_by == 0);
@@ -106,8 +104,7 @@ void end_visit_if_done(const session_context& ctx, const buyer_view& buyer) {
   if (!buyer.visit || !buyer.visit->booked || buyer.visit->terms.keep_active)
     return;
   auto is_hold = [](const auto& pending) { return pending.second.spec.purpose == hold_purpose::hold; };
-  if (ctx.now.level >= final_answers_level && std::any_of(buyer.requested.begin(), buyer.requested.end(), is_hold) &&
-      !is_planted(planted::ends_visit_early))
+  if (ctx.now.level >= final_answers_level && std::any_of(buyer.requested.begin(), buyer.requested.end(), is_hold))
     return;
   for (const auto& [id, h] : buyer.holds)
     if (!buyer.offers.contains(id))

@@ -1,6 +1,5 @@
 #include "domain/session/hold_handler.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 
@@ -118,7 +117,7 @@ void hold_handler::on(const part_lapsed& t) {
 void hold_handler::lapse_due() {
   // The blocks lapse their parts at this log time, before any message. The same rule applies here, so that no command
   // finds a hold in the session that its blocks no longer have.
-  if (!is_planted(planted::extends_lapsed) && holds_.lapse_due(ctx_))
+  if (holds_.lapse_due(ctx_))
     end_visit_if_done(ctx_, buyer_);
 }
 

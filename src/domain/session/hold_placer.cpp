@@ -1,6 +1,5 @@
 #include "domain/session/hold_placer.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/rules/group_membership.hpp"
 #include "domain/session/buyer_view.hpp"
@@ -105,8 +104,6 @@ void hold_placer::release(const hold_spec& spec, const std::vector<priced_part>&
     return;
   for (const auto& part : parts) {
     ctx_.tell_stock(part, release_hold_part{spec.hold, spec.booking ? ctx_.index : 0});
-    if (is_planted(planted::releases_one_part))
-      break;
   }
 }
 
@@ -135,8 +132,7 @@ std::variant<session_hold, refusal> hold_placer::outcome_of(pending_hold& p) con
   session_hold h;
   h.parts = std::move(is_routed ? p.routed.parts : p.held);
   const auto& currency = is_routed ? p.routed.currency : p.currency;
-  bool is_old = currency.empty() || (is_planted(planted::charges_old_currency) && visit_);
-  h.currency = is_old ? visit_->terms.currency : currency;
+  h.currency = currency.empty() ? visit_->terms.currency : currency;
   h.deadline = p.spec.deadline;
   h.expires = ctx_.now.wall + (h.deadline - ctx_.now.log);
   h.amount = price_of(h.parts);

@@ -1,6 +1,5 @@
 #include "domain/session/purchase_limit.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>
@@ -89,7 +88,7 @@ void purchase_limit::add_share(const hold_id& hold, const std::string& user, std
 
 void purchase_limit::on(const session_context& ctx, const buyer_view& buyer, const count_member& t) {
   settle(ctx, buyer);
-  auto seats = is_planted(planted::party_forgets_bought) ? 0 : seats_charged(ctx, buyer, t.leader);
+  auto seats = seats_charged(ctx, buyer, t.leader);
   ctx.tell_session(t.leader, member_counted{t.ticket, ctx.user, seats});
 }
 
@@ -119,8 +118,7 @@ void purchase_limit::on(const session_context& ctx, const buyer_view& buyer, con
 }
 
 void purchase_limit::on(const share_changed& t) {
-  if (!is_planted(planted::member_forgets_share))
-    shares_.set_charged(t.leader, t.seats);
+  shares_.set_charged(t.leader, t.seats);
 }
 
 void purchase_limit::report(const session_context& ctx, const buyer_view& buyer) {

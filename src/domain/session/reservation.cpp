@@ -1,7 +1,5 @@
 #include "domain/session/reservation.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <set>
 
@@ -12,7 +10,7 @@ std::uint32_t reservation::count() const {
 }
 
 std::int64_t reservation::value_of(const divided_parts& items, std::uint32_t level) const {
-  auto all = level >= payment_split_level && !is_planted(planted::refunds_kept_fee) ? split_of(*this).tickets : left();
+  auto all = level >= payment_split_level ? split_of(*this).tickets : left();
   return items.kept.empty() ? all : std::min(price_of(items.returned), all);
 }
 
@@ -49,8 +47,6 @@ std::optional<log_time> reservation::next_deadline() const {
 }
 
 std::string reservation::mismatch_with(const payment_report& report) const {
-  if (is_planted(planted::captures_wrong_amount))
-    return {};
   if (report.amount && *report.amount != amount)
     return "the provider reports the amount " + std::to_string(*report.amount) + " instead of " +
            std::to_string(amount);

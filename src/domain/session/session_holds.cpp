@@ -1,6 +1,5 @@
 #include "domain/session/session_holds.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/session/session_context.hpp"
@@ -44,8 +43,6 @@ void session_holds::extend(const session_context& ctx, const hold_id& id, log_ti
   h.deadline = deadline;
   no_lapse_before_ = std::min(no_lapse_before_, deadline);
   h.expires = ctx.now.wall + (deadline - ctx.now.log);
-  if (is_planted(planted::extends_again))
-    h.extended_by.clear();
   h.extended_by.push_back(request_id);
   for (const auto& part : h.parts)
     ctx.tell_stock(part, extend_hold_part{id, deadline});

@@ -1,6 +1,5 @@
 #include "domain/session/stock_demand.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/purchase_limit.hpp"
 
@@ -27,9 +26,7 @@ void report_demand(const session_context& ctx, const buyer_view& buyer, const pu
   if (ctx.now.level < queue_rules_level)
     return current.report_holding(ctx, holds);
   auto served = 1 + current->terms.others;
-  if (!holds && is_planted(planted::reserves_for_sated)) {
-    served = 0;
-  } else if (!holds && !(current->booked && has_paid)) {
+  if (!holds && !(current->booked && has_paid)) {
     auto had = limit.seats_of_party(ctx, buyer);
     served = static_cast<std::uint32_t>(std::count_if(had.begin(), had.end(), [](auto seats) { return seats > 0; }));
   }

@@ -1,7 +1,6 @@
 #include "domain/stock/area.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 
 #include <utility>
 
@@ -103,7 +102,7 @@ void area::on(const moment&, const definition_decided&, effects&) {
 }
 
 void area::on(const moment& at, const hold_places& t, effects& out) {
-  if (is_asked_ && !is_planted(planted::holds_withdrawn)) {
+  if (is_asked_) {
     auto again = t; // when the event has decided, which may take the area out of the plan
     again.allowed = {};
     out.push_back(tell{entity_ref::of_area(event_, number_), std::move(again)});
@@ -111,7 +110,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
   }
   auto holder = entity_ref::of_session(event_, t.user);
   SLUICE_ASSERT(t.quantity > 0 || t.routed, "a hold without places");
-  if (state_.terms.routed && !t.routed && !is_planted(planted::skips_route)) {
+  if (state_.terms.routed && !t.routed) {
     out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
     return;
   }
@@ -125,7 +124,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     out.push_back(tell{holder, part_refused{t.hold, number_, errc::limit_per_user, {}, *limit}});
     return;
   }
-  auto places = available() + (is_planted(planted::area_oversells) ? 1 : 0);
+  auto places = available();
   part_held held{t.hold, number_, {}, t.quantity, state_.category, state_.price, state_.terms.currency};
   held.is_area = true;
   held.needed.off_sale = t.quantity > places && untaken() > places;
@@ -140,7 +139,7 @@ void area::on(const moment& at, const hold_places& t, effects& out) {
     out.push_back(tell{holder, part_refused{t.hold, number_, errc::reserved_for_group, {}}});
     return;
   }
-  if (t.is_trial && !is_planted(planted::preview_takes_stock)) {
+  if (t.is_trial) {
     out.push_back(tell{holder, std::move(held)});
     return;
   }

@@ -1,6 +1,5 @@
 #include "domain/stock/block_sync.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/feature_level.hpp"
@@ -101,8 +100,6 @@ void block_sync::send_terms(event_context& ctx, sale_flags flags) {
   const auto& d = ctx.definition();
   sale_terms current{d.currency, d.limit_per_user, d.payment, flags.is_cancelled,
                      uses_routed_holds(d) || flags.tracks_seats};
-  if (is_planted(planted::grants_old_limit) && has_sent_terms())
-    current.limit_per_user = state_.terms.limit_per_user;
   if (current == state_.terms)
     return;
   state_.terms = current;
@@ -111,7 +108,7 @@ void block_sync::send_terms(event_context& ctx, sale_flags flags) {
 }
 
 bool block_sync::send_window(event_context& ctx, bool is_open) {
-  if (is_open == state_.is_open || (!is_open && is_planted(planted::sale_never_closes)))
+  if (is_open == state_.is_open)
     return false;
   state_.is_open = is_open;
   for (const auto& block : ctx.placed().blocks)

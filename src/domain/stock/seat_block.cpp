@@ -1,7 +1,6 @@
 #include "domain/stock/seat_block.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -21,8 +20,7 @@ seat_block::seat_block(event_number event, block_number number, seat_block_state
 void seat_block::begin(const moment& at, effects& out) {
   // Lapse before the messages: a customer whose hold ended a millisecond ago must lose to the next one, on every
   // replica, whatever the arrival order of the leader's pulse.
-  if (!is_planted(planted::no_lapse_first))
-    lapse(at, out);
+  lapse(at, out);
 }
 
 void seat_block::lapse(const moment& at, effects& out) {
@@ -40,9 +38,7 @@ void seat_block::apply(const moment& at, const seat_block_message& m, effects& o
   std::visit([&](const auto& body) { on(at, body, out); }, m);
 }
 
-void seat_block::finish(const moment& at, effects& out) {
-  if (is_planted(planted::no_lapse_first))
-    lapse(at, out);
+void seat_block::finish(const moment&, effects& out) {
   if (!stock_changed_ && touched_.empty())
     return;
   if (counts_.capacity() != recorded_.capacity() || counts_.blocked != recorded_.blocked)
@@ -149,7 +145,7 @@ void seat_block::on(const moment&, const definition_decided&, effects&) {
 }
 
 bool seat_block::is_asked_about(const std::vector<seat_index>& seats) const {
-  if (!asked_ || is_planted(planted::holds_withdrawn))
+  if (!asked_)
     return false;
   return asked_->all || std::any_of(seats.begin(), seats.end(), [&](seat_index s) {
            return std::binary_search(asked_->seats.begin(), asked_->seats.end(), s);
@@ -167,7 +163,7 @@ void seat_block::on(const moment& at, const hold_seats& t, effects& out) {
   auto refuse = [&](errc why, std::vector<seat_index> taken) {
     out.push_back(tell{holder, part_refused{t.hold, number_, why, std::move(taken)}});
   };
-  if (state_.terms.routed && !t.routed && !is_planted(planted::skips_route)) {
+  if (state_.terms.routed && !t.routed) {
     out.push_back(tell{holder, part_refused::unrouted(t.hold, number_)});
     return;
   }
@@ -237,8 +233,7 @@ void seat_block::on(const moment& at, const pin_hold& t, effects& out) {
         tell{holder, part_pinned{t.hold, number_, 0, state_.stopped ? errc::sale_stopped : errc::event_closed}});
     return;
   }
-  if (!is_planted(planted::pinned_lapses))
-    deadlines_.remove(h.deadline, t.hold);
+  deadlines_.remove(h.deadline, t.hold);
   h.fence = at.index;
   for (auto s : h.seats)
     mark(s, seat_status::pinned);
@@ -305,16 +300,13 @@ void seat_block::on(const moment&, const give_back& t, effects& out) {
   }
   if (!t.is_partial)
     state_.fences.erase(known);
-  else if (is_planted(planted::partial_return_ignored))
-    known->second = 0;
   record(t.hold, stock_move::returned, t.seats, out);
 }
 
 void seat_block::on(const moment& at, const book_lost_sale& t, effects& out) {
   std::vector<seat_index> booked;
   for (auto s : t.seats)
-    if (s < state_.seats.size() &&
-        (state_.seats[s].status == seat_status::available || is_planted(planted::books_taken_seat))) {
+    if (s < state_.seats.size() && state_.seats[s].status == seat_status::available) {
       mark(s, seat_status::confirmed);
       state_.seats[s].hold = t.hold;
       booked.push_back(s);
@@ -330,8 +322,7 @@ void seat_block::on(const moment& at, const hold_lost_sale& t, effects& out) {
   auto holder = entity_ref::of_session(event_, t.user);
   part_refused refused{t.hold, number_, errc::seat_not_available, {}};
   for (auto s : t.seats)
-    if (s >= state_.seats.size() ||
-        (state_.seats[s].status != seat_status::available && !is_planted(planted::books_taken_seat)))
+    if (s >= state_.seats.size() || state_.seats[s].status != seat_status::available)
       refused.taken.push_back(s);
   if (!state_.stopped || is_asked_about(t.seats))
     refused.why = errc::action_not_allowed;

@@ -1,7 +1,5 @@
 #include "domain/stock/share_ledger.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -56,9 +54,8 @@ void share_ledger::take(const hold_id& hold, const std::vector<std::string>& gro
 
 void share_ledger::give_back(const hold_id& hold, std::uint32_t quantity) {
   quantity -= off_sale_.remove(hold, quantity);
-  if (!is_planted(planted::keeps_returned_share))
-    for (auto& share : shares_)
-      quantity -= share.remove(hold, quantity);
+  for (auto& share : shares_)
+    quantity -= share.remove(hold, quantity);
 }
 
 void share_ledger::transfer(const hold_id& from, const hold_id& to, std::uint32_t quantity) {

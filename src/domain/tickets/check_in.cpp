@@ -1,6 +1,5 @@
 #include "domain/tickets/check_in.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 
 #include <algorithm>
@@ -81,10 +80,10 @@ std::optional<scan_reply> admit_ticket(reservation& r, const ticket_key& key, ch
     return scan_reply{errc::ok, true, shown};
   if (shown.status != ticket_status::valid)
     return scan_reply{why_void(shown.status), false, shown};
-  if (was_undone(*ticket, scan.scan_id) && !is_planted(planted::readmits_undone))
+  if (was_undone(*ticket, scan.scan_id))
     return scan_reply{errc::scan_undone, false, shown};
   bool was_refused = std::ranges::find(ticket->refused, scan.scan_id) != ticket->refused.end();
-  if (ticket->used ? !is_planted(planted::admits_twice) : is_needed_by_pin(r, key, pinned)) {
+  if (ticket->used || is_needed_by_pin(r, key, pinned)) {
     if (!was_refused && level >= final_answers_level)
       keep_scan(ticket->refused, scan.scan_id);
     return scan_reply{ticket->used ? errc::already_checked_in : errc::ticket_being_rebooked, false, shown};

@@ -1,7 +1,5 @@
 #include "domain/tickets/ticket_ledger.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -90,8 +88,7 @@ void ticket_ledger::replace(const std::vector<priced_part>& before, const std::v
   auto needed = tickets_needed_for(after);
   auto voided = match_tickets(issued_, needed);
   for (auto i : voided)
-    if (!is_planted(planted::keeps_returned_ticket))
-      issued_[i].status = why;
+    issued_[i].status = why;
   auto first_new = issued_.size();
   issue_tickets(issued_, needed);
   move_check_ins(issued_, voided, first_new);
@@ -106,8 +103,7 @@ void ticket_ledger::reissue(const std::vector<priced_part>& parts) {
     if (old.status != ticket_status::valid)
       continue;
     issued_ticket fresh{{old.key.block, old.key.seat, earlier[{old.key.block, old.key.seat}]++}, old.ticket_type};
-    if (!is_planted(planted::reissue_readmits))
-      fresh.used = std::exchange(old.used, std::nullopt);
+    fresh.used = std::exchange(old.used, std::nullopt);
     old.status = ticket_status::reissued;
     issued_.push_back(std::move(fresh));
   }

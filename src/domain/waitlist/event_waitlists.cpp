@@ -1,6 +1,5 @@
 #include "domain/waitlist/event_waitlists.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/changes/override_rules.hpp"
 #include "domain/definition/area_edits.hpp"
 #include "domain/definition/lookups.hpp"
@@ -214,12 +213,11 @@ stock_counts event_waitlists::public_stock(stock_counts total) const {
 
 bool event_waitlists::reserves_category(std::uint32_t category, const route_hold& t) const {
   const auto* pool = lists().pool({{}, category});
-  return pool != nullptr && pool->next && t.wish.purpose != hold_purpose::offer &&
-         !is_planted(planted::public_jumps_list);
+  return pool != nullptr && pool->next && t.wish.purpose != hold_purpose::offer;
 }
 
 bool event_waitlists::restricts(const route_hold& t) const {
-  return lists().was_used() && t.wish.purpose != hold_purpose::offer && !is_planted(planted::public_jumps_list);
+  return lists().was_used() && t.wish.purpose != hold_purpose::offer;
 }
 
 std::optional<refusal> event_waitlists::claim_public_stock(const event_context& ctx, const route_hold& t,

@@ -1,4 +1,3 @@
-#include "base/core/planted.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 #include "domain/waitlist/passes.hpp"
 
@@ -73,11 +72,10 @@ void waiting_lists::screened_pass::advance(stock_pool& p, std::size_t& rows, std
       recall(p, e);
       continue;
     }
-    bool is_first = p.turns.cursors.empty() && is_planted(planted::offer_skips_first);
     if (auto why = why_skipped(p, e, why_refused); why != errc::ok) {
       if (lists_.set_skipped(e, why))
         taken.skipped.push_back(number);
-    } else if (!is_first) {
+    } else {
       // Whether it fits depends on how this step's attempts end, and nobody behind it may go first.
       if (e.wish.quantity > left || !users.insert(e.user).second)
         return;
@@ -101,7 +99,7 @@ void waiting_lists::screened_pass::reconsider(const waiting_entry& e, const scre
       return;
     // Below this level the pool may have refused the entry, and left it ahead of the cursor.
     bool is_due = e.number >= p.turns.cursor(e.wish.quantity) && (p.next || e.wish.quantity > p.available);
-    if (!is_due && why_skipped(p, e, why_refused) == errc::ok && !is_planted(planted::forgets_recall))
+    if (!is_due && why_skipped(p, e, why_refused) == errc::ok)
       recall(p, e);
   };
   if (!e.list.area)

@@ -1,4 +1,3 @@
-#include "base/core/planted.hpp"
 #include "domain/waitlist/offer_rules.hpp"
 #include "domain/waitlist/passes.hpp"
 
@@ -22,8 +21,6 @@ void waiting_lists::unscreened_pass::advance(stock_pool& p, std::size_t& rows, s
                                              std::vector<attempt>& made) {
   if (p.available > std::exchange(p.considered, p.available))
     p.next = first_entry;
-  if (p.next == first_entry && is_planted(planted::offer_skips_first))
-    p.next = {lists_.next_waiting(p, first_entry).value + 1};
   auto left = p.available;
   for (auto number = lists_.next_waiting(p, p.next); number && left > 0; number = lists_.next_waiting(p, p.next)) {
     if (rows == 0 || made.size() == attempts_per_step)

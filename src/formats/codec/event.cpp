@@ -1,6 +1,5 @@
 #include "formats/codec/event.hpp"
 
-#include "base/core/planted.hpp"
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/reply.hpp"
@@ -49,9 +48,6 @@ record_piece visits_of(const domain::waiting_room& room, std::uint32_t chunk) {
                          of_chunk(room.apart().all())};
   if (written.empty())
     return {visits_piece(chunk), {}};
-  if (is_planted(planted::codec_drops_stage))
-    for (auto& [ticket, visit] : written.visits)
-      visit.claimed = false;
   return piece_of(visits_piece(chunk), wire::write(written));
 }
 

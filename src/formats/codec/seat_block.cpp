@@ -1,6 +1,5 @@
 #include "formats/codec/seat_block.hpp"
 
-#include "base/core/planted.hpp"
 #include "formats/codec/json_of.hpp"
 #include "formats/codec/pieces.hpp"
 #include "formats/codec/written_seat_block.hpp"
@@ -23,7 +22,7 @@ std::string bytes_of(const domain::seat_block& machine) {
   }
   written.holds = state.holds;
   for (auto& [hold, c] : written.confirmed)
-    c.fence = is_planted(planted::codec_drops_fence) ? 0 : state.fences.at(hold);
+    c.fence = state.fences.at(hold);
   written.sale_open = state.sale_open;
   written.terms = state.terms;
   written.stopped = state.stopped;

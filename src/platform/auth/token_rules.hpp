@@ -5,7 +5,6 @@
 // token offline.
 #pragma once
 
-#include "base/core/planted.hpp"
 #include "base/core/time/time.hpp"
 
 #include <optional>
@@ -37,7 +36,7 @@ inline token_times admission_token_times(wall_time now, const token_times& visit
     length = ttl;
   bool fits = visit.issued <= now + clock_grace && now < visit.expires + clock_grace &&
               visit.expires <= now + length + clock_grace;
-  return fits || is_planted(planted::token_takes_log_time) ? visit : token_times{now, now + length};
+  return fits ? visit : token_times{now, now + length};
 }
 
 /// Version 0.2 refuses a token dated before the event began to require proof of identity, at `proof_from`.
@@ -49,7 +48,7 @@ constexpr wall_time issue_time(wall_time issued, wall_time proof_from, wall_time
 /// token's end. The time of issue is not checked: a signed token from the future only shows that some clock was wrong.
 template <class MayBeLive>
 bool has_expired(wall_time expires, wall_time now, const MayBeLive& may_be_live) {
-  return expires + clock_grace <= now && (is_planted(planted::refuses_live_token) || !may_be_live());
+  return expires + clock_grace <= now && !may_be_live();
 }
 
 /// Whether a token was issued for a user id alone, although the event has required proof of identity since

@@ -1,6 +1,5 @@
 #include "platform/feed/merge.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/slot.hpp"
 #include "sluice/feed.pb.h"
 
@@ -106,8 +105,6 @@ private:
 
   /// Whether all stays of the slot before the one that has this entry are read. False, too, if nobody can tell.
   bool is_earlier_stay_read(slot_number slot, partition_id partition, log_index index) const {
-    if (is_planted(planted::overtakes_stay))
-      return true;
     auto known = histories_.find(slot);
     if (known == histories_.end() || known->second == nullptr ||
         known->second->moves < cursors_.at(partition).moves_of(slot))

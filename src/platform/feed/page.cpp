@@ -1,6 +1,5 @@
 #include "platform/feed/page.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/wire/wire_format.hpp"
 
 #include <algorithm>
@@ -106,7 +105,7 @@ page begin_page(partition_id partition, const partition::slot_table& slots, log_
 
 void fill_page(page& p, storage::log_store& store, const page_request& asked) {
   p.after = is_in_feed(store, asked) ? asked.after : last_until(store, asked, p.applied);
-  bool has_rest = p.after.index != 0 && p.after.items != 0 && !is_planted(planted::skips_rest);
+  bool has_rest = p.after.index != 0 && p.after.items != 0;
   std::size_t size = 0;
   store.scan_feed(asked.partition, p.after.index - (has_rest ? 1 : 0), [&](log_index index, std::string_view bytes) {
     if (index > p.applied)

@@ -1,6 +1,5 @@
 #include "platform/history/recorder.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "cluster/partition/entry.hpp"
@@ -24,7 +23,7 @@ stretch stretch_at(event_number event, partition_id partition, const partition::
   s.level = state.last.level;
   s.is_known = state.knows(event);
   if (const auto* slot = state.slots.find(event)) {
-    s.time_shift = is_planted(planted::history_unshifted) ? milliseconds{} : slot->time_shift;
+    s.time_shift = slot->time_shift;
     s.index_shift = slot->index_shift;
     s.wall_floor = slot->wall_floor;
   }

@@ -1,7 +1,6 @@
 #include "services/reconciliation/comparison.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "base/core/planted.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_correction.hpp"
 #include "services/reconciliation/metadata.hpp"
@@ -29,7 +28,7 @@ bool is_accepted(const sale_records& records, const mismatch& m) {
   auto known = records.accepted.find(m.id);
   if (known == records.accepted.end())
     return false;
-  if (!m.reservation || is_planted(planted::accepts_for_good))
+  if (!m.reservation)
     return true;
   return std::ranges::any_of(known->second, [&](const auto& text) { return text.starts_with(m.detail + ": "); });
 }
@@ -172,15 +171,12 @@ private:
     if (r.state == domain::reservation_state::paying && r.method == domain::payment_method::redirect && p != nullptr &&
         (p->is_stale || p->state == domain::payment_state::authorised))
       to_.hints.push_back({r.user, {r.reservation, r.account.name}});
-    if (has_given_up_)
-      return;
     if (bool is_due = selected_.is_due(account, b); !is_due || p == nullptr || p->is_stale) {
       to_.is_complete = to_.is_complete && !(is_due && selected_.needs_read(b, p));
       if (is_frozen(b) && may_differ(b, p))
         to_.frozen.insert(r.reservation);
       return;
     }
-    has_given_up_ = !p->state && is_planted(planted::stops_at_unknown_state);
     auto open = selected_.open_differences(b, *p);
     if (open.empty())
       note_owner(b);
@@ -218,8 +214,6 @@ private:
   }
 
   void compare_unknown(const account_payments& list, const reservation_id& id, const provider_payment& p) {
-    if (has_given_up_)
-      return;
     if (auto began = time_in(p.metadata); began < in_.restored_at)
       to_.last_lost_payment = std::max(to_.last_lost_payment, began);
     bool is_stray = is_unfinished(p) && selected_.undoes_strays();
@@ -349,7 +343,6 @@ private:
   comparison to_;
   std::optional<place_finder> places_;
   repair_stock stock_{sale_};
-  bool has_given_up_ = false; // only by a planted bug
 };
 
 } // namespace

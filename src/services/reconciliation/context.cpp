@@ -1,6 +1,5 @@
 #include "services/reconciliation/context.hpp"
 
-#include "base/core/planted.hpp"
 #include "domain/privacy/alias.hpp"
 
 #include <algorithm>
@@ -9,7 +8,7 @@ namespace sluice::reconciliation {
 
 host_time node_state::caught_up_at(const std::string& account) const {
   auto known = accounts.find(account);
-  if (known == accounts.end() || is_planted(planted::sells_before_lag))
+  if (known == accounts.end())
     return epoch_seen;
   return epoch_seen + known->second.list_lag;
 }

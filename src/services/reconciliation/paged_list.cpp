@@ -1,7 +1,5 @@
 #include "services/reconciliation/paged_list.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 
 namespace sluice::reconciliation {
@@ -41,8 +39,6 @@ void paged_list::take(host_time now, const domain::list_page& page) {
     bool retries = is_busy || (!is_first && ++errors_ <= retries_max);
     if (!retries || !throttle_.note_refusal(now, page.come_back))
       return fail(page.failure.empty() ? "answered without a list" : page.failure);
-    if (is_busy && is_planted(planted::restarts_list_after_429))
-      query_.cursor.clear();
   } else if (page.next.empty()) {
     outcome_ = list_outcome::listed;
   } else if (page.next == query_.cursor || ++pages_ >= pages_max) {

@@ -1,6 +1,5 @@
 #include "sim/hosts/disk_writer.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/storage/snapshot_sink.hpp"
 
 namespace sluice::simulation {
@@ -30,13 +29,10 @@ void disk_writer::sync() {
     for (const auto& d : done)
       done_(d);
   };
-  if (is_planted(planted::skips_fsync))
-    clock_.after(0, tell);
   clock_.after(takes, [this, batches = std::exchange(batches_, {}), tell] {
     disk_.write(batches);
     clock_.after(run_.dice.between(0, 50), [this, tell] {
-      if (!is_planted(planted::skips_fsync))
-        tell();
+      tell();
       write_feed();
       syncing_ = false;
       sync();
@@ -109,8 +105,7 @@ void disk_writer::run_job() {
     break;
   case job::kind::end:
     write_feed(); // facts of entries up to the cut must be in the feed before those entries may go
-    if (!is_planted(planted::unflushed))
-      disk_.flush();
+    disk_.flush();
     clock_.after(run_.dice.between(0, 200),
                  [this, partition = j.partition, checkpoint = j.checkpoint] { flushed_(partition, checkpoint); });
     break;

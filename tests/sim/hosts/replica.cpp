@@ -6,7 +6,6 @@
 #include "sim/hosts/sim_node.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "base/core/planted.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/wire.hpp"
 #include "cluster/wire.hpp"
@@ -133,9 +132,8 @@ bool replica::is_untrue() const {
 /// Another state takes the place of theirs; what is in their mailboxes concerns nobody any more.
 void replica::reset() {
   for (auto& [of, e] : entities_)
-    e->ended = !is_planted(planted::keeps_old_entities);
-  if (!is_planted(planted::keeps_old_entities))
-    entities_.clear();
+    e->ended = true;
+  entities_.clear();
   touched_.clear();
   reached_ = core_->applied();
   if (reached_ > 0)
@@ -392,7 +390,7 @@ void replica::tell_peers(partition::outputs& out) {
     if (clock != nullptr && std::holds_alternative<raft::vote_request>(s.body) &&
         !clock->agreement().has_compared_with(s.to))
       continue; // as in actors/partition.cpp
-    if (s.after == 0 || is_planted(planted::sends_early))
+    if (s.after == 0)
       post(s);
     else
       held_.push_back(std::move(s));

@@ -1,7 +1,6 @@
 #include "sim/hosts/sim_disk.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/planted.hpp"
 #include "sluice/log_entry.pb.h"
 
 namespace sluice::simulation {
@@ -146,10 +145,7 @@ void sim_disk::shelf::install(const storage::checkpoint_record& c) {
   log.clear();
   corrupt.clear();
   feed.erase(feed.upper_bound(c.index), feed.end());
-  if (is_planted(planted::keeps_old_pieces))
-    numbers.commit(c.number);
-  else
-    numbers.install(c.number);
+  numbers.install(c.number);
   checkpoint = c;
 }
 
@@ -202,8 +198,6 @@ void sim_disk::append_feed(partition_id partition, log_index index, std::string_
 }
 
 void sim_disk::put_feed(partition_id partition, const std::vector<storage::feed_write>& records) {
-  if (is_planted(planted::fetches_no_feed))
-    return;
   for (const auto& r : records)
     append_feed(partition, r.index, r.record);
 }

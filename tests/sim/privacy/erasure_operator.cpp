@@ -1,6 +1,5 @@
 #include "sim/privacy/erasure_operator.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
@@ -34,10 +33,8 @@ std::set<std::string> names_in(const domain::event& machine) {
 } // namespace
 
 void erasure_operator::begin() {
-  bool has_bug = is_planted(planted::erasure_skips_partners) || is_planted(planted::erasure_forgets_owner) ||
-                 is_planted(planted::erasure_keeps_address) || is_planted(planted::erasure_keeps_reason);
-  if ((run_.options.seed % 4 == 1 || has_bug) && run_.options.level_max >= domain::erasure_level &&
-      !run_.options.speed && run_.options.spike == 0)
+  if (run_.options.seed % 4 == 1 && run_.options.level_max >= domain::erasure_level && !run_.options.speed &&
+      run_.options.spike == 0)
     run_.time.after(run_.settings.storm / 4, [this] { think(); });
 }
 

@@ -190,9 +190,6 @@ bool cluster_sim::converged() {
 }
 
 raft_sim_report run_raft_sim(const raft_sim_options& options) {
-#ifdef SLUICE_PLANTED_BUGS
-  raft::active_bug = options.bug;
-#endif
   return cluster_sim{options}.run();
 }
 

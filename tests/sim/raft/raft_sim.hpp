@@ -3,8 +3,6 @@
 // checked after every step; after the faults everything has to work again. Single-threaded.
 #pragma once
 
-#include "cluster/raft/planted.hpp"
-
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -13,7 +11,6 @@ namespace sluice::sim {
 
 struct raft_sim_options {
   std::uint64_t seed = 1;
-  raft::planted_bug bug = raft::planted_bug::none;
   std::function<void(const std::string&)> trace; // every event as a line, if set
 };
 

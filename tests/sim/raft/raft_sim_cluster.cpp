@@ -231,9 +231,6 @@ void cluster_sim::boot(replica& r) {
     say(std::to_string(r.id.value) + " starts, term " + std::to_string(s.durable.term) + " log " +
         std::to_string(log.base() + 1) + ".." + std::to_string(log.last()) + (r.lost ? ", its log was lost" : ""));
   give(r, std::move(s));
-  // With these planted the core never asks to be readmitted: only the harm done counts as a catch.
-  if (options_.bug == raft::planted_bug::wiped_node_votes || options_.bug == raft::planted_bug::wiped_node_counts)
-    r.lost = false;
 }
 
 void cluster_sim::give(replica& r, raft::input in) {

@@ -16,9 +16,6 @@ using namespace sluice;
 
 struct arguments {
   std::uint64_t first = 1, last = 100;
-  raft::planted_bug bug = raft::planted_bug::none;
-  std::string_view bug_name = "none";
-  bool all_bugs = false; // a table of how many seeds each one takes
   bool trace = false;
   bool keep_going = false; // after a violation
   double hours = 0;        // virtual; 0: all seeds
@@ -26,10 +23,7 @@ struct arguments {
 };
 
 int usage() {
-  std::puts("raft-sim [--seed S | --seeds A..B] [--bug NAME | --bugs] [--hours VIRTUAL] [--minutes REAL] [--trace] "
-            "[--keep-going]\n\nplanted bugs:");
-  for (auto& b : raft::planted_bug_names)
-    std::printf("  %.*s\n", static_cast<int>(b.name.size()), b.name.data());
+  std::puts("raft-sim [--seed S | --seeds A..B] [--hours VIRTUAL] [--minutes REAL] [--trace] [--keep-going]");
   return 2;
 }
 
@@ -39,10 +33,6 @@ std::optional<arguments> parse(int argc, char** argv) {
     std::string_view name = argv[i];
     if (name == "--trace") {
       a.trace = true;
-      continue;
-    }
-    if (name == "--bugs") {
-      a.all_bugs = true;
       continue;
     }
     if (name == "--keep-going") {
@@ -64,15 +54,6 @@ std::optional<arguments> parse(int argc, char** argv) {
       a.hours = std::strtod(value, nullptr);
     } else if (name == "--minutes") {
       a.minutes = std::strtod(value, nullptr);
-    } else if (name == "--bug") {
-      a.bug = raft::planted_bug::count_;
-      for (auto& b : raft::planted_bug_names)
-        if (b.name == value) {
-          a.bug = b.bug;
-          a.bug_name = b.name;
-        }
-      if (a.bug == raft::planted_bug::count_)
-        return std::nullopt;
     } else {
       return std::nullopt;
     }
@@ -105,12 +86,10 @@ struct totals {
 void print_json(const arguments& a, const totals& t, double real_seconds) {
   auto& c = t.counts;
   auto n = [](std::uint64_t x) { return static_cast<unsigned long long>(x); };
-  std::printf(
-      "{\"seeds\":%llu,\"first\":%llu,\"failed\":%llu,\"run_twice\":%llu,\"bug\":\"%.*s\",\"virtual_hours\":%.3f,"
-      "\"real_seconds\":%.1f,\"speed\":%.0f,\"events\":%llu,\"events_per_second\":%.0f,",
-      n(t.seeds), n(a.first), n(t.failed), n(t.repeated), static_cast<int>(a.bug_name.size()), a.bug_name.data(),
-      t.virtual_hours, real_seconds, t.virtual_hours * 3600 / real_seconds, n(c.events),
-      static_cast<double>(c.events) / real_seconds);
+  std::printf("{\"seeds\":%llu,\"first\":%llu,\"failed\":%llu,\"run_twice\":%llu,\"virtual_hours\":%.3f,"
+              "\"real_seconds\":%.1f,\"speed\":%.0f,\"events\":%llu,\"events_per_second\":%.0f,",
+              n(t.seeds), n(a.first), n(t.failed), n(t.repeated), t.virtual_hours, real_seconds,
+              t.virtual_hours * 3600 / real_seconds, n(c.events), static_cast<double>(c.events) / real_seconds);
   std::printf(
       "\"messages\":%llu,\"lost\":%llu,\"duplicated\":%llu,\"proposed\":%llu,\"acknowledged\":%llu,"
       "\"committed\":%llu,\"reads\":%llu,\"truncated\":%llu,\"leaders\":%llu,\"crashes\":%llu,\"power_cuts\":%llu,"
@@ -128,39 +107,12 @@ void print_json(const arguments& a, const totals& t, double real_seconds) {
       static_cast<long long>(t.leader_max / 1000), static_cast<long long>(t.gap_max / 1000));
 }
 
-/// The first seed that catches each planted bug, and by which checker.
-int print_bugs(const arguments& a) {
-#ifndef SLUICE_PLANTED_BUGS
-  static_cast<void>(a);
-  std::puts("raft-sim: this build has no planted bugs; configure one with -DSLUICE_PLANTED_BUGS=ON");
-  return 2;
-#else
-  unsigned missed = 0;
-  std::puts("| planted | seeds | caught as |\n|---|---|---|");
-  for (const auto& planted : raft::planted_bug_names) {
-    if (planted.bug == raft::planted_bug::none)
-      continue;
-    sim::raft_sim_options options;
-    options.bug = planted.bug;
-    sim::raft_sim_report report;
-    for (options.seed = a.first; options.seed <= a.last && report.ok; ++options.seed)
-      report = run_raft_sim(options);
-    missed += report.ok ? 1 : 0;
-    std::printf("| %.*s | %s | %s |\n", static_cast<int>(planted.name.size()), planted.name.data(),
-                report.ok ? "not caught" : std::to_string(options.seed - a.first).c_str(), report.violation.c_str());
-  }
-  return missed == 0 ? 0 : 1;
-#endif
-}
-
 } // namespace
 
 int main(int argc, char** argv) {
   auto a = parse(argc, argv);
   if (!a)
     return usage();
-  if (a->all_bugs)
-    return print_bugs(*a);
   auto began = std::chrono::steady_clock::now();
   auto elapsed = [began] { return std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count(); };
   totals t;
@@ -169,7 +121,6 @@ int main(int argc, char** argv) {
       break;
     sim::raft_sim_options options;
     options.seed = seed;
-    options.bug = a->bug;
     if (a->trace)
       options.trace = [](const std::string& line) { std::puts(line.c_str()); };
     auto report = run_raft_sim(options);
@@ -194,11 +145,9 @@ int main(int argc, char** argv) {
                 static_cast<unsigned long long>(report.step), static_cast<double>(report.virtual_us) / 1e6,
                 report.violation.c_str());
     if (!a->keep_going) {
-      if (!a->trace && a->bug == raft::planted_bug::none)
+      if (!a->trace)
         print_tail(options);
-      std::printf("again: raft-sim --seed %llu%s%.*s --trace\n", static_cast<unsigned long long>(seed),
-                  a->bug == raft::planted_bug::none ? "" : " --bug ",
-                  a->bug == raft::planted_bug::none ? 0 : static_cast<int>(a->bug_name.size()), a->bug_name.data());
+      std::printf("again: raft-sim --seed %llu --trace\n", static_cast<unsigned long long>(seed));
       break;
     }
   }

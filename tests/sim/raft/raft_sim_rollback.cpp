@@ -222,9 +222,7 @@ void cluster_sim::deliver_after_rollback(replica& r, raft::received in) {
   }
   hears(r, in);
   give(r, std::move(in));
-  // With this bug planted, only the harm done counts as a catch.
-  if (must_rejoin && !r.core->status().rejoining && options_.bug != raft::planted_bug::rolled_back_node_votes &&
-      options_.bug != raft::planted_bug::wiped_node_votes)
+  if (must_rejoin && !r.core->status().rejoining)
     violated("node " + std::to_string(r.id.value) + " ignores the proof that it was rolled back");
 }
 

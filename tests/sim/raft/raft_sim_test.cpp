@@ -1,4 +1,4 @@
-// Seeds of the simulator as a test, and the proof that its checkers see: every planted bug is caught.
+// Seeds of the simulator as a test.
 #include "sim/raft/raft_sim.hpp"
 
 #include <catch2/catch.hpp>
@@ -16,10 +16,9 @@ constexpr std::uint64_t seeds = 200;
 constexpr std::uint64_t seeds = 2'000;
 #endif
 
-raft_sim_report run(std::uint64_t seed, raft::planted_bug bug = raft::planted_bug::none) {
+raft_sim_report run(std::uint64_t seed) {
   raft_sim_options options;
   options.seed = seed;
-  options.bug = bug;
   return run_raft_sim(options);
 }
 
@@ -58,20 +57,5 @@ TEST_CASE("raft sim: a seed is a run, and always the same run", "[sim][raft]") {
     CHECK(run(seed).trace_hash == run(seed).trace_hash);
   CHECK(run(1).trace_hash != run(2).trace_hash);
 }
-
-#ifdef SLUICE_PLANTED_BUGS
-TEST_CASE("raft sim: every planted bug is caught", "[sim][raft]") {
-  constexpr std::uint64_t seeds_max = 5'000;
-  for (auto& planted : raft::planted_bug_names) {
-    if (planted.bug == raft::planted_bug::none)
-      continue;
-    std::uint64_t seed = 1;
-    while (seed <= seeds_max && run(seed, planted.bug).ok)
-      ++seed;
-    INFO(planted.name << " was not caught by " << seeds_max << " seeds");
-    CHECK(seed <= seeds_max);
-  }
-}
-#endif
 
 } // namespace raft_sim_test

@@ -1,6 +1,5 @@
 #include "services/backup/engine/copier.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/core/wire/packed_bytes.hpp"
 #include "cluster/partition/wire.hpp"
 
@@ -301,8 +300,7 @@ bool copier::upload_log(const partition::reading& now) {
   uploading_.next = buffered.bytes >= settings_.file_bytes ? now.host : now.host + settings_.upload_interval;
   if (!upload_)
     return false;
-  if (!is_planted(planted::drops_failed_upload) || status_.failure.empty())
-    to_.put(upload_->name, upload_->bytes);
+  to_.put(upload_->name, upload_->bytes);
   status_.uploaded_bytes += upload_->bytes.size();
   progress_.mutable_copied()->Assign(upload_->reaches.begin(), upload_->reaches.end());
   inventory_.note_log_file(progress_.file(), upload_->bytes.size());
@@ -311,7 +309,7 @@ bool copier::upload_log(const partition::reading& now) {
 }
 
 void copier::note_gaps(const entry_buffer::summary& buffered) {
-  if (std::exchange(gaps_, buffered.gaps) != buffered.gaps && !is_planted(planted::ignores_backup_gap))
+  if (std::exchange(gaps_, buffered.gaps) != buffered.gaps)
     require_base();
 }
 

@@ -1,7 +1,5 @@
 #include "services/backup/engine/pruner.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 
 namespace sluice::backup {
@@ -10,9 +8,8 @@ namespace {
 
 /// The series from which a restore to `horizon` begins; `all.end()`: there is none.
 auto oldest_needed(const std::vector<series>& all, wall_time horizon) {
-  auto needed = std::find_if(all.rbegin(), all.rend(), [horizon](const series& s) {
-    return s.base && (*s.base <= horizon || is_planted(planted::prunes_needed_base));
-  });
+  auto needed =
+      std::find_if(all.rbegin(), all.rend(), [horizon](const series& s) { return s.base && *s.base <= horizon; });
   return needed == all.rend() ? all.end() : std::prev(needed.base());
 }
 

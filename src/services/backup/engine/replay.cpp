@@ -1,6 +1,5 @@
 #include "services/backup/engine/replay.hpp"
 
-#include "base/core/planted.hpp"
 #include "base/storage/rejoin.hpp"
 #include "base/storage/snapshot_sink.hpp"
 #include "cluster/partition/wire.hpp"
@@ -127,7 +126,7 @@ private:
 
   /// The logs end at different moments. A partition that gave up an event which the other never got would lose it.
   bool awaits_sender(partition_id partition, const merged_entry& e) const {
-    return !is_planted(planted::restores_half_move) && std::ranges::any_of(e.steps, [&](const auto& step) {
+    return std::ranges::any_of(e.steps, [&](const auto& step) {
       return !replicas_.at(step.partition.value).core().has_sent(partition, step.sequence);
     });
   }
@@ -170,7 +169,7 @@ private:
     using stage = partition::slot_state::stage;
     for (std::size_t p = 0; p < replicas_.size(); ++p)
       for (const auto& [slot, left] : replicas_[p].core().slots().all()) {
-        if (left.where != stage::left || left.moves == 0 || is_planted(planted::restores_half_move))
+        if (left.where != stage::left || left.moves == 0)
           continue;
         const auto& receiver = replicas_.at(left.peer.value).core();
         partition::state base{{}, {}};
@@ -194,8 +193,6 @@ private:
   }
 
   void repeat(std::vector<lasting_command> commands) {
-    if (is_planted(planted::restore_forgets_erasure))
-      commands.clear();
     outcome_.repeated_erasures =
         static_cast<std::size_t>(std::ranges::count_if(commands, &lasting_command::is_erasure));
     // The replay has written erased names into the feed again, although the catalogue counts them as purged.

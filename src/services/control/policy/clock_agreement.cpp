@@ -1,7 +1,5 @@
 #include "services/control/policy/clock_agreement.hpp"
 
-#include "base/core/planted.hpp"
-
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -91,8 +89,6 @@ void clock_agreement::decide(const clock_reading& now, bool is_first_answer) {
     pending_.reset();
     status_.is_confirmed = status_.is_confirmed || p.is_confirmed;
   }
-  if (is_planted(planted::trusts_own_clock))
-    used_ = machine_;
   update_status(now.steady);
 }
 
