@@ -502,7 +502,7 @@ TEST_CASE("charge_course: a whole refund is not sent again when an earlier refun
           "[domain][charge]") {
   refund_report failed{"re_1", 1, 2'000, refund_state::failed};
   journey j{refund_of(3'000, true, payment_method::card)};
-  CHECK(j.gets(captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}})).acts());
+  CHECK_FALSE(j.gets(captured_with(2'000)).request().is_partial);
   CHECK(j.hears(0).asks());
   SECTION("it arrived") {
     CHECK(j.gets(captured_with(3'000, {failed})).outcome() == charge_outcome::unknown);
@@ -521,8 +521,32 @@ TEST_CASE("charge_course: a partial refund that failed is not retried as a whole
   journey j{refund_of(3'000, false, payment_method::card)};
   CHECK(j.gets(captured_with(0)).request().is_partial);
   CHECK(j.gets(fault_is(call_fault::stored_error)).asks());
-  CHECK(j.gets(captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}})).outcome() == charge_outcome::unknown);
+  auto read = captured_with(2'000, {{"re_1", 1, 2'000, refund_state::pending}});
+  for (const auto& sent : j.gets(read).until_settled(fault_is(call_fault::stored_error), read))
+    CHECK(sent.is_partial);
+  CHECK(j.outcome() == charge_outcome::unknown);
   CHECK(j.settled().fault == call_fault::stored_error);
+}
+
+// The last 3 000 went out without a number. A duplicate of that call arrived after the first refund had failed, and paid 2 000.
+TEST_CASE("charge_course: the refund of the rest has a number if an earlier refund can still fail",
+          "[domain][charge]") {
+  auto earlier = GENERATE(refund_state::pending, refund_state::succeeded);
+  bool is_resumed = GENERATE(false, true);
+  journey j{refund_of(3'000, true, payment_method::card), is_resumed};
+  refund_report first{"re_1", 1, 2'000, earlier};
+  auto sent = j.gets(captured_with(2'000, {first})).request();
+  CHECK((sent.is_partial && sent.amount == 3'000 && sent.details.refund_number == 2));
+  CHECK(j.hears(0).asks());
+  first.state = refund_state::failed;
+  SECTION("it arrived") {
+    CHECK(j.gets(captured_with(3'000, {first, {"re_2", 2, 3'000, refund_state::succeeded}})).outcome() ==
+          charge_outcome::done);
+  }
+  SECTION("it is sent again as it was") {
+    auto again = j.gets(captured_with(0, {first})).request();
+    CHECK((again.is_partial && again.amount == 3'000 && again.details == sent.details));
+  }
 }
 
 TEST_CASE("charge_course: a refund listed from the dashboard is not taken for a whole refund", "[domain][charge]") {

@@ -368,11 +368,11 @@ std::optional<charge_move> charge_course::size_refund(const provider_answer& rea
   // An earlier refund has failed since this one was sent as the whole rest. That call has no number, and may still arrive.
   if (!is_redirect() && acts_ > 0 && !is_partial_ && charge_.amount < left)
     return settle(charge_outcome::unknown, read, call_fault::stored_error);
-  // The reverse: it failed as a part, and is the whole rest by now. Its key may replay that error forever.
-  if (!is_redirect() && stored_errors_ > 0 && is_partial_ && charge_.amount >= left)
-    return settle(charge_outcome::unknown, read, call_fault::stored_error);
   amount_ = std::min(charge_.amount, left);
-  is_partial_ = amount_ < left;
+  // If a listed refund fails later, a delayed duplicate of a call without a number would refund that money too.
+  bool needs_number =
+      is_recorded_refund() && !is_redirect() && (acts_ > 0 ? is_partial_ : !read.report.refunds.empty());
+  is_partial_ = amount_ < left || needs_number;
   if (is_partial_ && read.whole_refunds_only)
     return refuse(read, partial_refund_unsupported);
   return std::nullopt;

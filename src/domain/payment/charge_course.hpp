@@ -29,7 +29,7 @@ struct provider_request {
   std::string metadata = {};               // the same as the provider is told it
   charge_details details = {};             // `ref` includes what earlier answers of this charge revealed
   std::optional<payment_state> found = {}; // as the last answer of this charge reported it
-  bool is_partial = false;                 // of a refund: the provider must keep the rest of the payment
+  bool is_partial = false;                 // of a refund: exactly this amount, not whatever is left
 };
 
 /// What came back from a call, understood as far as it goes. Only `payment` is the provider's word: a proxy's page, an
