@@ -96,7 +96,7 @@ void core::on(const reading&, compare_state in, outputs& out) {
 }
 
 void core::compare_hashes(outputs& out) {
-  auto found = hashes_.judge(config_.consensus.self, raft_.members().voters, state_.applied);
+  auto found = hashes_.judge(config_.consensus.self, raft_.members().voters, state_.applied, !raft_.is_caught_up());
   if (found.what == state_hashes::verdict::agreed)
     return;
   auto differs = "the state after entry " + std::to_string(found.index) + " is " + std::to_string(found.ours) +

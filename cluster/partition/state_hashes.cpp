@@ -18,7 +18,8 @@ void state_hashes::forget(node_id node) {
 }
 
 /// A hash covers all earlier entries: a replica that agrees with a majority at one index needs no earlier comparison.
-state_hashes::finding state_hashes::judge(node_id self, const std::set<node_id>& voters, log_index applied) {
+state_hashes::finding state_hashes::judge(node_id self, const std::set<node_id>& voters, log_index applied,
+                                          bool is_behind) {
   disputed_ = false;
   auto majority = voters.size() / 2 + 1;
   auto reached = by_index_.upper_bound(applied);
@@ -38,7 +39,7 @@ state_hashes::finding state_hashes::judge(node_id self, const std::set<node_id>&
     if (!all.ours || !all.other)
       continue; // no voter differs, or a fetched checkpoint took this replica past the index
     disputed_ = true;
-    auto can_decide = all.most + (voters.size() - all.heard) >= majority;
+    auto can_decide = is_behind || all.most + (voters.size() - all.heard) >= majority;
     bool is_over = applied - at->first >= patience;
     if (is_over || (!can_decide && !is_to_be_heard_again(at, reached, self, voters)))
       return {verdict::undecided, at->first, *all.ours, *all.other};

@@ -36,7 +36,8 @@ public:
   /// Notes the state hash of `node` after entry `index`. Ignored if no comparison is due at that index.
   void note(node_id node, log_index index, std::uint64_t hash);
   /// Compares all known hashes for replica `self`, voter or not, which has executed the log up to `applied`.
-  finding judge(node_id self, const std::set<node_id>& voters, log_index applied);
+  /// `is_behind`: the entries that it lacks may add a voter, who could still decide a tie.
+  finding judge(node_id self, const std::set<node_id>& voters, log_index applied, bool is_behind = false);
   /// Drops the hashes of `node`, which may have replaced its state.
   void forget(node_id node);
 

@@ -439,6 +439,10 @@ log_index core::commit_index() const {
   return impl_->commit_index();
 }
 
+bool core::is_caught_up() const {
+  return impl_->is_caught_up();
+}
+
 log_index core::durable_index() const {
   return impl_->durable_index();
 }

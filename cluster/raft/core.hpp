@@ -82,6 +82,8 @@ public:
   log_term term() const;
   node_id leader() const; // 0: unknown
   log_index commit_index() const;
+  /// Whether this replica leads, or has every entry that a leader has reported as committed.
+  bool is_caught_up() const;
   log_index durable_index() const;
   log_index last_index() const;
   /// The configuration in force: the last one in the log, committed or not.

@@ -24,6 +24,7 @@ void core::impl::on(node_id from, append_request& m) {
     return post(from, append_reply{.term = term_});
   if (!accept_leader(from, m.term))
     return;
+  leader_commit_ = std::max(leader_commit_.value_or(0), m.commit);
   auto asked_prev = m.prev_index;
   if (!trim_below_base(m))
     return acknowledge(from, m, asked_prev);

@@ -51,6 +51,8 @@ public:
 
   log_index commit_index() const { return commit_; }
 
+  bool is_caught_up() const { return role_ == role::leader || (leader_commit_ && commit_ >= *leader_commit_); }
+
   log_index durable_index() const { return writes_.durable_index(); }
 
   log_index last_index() const { return log_.last_index(); }
@@ -260,6 +262,7 @@ private:
   write_queue writes_;
   std::uint64_t state_write_ = 0; // the last write with a hard state
   log_index commit_ = 0;
+  std::optional<log_index> leader_commit_; // the highest that a leader has reported to this process
   std::optional<snapshot_ref> snapshot_;
   std::map<node_id, peer_process> processes_;
   sighting_table sightings_;

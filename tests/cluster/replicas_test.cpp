@@ -110,6 +110,28 @@ TEST_CASE("replicas: one that differs from the majority ends, and its data is no
   }
 }
 
+// Replica 1 restarts with the voters 1 and 2. The entries that it lacks add voter 3, which agrees with it.
+TEST_CASE("replicas: one that is behind does not halt on a tie among outdated voters", "[cluster][partition]") {
+  replica first{{}, {}, true, {{1}, {2}}};
+  auto append = [&](const raft::entry& e, log_index commit) {
+    first.handle(received{{{2}, 1, raft::append_request{1, e.index - 1, e.index - 1, commit, 0, {e}}}});
+    first.settle();
+  };
+  bool is_behind = GENERATE(true, false);
+  append({1, 1, raft::entry_kind::noop, {}, {}}, is_behind ? 2 : 1);
+  REQUIRE(first.core().applied() == 1);
+  auto hash = first.core().state_hash();
+  first.handle(compare_state{{2}, 1, hash + 1});
+  REQUIRE(first.halted.has_value() == !is_behind);
+  if (!is_behind)
+    return;
+  first.handle(compare_state{{3}, 1, hash});
+  auto three = std::make_shared<const raft::membership>(raft::membership{{{1}, {2}, {3}}, {}});
+  append({2, 1, raft::entry_kind::members, {}, three}, 2);
+  CHECK(first.core().applied() == 2);
+  CHECK_FALSE(first.halted);
+}
+
 TEST_CASE("replicas: one that was away for long takes over a checkpoint, with all that belongs to it",
           "[cluster][partition]") {
   config settings;
