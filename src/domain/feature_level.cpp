@@ -3,7 +3,7 @@
 namespace sluice::domain {
 
 std::uint32_t feature_level() {
-  return 7;
+  return 8;
 }
 
 } // namespace sluice::domain

@@ -172,6 +172,11 @@ constexpr std::uint32_t assets_level = 7;
 /// A message can go to those who had booked a cancelled event or area.
 constexpr std::uint32_t former_holders_level = 7;
 
+// Level 8.
+
+/// Waiting lists never reserve more stock than exists.
+constexpr std::uint32_t exact_reserve_level = 8;
+
 /// The level that a program needs to execute this command.
 template <class Command>
 std::uint32_t level_of(const Command& c) {

@@ -70,6 +70,7 @@ public:
                   : now < settings.level_5_from ? 4
                   : now < settings.level_6_from ? 5
                   : now < settings.level_7_from ? 6
+                  : now < settings.level_8_from ? 7
                                                 : domain::feature_level();
     return std::min(active, options.level_max);
   }

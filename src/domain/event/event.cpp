@@ -67,7 +67,7 @@ void event::finish(const moment& at, effects& out) {
   queue_.admit(ctx, conditions(at.now));
   ranking_.flush(ctx, sales_);
   sales_.detect_sell_out(ctx, stock_.total());
-  auto sale = conditions(at.now); // admission may have emptied the queue
+  auto sale = published_conditions(at.now); // admission may have emptied the queue
   if (board_.is_outdated(sale.phase, servable_entries(room(), sale, at.now.level))) {
     auto update = board(at.now, sale);
     queue_.take_changes(update);
@@ -87,7 +87,7 @@ void event::follow_schedule(event_context& ctx) {
 }
 
 void event::sync_sale_window(event_context& ctx) {
-  auto current = phase(ctx.now().wall);
+  auto current = phase(ctx.now());
   bool is_open = !is_before_opening(current) && current != event_phase::closed;
   if (ctx.is_active(queue_rules_level) && raffle_.is_closed())
     is_open = false; // a pause hides the phase of a raffle that awaits its draw
@@ -119,7 +119,7 @@ reply event::ask(const entry_time& now, const event_query& wanted) const {
                         [&](const ask_ticket& q) { return queue_.ask(now, conditions(now), q); },
                         [&](const ask_owner& q) { return owners_.owner_of(q.reservation, book); },
                         [&](const ask_entry_owners& q) { return owners_.owners_of(q.entry, book); },
-                        [&](const ask_waiting_list& q) { return reply{waitlists_.entries(q, phase(now.wall))}; },
+                        [&](const ask_waiting_list& q) { return reply{waitlists_.entries(q, phase(now))}; },
                         [&](const ask_retention&) {
                           return reply{retention_reply{retention_due(), book.last()}};
                         },
@@ -131,7 +131,7 @@ void event::publish_all(const entry_time& now, effects& out) {
   if (!is_defined())
     return;
   out.emplace_back(publish{event_placed{placement_.current()}});
-  auto update = board(now, conditions(now));
+  auto update = board(now, published_conditions(now));
   queue_.take_snapshot(update);
   board_.send(std::move(update), out);
   raffle_.publish_result(number_, room(), out);
@@ -163,8 +163,8 @@ bool event::awaits_warm_up() const {
   return guard_.lacks_required_warm_up(definition()) && !has_begun;
 }
 
-phase_factors event::factors() const {
-  auto left = waitlists_.public_stock(stock_.total());
+phase_factors event::factors(std::uint32_t level) const {
+  auto left = waitlists_.public_stock(stock_.total(), level);
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
           .awaits_draw = raffle_.is_pending(*current_phase()),
@@ -173,18 +173,19 @@ phase_factors event::factors() const {
           .has_queue = room().present() > 0};
 }
 
-event_phase event::phase(wall_time now) const {
-  return schedule_.phase(definition(), now, factors());
+event_phase event::phase(const entry_time& now) const {
+  return schedule_.phase(definition(), now.wall, factors(now.level));
 }
 
 queue_conditions event::conditions(const entry_time& now) const {
   const auto& d = definition();
   std::optional<seat_supply> supply;
   if (admits_by_stock(d)) // new blocks report within this entry; until then, nobody enters
-    supply = stock_.is_complete(*placement_.current()) ? seat_supply{waitlists_.public_stock(stock_.total()).available,
-                                                                     sales_.seats_per_buyer(d.limit_per_user)}
-                                                       : seat_supply{};
-  return {.phase = phase(now.wall),
+    supply = stock_.is_complete(*placement_.current())
+                 ? seat_supply{waitlists_.public_stock(stock_.total(), now.level).available,
+                               sales_.seats_per_buyer(d.limit_per_user)}
+                 : seat_supply{};
+  return {.phase = phase(now),
           .is_draining = schedule_.is_draining(),
           .awaits_draw = raffle_.is_closed(),
           .has_waiting_lists = !waitlists_.lists().pools().empty(),
@@ -194,6 +195,14 @@ queue_conditions event::conditions(const entry_time& now) const {
           .last_before_phase = raffle_.state().last_before_phase,
           .earliest_resumption = schedule_.earliest_resumption(d, now),
           .supply = supply};
+}
+
+/// The board is not replicated state, so it shows the correct phase at every feature level.
+queue_conditions event::published_conditions(const entry_time& now) const {
+  auto sale = conditions(now);
+  if (now.level < exact_reserve_level)
+    sale.phase = schedule_.phase(definition(), now.wall, factors(exact_reserve_level));
+  return sale;
 }
 
 block_sync::sale_flags event::sale_flags() const {
@@ -208,7 +217,7 @@ event_waitlists::stock_sources event::for_waitlists() {
   return {stock_, guard_, seats_};
 }
 
-hold_routing::sources event::for_routing(wall_time now) {
+hold_routing::sources event::for_routing(const entry_time& now) {
   return {phase(now), cancellation_.is_cancelled(), blocks_, stock_, guard_, owners_, room(), seats_, waitlists_};
 }
 
@@ -221,7 +230,7 @@ waiting_lists::screen event::offer_screen(const event_context& ctx) {
                       const buyer_standing& buyer) -> std::optional<refusal> {
     if (ctx.now().wall < entry.paused_until)
       return refusal{errc::client_blocked, {}, {}};
-    return routing_.screen_offer(ctx, for_routing(ctx.now().wall), entry, pool, buyer);
+    return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };
 }
 

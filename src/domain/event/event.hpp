@@ -151,13 +151,14 @@ private:
 
   // What each component needs of the others (event.cpp)
   bool awaits_warm_up() const;
-  phase_factors factors() const;
-  event_phase phase(wall_time now) const;
+  phase_factors factors(std::uint32_t level) const;
+  event_phase phase(const entry_time& now) const;
   queue_conditions conditions(const entry_time& now) const;
+  queue_conditions published_conditions(const entry_time& now) const;
   block_sync::sale_flags sale_flags() const;
   refund_sources for_refunds(const entry_time& now) const;
   event_waitlists::stock_sources for_waitlists();
-  hold_routing::sources for_routing(wall_time now);
+  hold_routing::sources for_routing(const entry_time& now);
   event_erasure::targets for_erasure();
   waiting_lists::screen offer_screen(const event_context& ctx);
   std::optional<wall_time> retention_due() const;

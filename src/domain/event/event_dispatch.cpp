@@ -120,7 +120,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_among<pin_items, begin_replacement> auto& t) { relay.on(t); },
       [&](const rebooking_note auto& t) { relay.pass_on(t); },
       // Waiting lists
-      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now.wall), queue_.book(), stock_); },
+      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now), queue_.book(), stock_); },
       [&](const accept_area_terms& c) { waitlists_.accept_terms(ctx, c, offer_screen(ctx)); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const pause_offers& c) { waitlists_.pause(ctx, c, offer_screen(ctx)); },
@@ -129,7 +129,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const reconsider_user& t) { waitlists_.reconsider(t.user, offer_screen(ctx)); },
       [&](const buyer_standing& t) { waitlists_.set_standing(ctx, t, offer_screen(ctx)); },
       // Personal data
-      [&](const erase_users& c) { event_erasure::start(ctx, for_erasure(), c, phase(now.wall), sales_.last_sale()); },
+      [&](const erase_users& c) { event_erasure::start(ctx, for_erasure(), c, phase(now), sales_.last_sale()); },
       [&](const deferred_erasure& t) { erasure_.resume(ctx, for_erasure(), t, mid_entry()); },
       [&](const session_released& t) { erasure_.collect(ctx, for_erasure(), t); },
       [&](const note_retention& c) { retention_.record_applied(ctx, c, queue_.book().last(), sales_.last_sale()); },
@@ -141,7 +141,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
 
 /// `begin` and `finish` do the rest of what is due.
 void event::on(event_context& ctx, const pulse&) {
-  auto current = phase(ctx.now().wall);
+  auto current = phase(ctx.now());
   cancellation_.advance(ctx, for_refunds(ctx.now()));
   announcement_.advance(ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(),
                               owners_, waitlists_.lists()});
@@ -158,7 +158,7 @@ void event::on(event_context& ctx, const route_hold& t) {
   if (awaits_definition || (routing_.needs_seats(ctx, t) && !ensure_seats_tracked(ctx)))
     routing_.postpone(ctx, t);
   else
-    routing_.route(ctx, for_routing(ctx.now().wall), t);
+    routing_.route(ctx, for_routing(ctx.now()), t);
 }
 
 void event::on(event_context& ctx, const stock_changed& t) {
@@ -215,8 +215,8 @@ void event::on(event_context& ctx, const owner_changed& t) {
 void event::on(event_context& ctx, const control_event& c) {
   if (c.action == event_action::remove)
     return on(ctx, put_off_removal{c, deferrals_needed(ctx, removal_steps)});
-  auto why = c.action == event_action::draw ? raffle_.set_public_value(*current_phase(), phase(ctx.now().wall), c.text)
-                                            : schedule_.control(ctx, c, factors());
+  auto why = c.action == event_action::draw ? raffle_.set_public_value(*current_phase(), phase(ctx.now()), c.text)
+                                            : schedule_.control(ctx, c, factors(ctx.now().level));
   if (!why.empty())
     return ctx.refuse(errc::action_not_allowed, std::move(why));
   ctx.record_change(action_name(c.action), c.by);

@@ -198,7 +198,7 @@ void event_waitlists::recount_claimed_seats(const event_context& ctx, const stoc
   state_.seats_counted_in = 0; // no hold of this entry has claimed a seat yet
 }
 
-stock_counts event_waitlists::public_stock(stock_counts total) const {
+stock_counts event_waitlists::public_stock(stock_counts total, std::uint32_t level) const {
   if (!lists().was_used())
     return total;
   auto take = [](std::uint32_t& from, std::uint64_t amount) {
@@ -206,7 +206,7 @@ stock_counts event_waitlists::public_stock(stock_counts total) const {
     from -= taken;
     return amount - taken;
   };
-  auto attempted = take(total.available, lists().reserved());
+  auto attempted = take(total.available, lists().reserved(level));
   take(total.held, attempted + lists().offered_quantity());
   return total;
 }

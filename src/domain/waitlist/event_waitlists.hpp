@@ -61,7 +61,7 @@ public:
   void follow_shares(const event_context& ctx, const stock_sources& from);
   std::optional<log_time> next_share_end(const entry_time& now) const;
   /// `total` without what is reserved for a list, or offered from one.
-  stock_counts public_stock(stock_counts total) const;
+  stock_counts public_stock(stock_counts total, std::uint32_t level) const;
   /// Whether the lists keep the category's seats from this hold.
   bool reserves_category(std::uint32_t category, const route_hold& t) const;
   /// Whether the lists can keep anything from this hold.

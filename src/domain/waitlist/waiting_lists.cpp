@@ -196,11 +196,17 @@ bool waiting_lists::is_on_sale(const list_id& list, std::uint32_t quantity,
   });
 }
 
-std::uint64_t waiting_lists::reserved() const {
-  std::uint64_t sum = 0;
-  for (const auto& id : indexed().passing) // with what attempts have just taken
-    sum += std::max(pool(id)->available, pool(id)->considered);
-  return sum;
+std::uint64_t waiting_lists::reserved(std::uint32_t level) const {
+  std::uint64_t available = 0, missing = 0, attempted = 0;
+  for (const auto& id : indexed().passing) {
+    available += pool(id)->available;
+    missing += pool(id)->considered - std::min(pool(id)->considered, pool(id)->available);
+  }
+  if (level < exact_reserve_level)
+    return available + missing;
+  for (const auto& [number, from] : attempts_) // the rest of what is missing is gone, as after a lower capacity
+    attempted += entries_.at(number).wish.quantity;
+  return available + std::min(missing, attempted);
 }
 
 // ---- entries --------------------------------------------------------------------------------------------------------

@@ -118,8 +118,8 @@ public:
   /// Whether a buyer could hold so much of the list's stock. `usable`: how much of a pool; empty: all that is available.
   bool is_on_sale(const list_id& list, std::uint32_t quantity,
                   const std::function<std::uint32_t(const stock_pool&)>& usable = {}) const;
-  /// Available stock that only the lists can have.
-  std::uint64_t reserved() const;
+  /// Available stock that only the lists can have, with what attempts have just taken.
+  std::uint64_t reserved(std::uint32_t level) const;
 
   /// Held stock that is on offer.
   std::uint64_t offered_quantity() const { return indexed().offered_quantity; }

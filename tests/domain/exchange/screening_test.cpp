@@ -113,7 +113,7 @@ TEST_CASE_METHOD(long_list, "screening: a later place costs nothing for entries 
   CHECK(screened == size);
   lists.set_available(lab, 0);
   lists.set_available(lab, 1);
-  CHECK(lists.reserved() == 0);
+  CHECK(lists.reserved(screening_level) == 0);
   CHECK_FALSE(lists.due(true));
 }
 

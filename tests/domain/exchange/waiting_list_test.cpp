@@ -58,9 +58,32 @@ TEST_CASE("waiting list: stock that goes away during a pass is no longer reserve
   entry.wish.quantity = 1;
   lists.add(entry);
   lists.set_available(lab, 12);
-  REQUIRE(lists.reserved() == 12);
+  REQUIRE(lists.reserved(screening_level) == 12);
   lists.set_available(lab, 1);
-  CHECK(lists.reserved() == 1); // more would hide other areas' places, and the event would seem sold out
+  CHECK(lists.reserved(screening_level) == 1); // more would hide other areas' places, and the event would seem sold out
+}
+
+// The 498 places that went away while bob's offer was being made counted as reserved, and hid the rest of the event.
+TEST_CASE_METHOD(listed_sale, "waiting list: a capacity that falls during an offer sells nothing out",
+                 "[domain][waitlist]") {
+  now.level = GENERATE(waiting_list_level, screening_level, exact_reserve_level);
+  apply();
+  buys("ann", {one(lab)});
+  auto bob = lists("bob", {"lab"});
+  area_at(lab).capacity = 500;
+  apply();
+  area_at(lab).capacity = 2;
+  pass(100ms);
+  publications.clear();
+  run_together(queue, {pulse{}, define_event{file, 42, "test"}});
+  REQUIRE(state(bob) == offered);
+  REQUIRE(head().waitlists.lists.reserved(screening_level) == 498);
+  CHECK(head().waitlists.lists.reserved(exact_reserve_level) == 0);
+  for (const auto& published : publications)
+    if (const auto* board = std::get_if<board_update>(&published))
+      CHECK(board->phase != event_phase::sold_out);
+  auto joined = run(queue, join{"cho"});
+  CHECK(std::holds_alternative<ticket_reply>(joined.value_or(refusal{})));
 }
 
 TEST_CASE_METHOD(at_each_level, "waiting list: an offer goes on when it expires or is declined", "[domain][waitlist]") {

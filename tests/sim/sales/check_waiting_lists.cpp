@@ -274,7 +274,7 @@ void waiting_list_checker::compare(const entry_stamp& at, const domain::board_up
 
 void waiting_list_checker::compare(event_number event, const domain::event_head_view& head) {
   if (auto known = events_.find(event); known != events_.end() && !run_.stormy)
-    known->second.reserved = head.waitlists.lists.reserved();
+    known->second.reserved = head.waitlists.lists.reserved(run_.level());
 }
 
 void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::ask_waiting_list&,
