@@ -50,7 +50,7 @@ endfunction()
 function(sluice_test name)
   cmake_parse_arguments(ARG "" "EXCEPT;UNITS" "MODULE;SOURCES;LINKS" ${ARGN})
   sluice_test_program(${name} ${ARGN})
-  sluice_check(${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name} LABELS unit ${ARG_MODULE} CHECKS ${unit_checks} SECONDS 10)
+  sluice_check(${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name} LABELS unit ${ARG_MODULE} CHECKS ${unit_checks})
 endfunction()
 
 # The modules without I/O. tools/check --full builds their tests only once, with the sanitizers.
@@ -65,13 +65,13 @@ block()
     LINKS sluice_service_logic sluice_proto_tests sluice_test_messages)
 endblock()
 if(NOT SLUICE_PURE_ONLY)
-  set(unit_checks full) # only that check builds the load client
+  set(unit_checks ci full) # the basic check does not build the load client
   sluice_test(bench_tests MODULE tools SOURCES tools/bench_*.cpp LINKS sluice_bench)
   sluice_fixture(described_api support/described_api.cpp SPEED background HEADERS none LINKS sluice_http PRIVATE_LINKS Boost::json)
   target_compile_definitions(sluice_described_api PRIVATE VALIJSON_USE_EXCEPTIONS=1)
   sluice_test_program(model_tests MODULE model LINKS sluice_services sluice_test_node sluice_described_api)
-  sluice_check(model_tests COMMAND $<TARGET_FILE:model_tests> "[promises]" NEEDS model_tests LABELS unit model CHECKS basic full SECONDS 20)
-  sluice_check(model_coverage COMMAND $<TARGET_FILE:model_tests> "~[promises]" NEEDS model_tests LABELS unit model KIND background SECONDS 40)
+  sluice_check(model_tests COMMAND $<TARGET_FILE:model_tests> "[promises]" NEEDS model_tests LABELS unit model CHECKS basic full)
+  sluice_check(model_coverage COMMAND $<TARGET_FILE:model_tests> "~[promises]" NEEDS model_tests LABELS unit model KIND background)
 
   set(unit_checks basic full)
   sluice_fixture(test_node support/test_node.cpp SPEED test HEADERS none LINKS sluice_http)
@@ -83,6 +83,7 @@ if(NOT SLUICE_PURE_ONLY)
   sluice_test(service_tests MODULE abuse admission alerts analytics audit backup control customers delivery indexing login node privacy reports
     LINKS sluice_node sluice_proto_tests RocksDB::rocksdb-shared sluice_test_group sluice_test_node)
   sluice_test(tool_tests MODULE tools LINKS sluice_ctl sluice_sandbox OpenSSL::Crypto)
+  sluice_check(checks_tests COMMAND python3 -B "${PROJECT_SOURCE_DIR}/tools/checks/checks_test.py" TIMEOUT 120 LABELS tools CHECKS ci full)
   add_subdirectory(fuzz)
   add_subdirectory(e2e)
   add_subdirectory(browser)

@@ -18,9 +18,9 @@ target_include_directories(sluice_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 
 # They only compute, so they fill the time in which other tests wait.
 function(simulation name program)
-  cmake_parse_arguments(ARG "" "SECONDS" "OPTIONS;CHECKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "OPTIONS;CHECKS" ${ARGN})
   sluice_check(${name} COMMAND $<TARGET_FILE:${program}> ${ARG_OPTIONS} NEEDS ${program} KIND background TIMEOUT 3600
-    SECONDS ${ARG_SECONDS} CHECKS ${ARG_CHECKS} LABELS unit sim)
+    CHECKS ${ARG_CHECKS} LABELS unit sim)
 endfunction()
 
 # tools/check --full runs each of the two longest simulations in one build, and a part of --all runs it in the other.
@@ -32,10 +32,15 @@ else()
   set(one_node_check optimised)
 endif()
 
-simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" SECONDS 60)
-simulation(sim_short sluice-sim OPTIONS --seeds 1..5 SECONDS 10) # tests the program; sim_storms runs these seeds too
-simulation(sim_storms sim_tests OPTIONS "[storms]" SECONDS 400 CHECKS ${storms_check})
-simulation(sim_one_node sim_tests OPTIONS "[one-node]" SECONDS 240 CHECKS ${one_node_check})
-simulation(sim_disasters sim_tests OPTIONS "[disasters]" SECONDS 100)
-simulation(raft_sim_tests raft_sim_tests SECONDS 150)
-simulation(control_sim_tests control_sim_tests SECONDS 100)
+simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" CHECKS ci full)
+simulation(sim_short sluice-sim OPTIONS --seeds 1..5) # tests the program; sim_storms runs these seeds too
+simulation(sim_storms sim_tests OPTIONS "[storms]" CHECKS ${storms_check})
+simulation(sim_one_node sim_tests OPTIONS "[one-node]" CHECKS ${one_node_check})
+simulation(sim_disasters sim_tests OPTIONS "[disasters]")
+simulation(raft_sim_tests raft_sim_tests)
+simulation(control_sim_tests control_sim_tests)
+
+# tools/check --ci has time for a tenth of the seeds.
+simulation(sim_few_storms sluice-sim OPTIONS --seeds 1..100 CHECKS ci)
+simulation(sim_few_disasters sluice-sim OPTIONS --seeds 1..25 --disasters all CHECKS ci)
+simulation(raft_sim_few raft-sim OPTIONS --seeds 1..200 CHECKS ci)

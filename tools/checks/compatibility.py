@@ -32,7 +32,7 @@ def main() -> None:
     _, commit, _ = (REPOSITORY / "tools" / "releases").read_text().splitlines()[-1].split()
     extract(commit, folder)
     suites = folder / "tests" / "e2e"
-    for difference in listed["difference"]:
+    for difference in listed.get("difference", []):
         if difference["kind"] not in KINDS or not difference["reason"]:
             sys.exit(f"{DIFFERENCES.name}: each difference needs a reason, and one of these kinds: {', '.join(KINDS)}")
         for name, old, new in difference["edits"]:

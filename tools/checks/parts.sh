@@ -11,7 +11,7 @@ engines        a purchase in WebKit and in Firefox
 releases       upgrades from earlier releases, which are built from git history
 compatibility  the last release's API and CLI suites, against these programs
 procedures     the manual's procedures on test hosts; needs root
-platforms      the README, the package and the image on fresh Debian 12 and 13; needs root
+platforms      the README, the package, the image and the client on fresh Debian 12 and 13; needs root
 planted        the simulators must find each planted bug
 sanitizers     the modules without I/O, with every check of the sanitizers
 threads        ThreadSanitizer
@@ -38,10 +38,11 @@ sanitized_build() {
   tests_of "$1"
 }
 
+# lint [COMMAND...]: the command runs clang-tidy's part.
 lint() {
   local label=lint niceness=19
   also lint 90 1200 "$PWD/tools/lint" layout includes links planted scripts python pages
-  also clang_tidy 120 4800 "$PWD/tools/lint" cpp
+  also clang_tidy 120 4800 "$@" "$PWD/tools/lint" cpp
 }
 
 # A release that this copy cannot build makes its tests skip.
@@ -57,8 +58,28 @@ check_quick() {
 
 check_basic() { main_build check; }
 
-check_full() {
+# One build, and of the slow tests as many as fit. It uses no result of an earlier run.
+check_ci() {
+  local commits=0 since
+  selection=(-L '^check-(basic|ci|full)$')
+  need_packages "tests check e2e lint"
+  configure_build
+  since=$(last_full_pass)
+  ! has_commit "$since" || commits=$(git rev-list --count HEAD)
+  { ! has_commit "$since" || files_changed_since "$since"; } | python3 -B tools/checks/selection.py build "$commits" >"$left_out"
   main_build check e2e lint
+  need_s3_server
+  rm -rf build/check/ci/cache
+  lint env XDG_CACHE_HOME="$PWD/build/check/ci/cache"
+}
+
+check_full() {
+  local from seed
+  main_build check e2e lint
+  build_strictly build sluice-sim
+  if has_commit HEAD; then from=$(git rev-parse HEAD); else from=$(source_digest); fi
+  seed=$((0x${from:0:7} * 1000))
+  niceness=19 also new_seeds 300 3600 "$PWD/build/bin/sluice-sim" --seeds "$seed..$((seed + 999))" --keep-going
   need_s3_server
   # The checks of every pointer access double the time of code generation and mostly repeat AddressSanitizer's.
   sanitized_build build-asan null,alignment,pointer-overflow,vptr,object-size
@@ -113,7 +134,8 @@ check_platforms() {
     also "package_$release" 1500 7200 "$run" package "$release"
   done
   also mixed_systems 600 7200 "$run" mixed bookworm trixie
-  also image 400 7200 "$run" image trixie
+  also image 400 7200 "$run" image trixie # longer tests start first, so the package is there
+  also client 200 7200 "$run" client trixie
 }
 
 check_planted() {
@@ -121,9 +143,9 @@ check_planted() {
   need_packages tests
   "${planted[@]}" copy "$tree"
   (
-    cd "$tree"
+    cd "$tree" || exit
     configure build -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_PURE_ONLY=ON
-    build build sluice-sim raft-sim sim_tests cluster_tests
+    build build sluice-sim raft-sim sim_tests cluster_tests domain_tests
   )
   for bug in $("${planted[@]}" list); do
     also "planted_$bug" 15 3600 "${planted[@]}" search "$tree/build/bin" "$bug"

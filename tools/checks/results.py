@@ -1,8 +1,12 @@
-"""Reads CTest's JUnit results, and keeps the tests' last times."""
+"""Reads CTest's list of tests and its JUnit results, and keeps the tests' last times."""
 import dataclasses
+import json
 import pathlib
 import re
+import subprocess
 from xml.etree import ElementTree
+
+from progress import Test
 
 Times = dict[str, tuple[float, float]]  # wall and CPU seconds by test
 
@@ -14,6 +18,19 @@ class Outcome:
     wall: float
     cpu: float
     skipped: list[str]  # one line for each thing that did not run
+
+
+def list_tests(ctest: list[str], measured: Times) -> list[Test]:
+    tests = []
+    for test in json.loads(subprocess.run([*ctest, "--show-only=json-v1"], stdout=subprocess.PIPE, check=True).stdout)["tests"]:
+        properties = {entry["name"]: entry["value"] for entry in test["properties"]}
+        needs = {"slots": properties.get("PROCESSORS", 1)}
+        for group in properties.get("RESOURCE_GROUPS", []):
+            needs.update({need[".type"]: need["slots"] for need in group["requirements"]})
+        expected = float(properties["MEASUREMENT"][0]["value"])  # seconds; COST only orders the tests
+        seconds, cpu = measured.get(test["name"], (expected, expected / 2))
+        tests.append(Test(test["name"], seconds, cpu, needs, set(properties["LABELS"]), test.get("command", [])))
+    return tests
 
 
 def outcome_of(case: ElementTree.Element) -> Outcome:

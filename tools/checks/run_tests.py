@@ -1,7 +1,7 @@
 """run_tests.py FOLDER RESULTS SLOTS [CTEST OPTION...]
 
 Runs the tests that FOLDER lists, shows the time that remains, and names what was skipped. Writes RESULTS.xml, RESULTS.log and
-RESULTS-skipped.txt, and updates times.tsv beside them."""
+RESULTS-skipped.txt, and updates times.tsv beside them. Each test's verdict is appended to FOLDER/verdicts.txt as soon as it is known."""
 import json
 import os
 import pathlib
@@ -11,25 +11,13 @@ import sys
 import threading
 import time
 
-from progress import Progress, Test
-from results import read_results, read_times, write_times
+from progress import Progress, limits_of
+from results import list_tests, read_results, read_times, write_times
 
 REPORT_EVERY = 30  # seconds
 
 
-def list_tests(ctest: list[str], measured: dict[str, float]) -> list[Test]:
-    tests = []
-    for test in json.loads(subprocess.run([*ctest, "--show-only=json-v1"], stdout=subprocess.PIPE, check=True).stdout)["tests"]:
-        properties = {entry["name"]: entry["value"] for entry in test["properties"]}
-        needs = {"slots": properties.get("PROCESSORS", 1)}
-        for group in properties.get("RESOURCE_GROUPS", []):
-            needs.update({need[".type"]: need["slots"] for need in group["requirements"]})
-        declared = float(properties["MEASUREMENT"][0]["value"])  # seconds; COST only orders the tests
-        tests.append(Test(test["name"], measured.get(test["name"], declared), needs))
-    return tests
-
-
-def run(command: list[str], progress: Progress) -> int:
+def run(command: list[str], progress: Progress, verdicts: pathlib.Path) -> int:
     ended = threading.Event()
 
     def report() -> None:
@@ -44,13 +32,14 @@ def run(command: list[str], progress: Progress) -> int:
                 progress.started[started[1]] = time.monotonic()
             elif finished := re.match(r" *\d+/\d+ Test +#\d+: (\S+)", line):
                 progress.finished.add(finished[1])
+                with verdicts.open("a") as file:
+                    print("passed" if " Passed " in line else "skipped" if "***Skipped" in line else "failed", finished[1], file=file)
     ended.set()
     return ctest.returncode
 
 
 def main(folder: str, results: str, slots: str, *options: str) -> int:
-    cores = len(os.sched_getaffinity(0))
-    limits = {"background": cores, "browser": max(1, cores // 2)}
+    limits = limits_of(len(os.sched_getaffinity(0)), int(slots))
     resources = pathlib.Path(folder, "resources.json").resolve()
     resources.write_text(json.dumps({"version": {"major": 1, "minor": 0},
                                      "local": [{kind: [{"id": "0", "slots": limit}] for kind, limit in limits.items()}]}))
@@ -58,12 +47,15 @@ def main(folder: str, results: str, slots: str, *options: str) -> int:
     measured = read_times(times)
 
     ctest = ["ctest", "--test-dir", folder]
-    progress = Progress(list_tests([*ctest, *options], {name: wall for name, (wall, _) in measured.items()}), {**limits, "slots": int(slots)})
+    verdicts = pathlib.Path(folder, "verdicts.txt")
+    progress = Progress(list_tests([*ctest, *options], measured), limits)
+    if not progress.tests and pathlib.Path(folder, "left-out.txt").read_text():
+        return 0  # all passed earlier
     print(f"-- {progress.describe(time.monotonic())}", flush=True)
     # The results need each test's whole output, which has its skips and its CPU time.
     status = run([*ctest, "--parallel", slots, "--resource-spec-file", str(resources), "--no-tests=error", "--output-on-failure",
                   "--no-label-summary", "--output-junit", str(junit), "--output-log", f"{results}.log",
-                  "--test-output-size-passed", "10000000", "--test-output-size-failed", "10000000", *options], progress)
+                  "--test-output-size-passed", "10000000", "--test-output-size-failed", "10000000", *options], progress, verdicts)
     if not junit.exists():
         return status
 

@@ -5,6 +5,7 @@
 slots=${SLUICE_TEST_SLOTS:-$((4 * $(nproc)))}
 output=$PWD/build/test-output
 ctest_options=() # the user's
+again=''         # nonempty: also run the tests that passed earlier
 
 # build_strictly FOLDER [TARGET...]: like `build`, but warnings are errors, also those of an earlier build.
 build_strictly() {
@@ -16,11 +17,12 @@ build_strictly() {
   die "the compiler has warnings, which the checks treat as errors"
 }
 
-# tests_of FOLDER: adds the selected tests of a configured build, and builds what they need.
+# tests_of FOLDER: adds the selected tests of a configured build, and builds what those need that are not left out.
 tests_of() {
   local targets
   printf 'subdirs([==[%s]==])\n' "$PWD/$1" >>"$list"
-  targets=$(ctest --test-dir "$1" --show-only "${selection[@]}" "${ctest_options[@]}" | sed -nE 's/^ *Test +#[0-9]+: /needs_/p')
+  targets=$(ctest --test-dir "$1" --show-only "${selection[@]}" "${ctest_options[@]}" |
+    sed -nE 's/^ *Test +#[0-9]+: //p' | { grep -vxFf "$left_out" || true; } | sed 's/^/needs_/')
   # shellcheck disable=SC2086 # one word for each target
   [[ -z $targets ]] || build_strictly "$1" $targets
 }
@@ -53,16 +55,30 @@ need_s3_server() {
     die "micromamba could not install minio-server"
 }
 
-# run_check NAME: calls check_NAME, which may change `selection`, and runs the tests that it added.
+# Only the long checks resume, and only when they run whole: whoever names a test wants to see it run.
+resume() {
+  local digest
+  digest=$(source_digest)
+  [[ -z $again && $(cat "$folder/source" 2>/dev/null) == "$digest" ]] || : >"$journal"
+  say "$digest" >"$folder/source"
+  ((${#ctest_options[@]} > 0)) || sed -n 's/^passed //p' "$journal" | sort -u >"$left_out"
+  [[ ! -s $left_out ]] || say "$(wc -l <"$left_out") tests passed earlier on the same source; --again repeats them."
+}
+
+# run_check NAME: calls check_NAME, which may change `selection` and fill the file `left_out`, and runs the tests that it added.
 run_check() {
   local check=$1 folder=build/check/$1 began=$SECONDS
-  local list=$folder/CTestTestfile.cmake selection=(-L "^check-$1\$")
+  local list=$folder/CTestTestfile.cmake left_out=$folder/left-out.txt journal=$folder/verdicts.txt selection=(-L "^check-$1\$")
   mkdir -p "$folder" "$output"
   rm -f "$output/$check"{.xml,-skipped.txt}
   : >"$list"
+  : >"$left_out"
+  if [[ $check =~ ^(quick|basic|ci)$ ]]; then : >"$journal"; else resume; fi
   "check_$check"
+  say "set(CTEST_CUSTOM_TESTS_IGNORE $(xargs <"$left_out"))" >"$folder/CTestCustom.cmake"
 
   step "Testing"
   say "building took $((SECONDS - began)) s; results go to build/test-output/"
   UBSAN_OPTIONS=print_stacktrace=1 python3 -B tools/checks/run_tests.py "$folder" "$output/$check" "$slots" "${selection[@]}" "${ctest_options[@]}"
+  sed -n 's/^failed \(.*\)/\1 failed earlier on the same source, so it is flaky./p' "$journal" | sort -u
 }

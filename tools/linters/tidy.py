@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on the C++ that is new or changed since the commit in tools/linters/tidy-base, tests included. Findings count
+"""Runs clang-tidy on the C++ that is new or changed since `tools/check --full` last passed, tests included. Findings count
 in the changed lines only. With --all, every line of the programs' source counts as well, and the static analyzer runs,
 which takes longer than all other checks together. A shallow clone is compared with HEAD; without git history, only --all works.
 
@@ -117,7 +117,7 @@ def passes(group: str, files: dict[str, Lines], deep: bool) -> bool:
 
 def main() -> int:
     deep = "--all" in sys.argv[1:]
-    base = pathlib.Path("tools/linters/tidy-base").read_text().split()[-1]
+    base = pathlib.Path("tools/checks/full-passed").read_text().split()[-1]
     files: dict[str, Lines] = {}
     if has_commit(base):
         files = changed_lines(base)
