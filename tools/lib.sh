@@ -49,7 +49,7 @@ missing_packages() {
 need_packages() {
   local missing names as_root=()
   command -v dpkg-query >/dev/null && command -v apt-get >/dev/null ||
-    die "needs Debian 12 or 13 (apt-get and dpkg-query are not here); on other systems, see docs/how-to/operate/install.md#in-a-container"
+    die "needs Debian 12 or 13 (apt-get and dpkg-query are not here); on other systems, see docs/how-to/operate/install.md#try-the-demos"
   missing=$(missing_packages "$1")
   [[ -n $missing ]] || return 0
   mapfile -t names < <(cut -d' ' -f1 <<<"$missing")

@@ -35,24 +35,30 @@ set(CPACK_PRE_BUILD_SCRIPTS "${packaging}/finish.cmake")
 # The manual is what the programs say of themselves.
 find_program(HELP2MAN_PROGRAM help2man)
 if(HELP2MAN_PROGRAM)
-  foreach(page sluiced.8 sluicectl.1 sandbox-provider.1)
+  foreach(page sluiced.8 sluicectl.1 sandbox-provider.1 sluice-demo.1)
     string(REGEX REPLACE "[.].*" "" program ${page})
-    add_custom_command(OUTPUT "${made}/${page}.gz" DEPENDS ${program} "${packaging}/manual"
-      COMMAND "${packaging}/manual" $<TARGET_FILE:${program}> "${made}/${page}" COMMAND gzip -9nf "${made}/${page}")
+    set(file "${PROJECT_SOURCE_DIR}/tools/${program}")
+    if(TARGET ${program})
+      set(file $<TARGET_FILE:${program}>)
+    endif()
+    add_custom_command(OUTPUT "${made}/${page}.gz" DEPENDS ${file} sluiced "${packaging}/manual"
+      COMMAND SLUICE_BIN=$<TARGET_FILE_DIR:sluiced> "${packaging}/manual" ${file} "${made}/${page}" COMMAND gzip -9nf "${made}/${page}")
     list(APPEND man_pages "${made}/${page}.gz")
   endforeach()
   install(FILES "${made}/sluiced.8.gz" DESTINATION share/man/man8 COMPONENT programs)
-  install(FILES "${made}/sluicectl.1.gz" "${made}/sandbox-provider.1.gz" DESTINATION share/man/man1 COMPONENT programs)
+  install(FILES "${made}/sluicectl.1.gz" "${made}/sandbox-provider.1.gz" "${made}/sluice-demo.1.gz" DESTINATION share/man/man1 COMPONENT programs)
 else()
   message(WARNING "help2man is not installed: no manual pages are built, and cpack refuses to make the Debian package")
 endif()
 
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
+install(PROGRAMS "${PROJECT_SOURCE_DIR}/tools/sluice-demo" DESTINATION bin COMPONENT programs)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo" DESTINATION share/sluice COMPONENT programs) # a system may omit share/doc
 install(FILES "${packaging}/completion" DESTINATION share/bash-completion/completions RENAME sluicectl COMPONENT programs)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/cluster/samples/" DESTINATION ${documents}/examples COMPONENT programs
         PATTERN scale-bridges PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo/" DESTINATION ${documents}/examples COMPONENT programs
-        PATTERN festival.yaml EXCLUDE) # it needs the payment account that tools/run sets up
+        PATTERN festival.yaml EXCLUDE) # it needs the payment account that sluice-demo sets up
 # These pages of the manual are installed side by side, so the links between them lose their folders.
 foreach(page how-to/integrate/going-live.md how-to/operate/monitoring.md reference/runbook.md)
   cmake_path(GET page FILENAME name)

@@ -1,4 +1,4 @@
-# A festival whose buyers pay on the provider's page. tools/run and tools/cluster point its account at the sandbox provider.
+# A festival whose buyers pay on the provider's page. tools/run, sluice-demo and tools/cluster point its account at the sandbox provider.
 id: festival
 name: Harbour Jazz Festival
 picture: pictures/festival.svg

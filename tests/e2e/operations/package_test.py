@@ -1,5 +1,6 @@
 """The Debian package: what is in it, that it installs, runs and goes, and that systemd runs it in its sandbox."""
 import gzip
+import itertools
 import pathlib
 import re
 import resource
@@ -8,11 +9,13 @@ import stat
 import subprocess
 import tempfile
 import time
+import types
 import unittest
 
 from debian_package import BUILD, make_package, why_no_package
-from harness import REPOSITORY, Case, Customer, Node, definition, free_port, main, wait_for
+from harness import REPOSITORY, Case, Client, Customer, Node, definition, free_port, main, wait_for
 from machine import Machine, programs_missing
+from tls_test import outer_address
 
 UNIT = "usr/lib/systemd/system/sluiced.service"
 CONFIG = "etc/sluice/sluiced.toml"
@@ -105,7 +108,7 @@ class Contents(PackageCase):
 
     def test_the_manual_is_what_the_programs_say(self):
         pages = {p.name: gzip.decompress(p.read_bytes()).decode() for p in (self.root / "usr/share/man").rglob("*.gz")}
-        self.assertEqual(sorted(pages), ["sandbox-provider.1.gz", "sluicectl.1.gz", "sluiced.8.gz"])
+        self.assertEqual(sorted(pages), ["sandbox-provider.1.gz", "sluice-demo.1.gz", "sluicectl.1.gz", "sluiced.8.gz"])
         self.assertIn("payment\\-provider", pages["sluiced.8.gz"])
         self.assertIn("apply", pages["sluicectl.1.gz"])
 
@@ -117,10 +120,10 @@ class Contents(PackageCase):
         self.assertNotEqual(done.returncode, 0)
         self.assertIn("sluiced has no manual page. Install help2man", " ".join(done.stderr.split()))
 
-    def test_cmake_installs_the_three_programs_below_a_prefix(self):
+    def test_cmake_installs_the_programs_below_a_prefix(self):
         prefix = self.folder / "prefix"
         subprocess.run(["cmake", "--install", BUILD, "--prefix", prefix], check=True, capture_output=True, timeout=120)
-        self.assertEqual(sorted(p.name for p in (prefix / "bin").iterdir()), ["sandbox-provider", "sluicectl", "sluiced"])
+        self.assertEqual(sorted(p.name for p in (prefix / "bin").iterdir()), ["sandbox-provider", "sluice-demo", "sluicectl", "sluiced"])
         node = self.make_node(name="installed", provider=self.make_provider("installed").start())
         node.build = prefix / "bin"
         self.assertEqual(self.buy(node.start(), "installed")["state"], "CONFIRMED")
@@ -193,6 +196,37 @@ class Contents(PackageCase):
         node.start()
         self.buy(node, "show")
         self.assertEqual(node.stop(), 0)
+
+    def start_demo(self, port, *options):
+        """In a home folder with a space in its name, far from the source. Returns the process and what it printed."""
+        home = self.make_folder("demo home")
+        demo = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", self.root / "usr/bin/sluice-demo", "--port", str(port), *options], cwd="/",
+                                env={"HOME": str(home), "PATH": "/usr/bin:/bin"}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.addCleanup(demo.communicate, timeout=60)
+        self.addCleanup(demo.terminate)
+        printed = "".join(itertools.takewhile(lambda line: not line.startswith("Ctrl-C"), demo.stdout))
+        self.assertIn("Sluice is running.", printed)
+        return demo, printed
+
+    def test_a_purchase_from_the_demo_survives_kill_9(self):
+        port = free_port(beside=[10])
+        demo, _ = self.start_demo(port)
+        events = {event["id"].split("-")[0] for event in Client(port).get("/api/v1/events").json["events"]}
+        self.assertLessEqual({"concert", "course", "festival", "hamlet", "registration", "drop"}, events)
+        Customer(types.SimpleNamespace(client=lambda: Client(port)), "concert").enter().buy("B-A-1")
+        subprocess.run(["pkill", "-KILL", "--parent", str(demo.pid), "sluiced"], check=True)
+        self.assertEqual(demo.wait(30), 1)
+        verify = re.search(r".* verify concert .*", self.start_demo(port)[1])[0]
+        listed = subprocess.run(["bash", "-c", verify.replace(" verify ", " reservations ")], cwd="/", capture_output=True, text=True, timeout=60)
+        self.assertRegex(listed.stdout, "CONFIRMED.*B-A-1", listed.stderr)
+
+    def test_the_demo_in_a_container_serves_its_console_to_the_host(self):
+        if not (address := outer_address()):
+            self.skipTest("this machine has no address but loopback")
+        port = free_port(beside=[10])
+        key = re.search(r"sign in with (\S+)\)", self.start_demo(port, "--all-interfaces", "--data", self.make_folder("container"))[1])[1]
+        self.assertEqual(Client(port, key, host=address).get("/admin/v1/session").status, 200)
+        self.assertEqual(Client(port + 10, host=address).get("/totals").status, 200)
 
     def test_mistakes_in_the_configuration_are_not_tried_again(self):
         given_up = read_unit((self.root / UNIT).read_text())["RestartPreventExitStatus"][0].split()
