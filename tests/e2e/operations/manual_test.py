@@ -121,21 +121,24 @@ class Help(unittest.TestCase):
 @tests_of(TUTORIALS)
 class Tutorials(readme_test.BesideToolsRun):
     def theatre(self):
-        self.page.shell.run("cp tools/demo/plan.json . && mkdir imported")
+        self.page.shell.run("cp tools/demo/plan.json .")
+        (self.page.shell.folder / "macbeth.yaml").write_text(self.page.example("Set up"))
 
     def flash_sale(self):
         key = api_key(self.page.run("Running a flash sale"))
         start_example_shop(self.page, "Running a flash sale", {"slk_…": key})
+        (self.page.shell.folder / "hoodies.yaml").write_text("".join(self.page.example("Set up", number) for number in range(4)))
 
     def university(self):
         """The page's own event file, with a key in place of the identity provider."""
         shell = self.page.shell
+        shell.run("cp tools/demo/courses.csv .")
         self.page.run("Set up")
         public_key = shell.run("openssl genpkey -algorithm ED25519 -out portal.pem && openssl pkey -in portal.pem -pubout")[1]
-        event = self.page.example("Set up", 1).replace("id: registration", "id: portal")
+        event = self.page.example("Set up", 1)
         event = re.sub(r"(?m)^identityProvider:.*\n", lambda _: f"identityKey: {json.dumps(public_key)}\n", event)
-        (self.data / "registration.yaml").write_text(event)
-        status, output = shell.run("sluicectl event apply -f var/registration.yaml")
+        (shell.folder / "registration.yaml").write_text(event)
+        status, output = shell.run("sluicectl event apply -f registration.yaml")
         self.assertEqual(status, "0", output)
 
 
@@ -219,6 +222,7 @@ class HowTo(Case):
     # ---- sell ----
 
     def events(self):
+        self.write("spring-show.yaml", self.page.example("Create an event"))
         self.page.values["RESERVATION_ID"] = self.book("B-A-1").reservation_id
         self.apply_concert(startsAt=self.sh("date -u -d yesterday +%FT%R").strip(), admission={"activeTtlSeconds": 5})
         self.node.act("concert", "close")
@@ -230,6 +234,9 @@ class HowTo(Case):
         self.write("seats.csv", self.page.example("Seat lists"))
         self.sh("cp tools/demo/courses.csv . && "
                 "sed 's/Premium/Stalls/g; s/First/House/g; s/Second/Wheelchair/g; s/Third/Companion/g' tools/demo/plan.json >plan.json")
+
+    def importing_courses(self):
+        self.sh("cp tools/demo/courses.csv .")
 
     def series(self):
         self.write("hamlet.yaml", self.page.example("Series"))
