@@ -23,7 +23,10 @@ void core::handle(const reading& now, input in, outputs& out) {
       on(now, std::move(*questions), out);
     return;
   }
+  bool was_behind = !raft_.is_caught_up();
   std::visit([&](auto& body) { on(now, std::move(body), out); }, in);
+  if (!failed_ && was_behind && hashes_.disputed()) // the verdict may have waited for this input
+    compare_hashes(out);
   if (failed_)
     return;
   // Some entities have not answered yet, so there is nothing new to do.

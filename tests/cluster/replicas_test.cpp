@@ -125,11 +125,18 @@ TEST_CASE("replicas: one that is behind does not halt on a tie among outdated vo
   REQUIRE(first.halted.has_value() == !is_behind);
   if (!is_behind)
     return;
-  first.handle(compare_state{{3}, 1, hash});
-  auto three = std::make_shared<const raft::membership>(raft::membership{{{1}, {2}, {3}}, {}});
-  append({2, 1, raft::entry_kind::members, {}, three}, 2);
-  CHECK(first.core().applied() == 2);
-  CHECK_FALSE(first.halted);
+  SECTION("a third voter decides") {
+    first.handle(compare_state{{3}, 1, hash});
+    auto three = std::make_shared<const raft::membership>(raft::membership{{{1}, {2}, {3}}, {}});
+    append({2, 1, raft::entry_kind::members, {}, three}, 2);
+    CHECK(first.core().applied() == 2);
+    CHECK_FALSE(first.halted);
+  }
+  SECTION("there is no third voter, so it halts before it executes more") {
+    append({2, 1, raft::entry_kind::noop, {}, {}}, 2);
+    CHECK(first.core().applied() == 1);
+    CHECK(first.halted);
+  }
 }
 
 TEST_CASE("replicas: one that was away for long takes over a checkpoint, with all that belongs to it",
