@@ -96,6 +96,23 @@ class FullCheck(unittest.TestCase):
         self.assertEqual(self.ran("tools/check --full --again"), ["first", "second"])
         self.assertEqual(self.ran("echo 2 >source; tools/check --full"), ["first", "second"])
 
+    def test_a_later_failure_cancels_a_pass(self):
+        self.shell("touch build/fixed; tools/check --full -R second")
+        self.shell("rm build/fixed; tools/check --full -R second", exits=1)
+        self.assertIn("second", self.ran("tools/check --full", exits=1))
+
+    def test_a_change_that_was_undone_cancels_the_passes(self):
+        self.shell("tools/check --full", exits=1)
+        self.assertEqual(self.ran("echo 2 >source; git checkout -q source; tools/check --full", exits=1), ["first", "second"])
+
+    def test_a_selection_of_nothing_fails(self):
+        self.shell("touch build/fixed; tools/check --full")
+        self.shell("tools/check --full -R nothing", exits=1)
+
+    def test_a_record_that_a_rebase_has_lost_is_refused(self):
+        self.shell("touch build/fixed; tools/check --full; git commit -qa --amend -m squashed")
+        self.assertIn("restore the file's previous version", self.shell("tools/check --full", exits=1))
+
     def test_only_a_whole_pass_on_a_commit_is_recorded(self):
         self.shell("tools/check --full", exits=1)
         self.shell("touch build/fixed; tools/check --full -R second")

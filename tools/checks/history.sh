@@ -6,7 +6,13 @@ full_record=tools/checks/full-passed
 last_full_pass() { tail -n 1 "$full_record"; }
 
 # False in a source archive, even if it was unpacked inside another repository.
-has_commit() { [[ -e .git ]] && git cat-file -e "$1^{commit}" 2>/dev/null; }
+has_commit() { [[ -e .git ]] && git merge-base --is-ancestor "$1" HEAD 2>/dev/null; }
+
+# Without this, a rebase would silently end clang-tidy's checks and the selection by changes.
+need_valid_record() {
+  ! has_commit HEAD || has_commit "$(last_full_pass)" || [[ $(git rev-parse --is-shallow-repository) == true ]] ||
+    die "$full_record names a commit that HEAD does not descend from, perhaps after a rebase; restore the file's previous version"
+}
 
 # files_changed_since COMMIT: whether the change is committed or not. The record itself is no change of the source.
 files_changed_since() {
@@ -29,20 +35,20 @@ describe_full_pass() {
   fi
 }
 
-# record_full_pass COMMIT: the one whose source the check began with; empty if there were uncommitted changes.
+# record_full_pass COMMIT: the one whose source the check began with; empty if there were uncommitted changes, then or since.
 record_full_pass() {
   if ! has_commit "$(last_full_pass)"; then
     say "The pass is not recorded: without the git history, clang-tidy did not see all changes."
   elif [[ -z $1 ]] || ! is_source_of "$1"; then
-    say "The pass is not recorded, since the source has uncommitted changes. Commit them, and run tools/check --full again."
+    say "The pass is not recorded, since the source had uncommitted changes. Commit them, and run tools/check --full again."
   elif ! is_source_of "$(last_full_pass)"; then
     sed -i "\$s/.*/$1/" "$full_record"
     say "The pass is recorded in $full_record; commit that file."
   fi
 }
 
-# Of all files but build products and data; it needs no git history.
-source_digest() {
-  find . \( -path './build*' -o -path './var*' -o -path "./$full_record" -o -name .git -o -name __pycache__ \) -prune -o -type f -print0 |
-    LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-16
+# Changes whenever a file other than build products and data is written, even if the change is undone. It needs no git history.
+source_stamp() {
+  find . \( -path './build*' -o -path './var*' -o -path "./$full_record" -o -name .git -o -name __pycache__ \) -prune -o -type f -printf '%p %C@\n' |
+    LC_ALL=C sort | sha256sum | cut -c1-16
 }

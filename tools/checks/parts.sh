@@ -65,7 +65,7 @@ check_ci() {
   need_packages "tests check e2e lint"
   configure_build
   since=$(last_full_pass)
-  ! has_commit "$since" || commits=$(git rev-list --count HEAD)
+  ! has_commit HEAD || commits=$(git rev-list --count HEAD)
   { ! has_commit "$since" || files_changed_since "$since"; } | python3 -B tools/checks/selection.py build "$commits" >"$left_out"
   main_build check e2e lint
   need_s3_server
@@ -77,7 +77,7 @@ check_full() {
   local from seed
   main_build check e2e lint
   build_strictly build sluice-sim
-  if has_commit HEAD; then from=$(git rev-parse HEAD); else from=$(source_digest); fi
+  if has_commit HEAD; then from=$(git rev-parse HEAD); else from=$(source_stamp); fi
   seed=$((0x${from:0:7} * 1000))
   niceness=19 also new_seeds 300 3600 "$PWD/build/bin/sluice-sim" --seeds "$seed..$((seed + 999))" --keep-going
   need_s3_server

@@ -49,8 +49,6 @@ def main(folder: str, results: str, slots: str, *options: str) -> int:
     ctest = ["ctest", "--test-dir", folder]
     verdicts = pathlib.Path(folder, "verdicts.txt")
     progress = Progress(list_tests([*ctest, *options], measured), limits)
-    if not progress.tests and pathlib.Path(folder, "left-out.txt").read_text():
-        return 0  # all passed earlier
     print(f"-- {progress.describe(time.monotonic())}", flush=True)
     # The results need each test's whole output, which has its skips and its CPU time.
     status = run([*ctest, "--parallel", slots, "--resource-spec-file", str(resources), "--no-tests=error", "--output-on-failure",

@@ -57,18 +57,22 @@ need_s3_server() {
 
 # Only the long checks resume, and only when they run whole: whoever names a test wants to see it run.
 resume() {
-  local digest
-  digest=$(source_digest)
-  [[ -z $again && $(cat "$folder/source" 2>/dev/null) == "$digest" ]] || : >"$journal"
-  say "$digest" >"$folder/source"
-  ((${#ctest_options[@]} > 0)) || sed -n 's/^passed //p' "$journal" | sort -u >"$left_out"
-  [[ ! -s $left_out ]] || say "$(wc -l <"$left_out") tests passed earlier on the same source; --again repeats them."
+  local stamp
+  stamp=$(source_stamp)
+  [[ -z $again && $(cat "$folder/source" 2>/dev/null) == "$stamp" ]] || : >"$journal"
+  say "$stamp" >"$folder/source"
+  ((${#ctest_options[@]} == 0)) || return 0
+  awk '{last[$2] = $1} END {for (name in last) if (last[name] == "passed") print name}' "$journal" >"$left_out"
+  [[ -s $left_out ]] || return 0
+  say "$(wc -l <"$left_out") tests passed earlier on the same source; --again repeats them."
+  selection_may_be_empty=(--no-tests=ignore)
 }
 
 # run_check NAME: calls check_NAME, which may change `selection` and fill the file `left_out`, and runs the tests that it added.
 run_check() {
   local check=$1 folder=build/check/$1 began=$SECONDS
   local list=$folder/CTestTestfile.cmake left_out=$folder/left-out.txt journal=$folder/verdicts.txt selection=(-L "^check-$1\$")
+  local selection_may_be_empty=()
   mkdir -p "$folder" "$output"
   rm -f "$output/$check"{.xml,-skipped.txt}
   : >"$list"
@@ -79,6 +83,7 @@ run_check() {
 
   step "Testing"
   say "building took $((SECONDS - began)) s; results go to build/test-output/"
-  UBSAN_OPTIONS=print_stacktrace=1 python3 -B tools/checks/run_tests.py "$folder" "$output/$check" "$slots" "${selection[@]}" "${ctest_options[@]}"
-  sed -n 's/^failed \(.*\)/\1 failed earlier on the same source, so it is flaky./p' "$journal" | sort -u
+  UBSAN_OPTIONS=print_stacktrace=1 python3 -B tools/checks/run_tests.py "$folder" "$output/$check" "$slots" \
+    "${selection[@]}" "${selection_may_be_empty[@]}" "${ctest_options[@]}"
+  awk '$1 == "failed" {failed[$2] = 1} $1 == "passed" && failed[$2] {failed[$2] = 0; print $2 " failed earlier on the same source, so it is flaky."}' "$journal"
 }
