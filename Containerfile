@@ -12,7 +12,8 @@ RUN if [ -e CMakeLists.txt ]; then \
 
 FROM $BASE
 COPY --from=build /package/*.deb /tmp/
-RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/*.deb age \
+RUN export DEBIAN_FRONTEND=noninteractive && apt-get update && apt-get upgrade -y \
+ && apt-get install -y --no-install-recommends /tmp/*.deb age \
  && apt-get clean && rm -rf /tmp/*.deb /var/lib/apt/lists/* \
  && install -d -o sluice -g sluice -m 0700 /var/lib/sluice
 USER sluice
