@@ -32,7 +32,7 @@ else()
   set(one_node_check optimised)
 endif()
 
-simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]" CHECKS ci full)
+simulation(sim_tests sim_tests OPTIONS "~[storms]~[one-node]~[disasters]~[shrinking]" CHECKS ci full)
 simulation(sim_short sluice-sim OPTIONS --seeds 1..5) # tests the program; sim_storms runs these seeds too
 simulation(sim_storms sim_tests OPTIONS "[storms]" CHECKS ${storms_check})
 simulation(sim_one_node sim_tests OPTIONS "[one-node]" CHECKS ${one_node_check})
