@@ -1,14 +1,27 @@
 """A majority is lost for good: one survivor goes on with what it has, and says what is gone."""
 import re
+import shutil
 import subprocess
 
 from cluster import PARTITIONS, ClusterCase
-from harness import PROGRAMS, Customer, definition, main, wait_for
+from harness import PROGRAMS, Case, Customer, definition, main, wait_for
 
 
 def recover(node, cluster, *more):
     return subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "recover", *more, "--data", str(node.data), cluster],
                           capture_output=True, text=True, timeout=60)
+
+
+class Command(Case):
+    def test_it_asks_for_any_free_port(self):
+        """A script stands in for sluiced, since occupying port 8080 would disturb whatever else runs here."""
+        folder = self.make_folder("recovery")
+        (folder / "rocks").mkdir()
+        (folder / "sluiced").write_text('#!/bin/sh\necho "$@"\n')
+        (folder / "sluiced").chmod(0o755)
+        done = subprocess.run([shutil.copy(PROGRAMS / "sluicectl", folder), "cluster", "recover", "--unsafe", "--data", folder, "id"],
+                              capture_output=True, text=True, timeout=60)
+        self.assertIn("--listen 127.0.0.1:0 ", done.stdout)
 
 
 class MajorityLost(ClusterCase):

@@ -52,7 +52,8 @@ void recover_cluster(const std::filesystem::path& data, const std::string& clust
         "are permanently lost, confirm with --unsafe"};
   if (!std::filesystem::exists(data / "rocks"))
     throw failure{exit_code::refused, data.string() + " is not a node's data folder"};
-  become_sluiced({"--data", data.string(), "--recover-unsafe", cluster}, {});
+  // A recovery serves nobody, so it must not depend on the default port being free.
+  become_sluiced({"--data", data.string(), "--listen", "127.0.0.1:0", "--recover-unsafe", cluster}, {});
 }
 
 } // namespace sluice::ctl
