@@ -66,7 +66,12 @@ foreach(page how-to/integrate/going-live.md how-to/operate/monitoring.md referen
     COMMAND sed -E "s,[(][./a-z-]*/(going-live|monitoring|runbook)[.]md,(\\1.md,g" "${PROJECT_SOURCE_DIR}/docs/${page}" > "${made}/${name}")
   list(APPEND installed_pages "${made}/${name}")
 endforeach()
-add_custom_target(manual ALL DEPENDS ${man_pages} ${installed_pages})
+# One file, with the JavaScript client in it.
+file(GLOB shop_sources "${PROJECT_SOURCE_DIR}/tools/example-shop/*.mjs" "${PROJECT_SOURCE_DIR}/src/api/web/connection/*js")
+add_custom_command(OUTPUT "${made}/example-shop.mjs" DEPENDS ${shop_sources} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
+  COMMAND "${ESBUILD}" tools/example-shop/shop.mjs --bundle --platform=node --format=esm --log-level=warning "--outfile=${made}/example-shop.mjs")
+install(FILES "${made}/example-shop.mjs" DESTINATION share/sluice COMPONENT programs)
+add_custom_target(manual ALL DEPENDS ${man_pages} ${installed_pages} "${made}/example-shop.mjs")
 install(FILES ${installed_pages} DESTINATION ${documents} COMPONENT programs)
 install(DIRECTORY "${packaging}/monitoring" DESTINATION share/sluice COMPONENT programs)
 

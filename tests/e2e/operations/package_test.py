@@ -1,6 +1,7 @@
 """The Debian package: what is in it, that it installs, runs and goes, and that systemd runs it in its sandbox."""
 import gzip
 import itertools
+import os
 import pathlib
 import re
 import resource
@@ -219,6 +220,22 @@ class Contents(PackageCase):
         verify = re.search(r".* verify concert .*", self.start_demo(port)[1])[0]
         listed = subprocess.run(["bash", "-c", verify.replace(" verify ", " reservations ")], cwd="/", capture_output=True, text=True, timeout=60)
         self.assertRegex(listed.stdout, "CONFIRMED.*B-A-1", listed.stderr)
+
+    def test_the_demo_keeps_out_of_a_nodes_folder(self):
+        data = self.make_folder("service")
+        (data / "admin.key").write_text("key")
+        done = subprocess.run([self.root / "usr/bin/sluice-demo", "--port", str(free_port(beside=[10])), "--data", data],
+                              capture_output=True, text=True, timeout=60)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("has files that are not the demo's", done.stderr)
+        self.assertEqual([path.name for path in data.iterdir()], ["admin.key"])
+
+    def test_the_example_shop_needs_no_source(self):
+        shop = subprocess.Popen(["node", self.root / "usr/share/sluice/example-shop.mjs", f"http://127.0.0.1:{free_port()}", "0"],
+                                env={**os.environ, "SLUICE_KEY": "slk_unused"}, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(shop.communicate)
+        self.addCleanup(shop.kill)
+        self.assertRegex(shop.stdout.readline(), r"^shop.ready port=[1-9]")
 
     def test_the_demo_in_a_container_serves_its_console_to_the_host(self):
         if not (address := outer_address()):
