@@ -64,7 +64,12 @@ buyer_position hold_router::position_of(const route_hold& t) const {
   return buyer;
 }
 
-std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_terms& terms) const {
+std::uint64_t hold_router::cancelled_given_by(const route_hold& t) const {
+  return count_of(t.wish.gives) - live_count(rules_, items_of(t.wish.gives));
+}
+
+std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_terms& terms,
+                                                std::uint32_t level) const {
   auto gives = live_count(rules_, items_of(t.wish.gives));
   auto replaced = live_count(rules_, items_of(t.wish.replaces));
   if (!t.total || t.wish.count() <= gives + replaced || t.wish.terms.ignores_limits)
@@ -73,7 +78,10 @@ std::optional<refusal> hold_router::check_limit(const route_hold& t, const sale_
   total->seats -= std::min(total->seats, replaced);
   if (!t.is_shared) {
     auto cancelled = count_of(t.has) - live_count(rules_, items_of(t.has));
-    auto cancelled_given = count_of(t.wish.gives) - gives;
+    auto cancelled_given = cancelled_given_by(t);
+    for (const auto& hold : t.pending) // these places are turning into ones that count
+      if (auto found = granted_.find(hold); found != granted_.end() && level >= pending_exchange_level)
+        cancelled_given += found->second.cancelled_given;
     total->seats -= std::min(total->seats, cancelled - std::min(cancelled, cancelled_given));
   }
   auto limit = limit_exceeded(terms, total);
@@ -169,7 +177,7 @@ std::vector<priced_part> hold_router::price_sold(const std::vector<wanted_part>&
 void hold_router::note_granted(const route_hold& t, std::vector<line_item> items) {
   auto number = granted_.size();
   auto booking = t.wish.booking ? std::optional{t.wish.booking->reservation} : std::nullopt;
-  granted_.insert_or_assign(t.wish.hold, grant{t.user, number, std::move(items), booking});
+  granted_.insert_or_assign(t.wish.hold, grant{t.user, number, std::move(items), booking, cancelled_given_by(t)});
 }
 
 bool hold_router::has_granted(const reservation_id& booking) const {

@@ -31,7 +31,7 @@ public:
   buyer_position position_of(const route_hold& t) const;
 
   /// The event's own `limitPerUser`.
-  std::optional<refusal> check_limit(const route_hold& t, const sale_terms& terms) const;
+  std::optional<refusal> check_limit(const route_hold& t, const sale_terms& terms, std::uint32_t level) const;
 
   /// The items of these parts, without prices. Empty if the definition does not have all of them.
   std::optional<std::vector<line_item>> items_in(const std::vector<wanted_part>& parts) const;
@@ -68,7 +68,11 @@ private:
     std::size_t number = 0; // in this entry
     std::vector<line_item> items;
     std::optional<reservation_id> booking;
+    std::uint64_t cancelled_given = 0;
   };
+
+  /// Places of cancelled areas that an exchange gives back.
+  std::uint64_t cancelled_given_by(const route_hold& t) const;
 
   std::shared_ptr<const placed_event> placed_;
   rule_set rules_;

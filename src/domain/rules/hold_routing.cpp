@@ -263,7 +263,7 @@ std::optional<refusal> hold_routing::price(const event_context& ctx, const sourc
   };
   if (!t.wish.reusable().empty() && ctx.is_active(pin_level) && std::ranges::any_of(*items, has_no_price))
     return refusal{errc::seat_not_available, "the event no longer sells this category", {}};
-  if (auto why = router_.check_limit(t, from.blocks.terms()))
+  if (auto why = router_.check_limit(t, from.blocks.terms(), ctx.now().level))
     return why;
   // An operator can ignore the limit, but memory and the total price must stay bounded. Bridges accept far fewer.
   if (constexpr std::uint64_t items_max = 1'000'000; t.wish.count() > items_max)

@@ -56,6 +56,20 @@ TEST_CASE_METHOD(art_sale, "area cancellation: takes only that area out of holds
   holds("ann", {places(floor, 2)});
 }
 
+TEST_CASE_METHOD(art_sale, "area cancellation: an exchange and a hold cannot both use the room of a cancelled place",
+                 "[domain][exchange]") {
+  now.level = GENERATE(pin_level, pending_exchange_level);
+  enter("ann");
+  holds("ann", {places(floor, 2)});
+  auto place = holds("ann", {one(art)});
+  auto answers = run_entry({{queue, cancel_area{"art", "the teacher is ill", "root", "r1"}},
+                            {session_of("ann"), swap_held("ann", place.hold, {one(art)}, {one(lab)})},
+                            {session_of("ann"), wish("ann", {one(maths)})}});
+  CHECK(std::holds_alternative<hold_reply>(answers.at(1).value_or(refusal{})));
+  // The released level must keep its result, so that its logs replay.
+  CHECK(std::holds_alternative<hold_reply>(answers.at(2).value_or(refusal{})) == (now.level < pending_exchange_level));
+}
+
 TEST_CASE_METHOD(art_sale, "area cancellation: a payment under way ends first", "[domain][exchange]") {
   enter("ann");
   auto h = holds("ann", {seats(1, {0}), one(art)});
