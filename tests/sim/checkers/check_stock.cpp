@@ -98,11 +98,7 @@ std::optional<domain::items_exchanged> stock_checker::take_over(const reservatio
   return std::move(found.mapped());
 }
 
-void stock_checker::on(const entry_stamp& at, event_number event, const domain::items_exchanged& f) {
-  // Below this level, which cannot change, a hold in the same entry could use the room of a cancelled place again.
-  for (const auto& given : items_in(f.gave))
-    if (at.level < domain::pending_exchange_level && events_[event].cancelled.contains(given.block))
-      ++changes_[event].replaced[f.user];
+void stock_checker::on(const entry_stamp&, event_number event, const domain::items_exchanged& f) {
   itemized_[f.hold] = domain::wanted_of(f.parts);
   changes_[event].holds.insert(f.hold);
   if (items_in(f.took).size() > items_in(f.gave).size())
