@@ -32,7 +32,7 @@ def suite(name, label, seconds=10):
 
 
 class Selection(unittest.TestCase):
-    TESTS = [suite("unit", "check-basic"), suite("endless", "gate", 400),
+    TESTS = [suite("unit", "check-basic"), suite("endless", "gate", 700),
              *(suite(f"{label}_{number}", label) for label in ("browser", "cluster", "gate", "payments") for number in range(25))]
 
     def chosen(self, commits, *changed):

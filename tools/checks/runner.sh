@@ -55,10 +55,9 @@ need_s3_server() {
     die "micromamba could not install minio-server"
 }
 
-# Only the long checks resume, and only when they run whole: whoever names a test wants to see it run.
+# Only the long checks have a `stamp` of their source and resume, and only when they run whole:
+# whoever names a test wants to see it run.
 resume() {
-  local stamp
-  stamp=$(source_stamp)
   [[ -z $again && $(cat "$folder/source" 2>/dev/null) == "$stamp" ]] || : >"$journal"
   say "$stamp" >"$folder/source"
   ((${#ctest_options[@]} == 0)) || return 0
@@ -77,7 +76,7 @@ run_check() {
   rm -f "$output/$check"{.xml,-skipped.txt}
   : >"$list"
   : >"$left_out"
-  if [[ $check =~ ^(quick|basic|ci)$ ]]; then : >"$journal"; else resume; fi
+  if [[ -z $stamp ]]; then : >"$journal"; else resume; fi
   "check_$check"
   say "set(CTEST_CUSTOM_TESTS_IGNORE $(xargs <"$left_out"))" >"$folder/CTestCustom.cmake"
 

@@ -10,7 +10,7 @@ from results import list_tests, read_times
 
 COSTS = pathlib.Path(__file__).resolve().parents[2] / "tests" / "costs.tsv"
 CORES = 2  # it plans for the same machine everywhere
-SHARE = 0.2  # of the time that all tests take
+SHARE = 1 / 6  # of the time that all tests take
 ALWAYS = {"check-basic", "check-ci"}
 
 # Beside its own file, a suite watches these paths, by its label.

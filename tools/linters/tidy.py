@@ -55,10 +55,10 @@ def changed_lines(base: str) -> dict[str, Lines]:
 
 
 def has_commit(commit: str) -> bool:
-    """False in a source archive, even if it was unpacked inside another repository."""
+    """Whether HEAD descends from it. False in a source archive, even if it was unpacked inside another repository."""
     if not pathlib.Path(".git").exists() or not shutil.which("git"):
         return False
-    return subprocess.run(["git", "cat-file", "-e", f"{commit}^{{commit}}"], stderr=subprocess.DEVNULL, check=False).returncode == 0
+    return subprocess.run(["git", "merge-base", "--is-ancestor", commit, "HEAD"], stderr=subprocess.DEVNULL, check=False).returncode == 0
 
 
 def group_of(file: str) -> str:
