@@ -35,7 +35,7 @@ target_sources(sluice_proto PRIVATE "${descriptors}")
 
 # Tests compare those records with the generated classes.
 if(SLUICE_TESTS)
-  proto_library(sluice_proto_tests SCHEMAS area catalogue consumers event event_definition fact local_store message node_calls privacy
+  proto_library(sluice_proto_tests SCHEMAS area catalogue client consumers event event_definition fact local_store message node_calls privacy
     publication raft ranking reply seat_block session)
   target_link_libraries(sluice_proto_tests PUBLIC sluice_proto)
   target_compile_options(sluice_proto_tests PRIVATE ${SLUICE_OPTIMISE_test})

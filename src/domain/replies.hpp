@@ -8,6 +8,7 @@
 #include "base/core/time/time.hpp"
 #include "domain/catalogue/consumers_messages.hpp"
 #include "domain/privacy/erasure_ledger.hpp"
+#include "domain/queue/client_messages.hpp"
 #include "domain/rules/broken_rule.hpp"
 #include "domain/session/session_messages.hpp"
 #include "domain/states.hpp"
@@ -51,10 +52,13 @@ struct ticket_reply {
   bool passed_at_once = false;          // this very join was let through
   wall_time ends{};                     // WAITING: ticket expires; ADMITTED: claim before; ACTIVE: visit expires
   std::vector<std::string> groups = {}; // the buyer groups that this join gave
+  std::uint32_t overflow_lane = 0;      // in which it waits; 0: none
 
   static constexpr std::uint32_t wire_number = 3;
 
-  static void fields(auto& m, auto& f) { f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups); }
+  static void fields(auto& m, auto& f) {
+    f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups)(240, m.overflow_lane);
+  }
 
   friend bool operator==(const ticket_reply&, const ticket_reply&) = default;
 };
@@ -245,6 +249,6 @@ using reply = large_variant<
     std::variant<done, refusal, ticket_reply, visit_reply, hold_reply, reservation_reply, reservations_reply,
                  event_reply, registered_reply, joined_reply, consumers_reply, owner_reply, tickets_reply, scan_reply,
                  contact_reply, owners_reply, waiting_list_reply, erasure_reply, retention_reply, obstacles_reply,
-                 erasure_listed, change_preview, asset_reply>>;
+                 erasure_listed, change_preview, asset_reply, clients_reply>>;
 
 } // namespace sluice::domain

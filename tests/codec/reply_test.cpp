@@ -62,6 +62,7 @@ std::vector<reply> one_of_each() {
           owners_reply{{"alice", "bob"}},
           erasure_reply{{"erased-a"}, true},
           retention_reply{at(9), {3}},
+          clients_reply{{{{7, 0}, 1, 2, 3, 4, 5, 6}}, {{}, 9}, {"alice"}, {3}},
           obstacles_reply{true, false, true, false, true, 2},
           erasure_listed{{{"id", erasure_kind::event, {}, "show", {{4}}, {}, "root"}, at(10)}},
           waiting_list_reply{{listed_entry{}}, true, true}};

@@ -59,9 +59,26 @@ TEST_CASE("definition: names have no controls, and the place is told", "[domain]
   CHECK(check(d).empty()); // events that have such names go on
 }
 
+TEST_CASE("definition: a sale that one script could take is doubted", "[domain][definition]") {
+  auto d = test::group::two_blocks_and_a_floor();
+  d.starts_at = wall_time_from_ms(1'000);
+  d.identity = identity_mode::anonymous;
+  for (const auto& weak : {call_limit{limited_call::join, limit_scope::device}, call_limit{limited_call::hold},
+                           call_limit{.dry_run = true}}) {
+    d.limits = {weak};
+    CHECK(doubts_about(d, {}).at(0).pointer == "/fairShare");
+  }
+  d.limits = {{limited_call::join, limit_scope::network}};
+  CHECK(doubts_about(d, {}).empty());
+  d.limits.clear();
+  d.identity = identity_mode::keyed;
+  CHECK(doubts_about(d, {}).empty());
+}
+
 TEST_CASE("definition: trusting any caller is doubted", "[domain][definition]") {
   auto d = test::group::two_blocks_and_a_floor();
   d.starts_at = wall_time_from_ms(1'000);
+  d.fair_share = true;
   REQUIRE(doubts_about(d, {}).size() == 1);
   CHECK(doubts_about(d, {})[0].pointer == "/identity");
   for (auto mode : {identity_mode::keyed, identity_mode::anonymous}) {

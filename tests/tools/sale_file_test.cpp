@@ -225,7 +225,7 @@ TEST_CASE_METHOD(event_files, "sale settings: a mistake has its line, cause and 
 
 TEST_CASE_METHOD(event_files, "sale settings: probable mistakes are warnings", "[tools][sale_file]") {
   auto warnings = [&](const std::string& more) {
-    return lines(domain::doubts_about(definition(plain + more), wall_time{}));
+    return lines(domain::doubts_about(definition(plain + "fairShare: true\n" + more), wall_time{}));
   };
   CHECK(warnings("").empty());
   CHECK_THAT(warnings("tickets: true"), Contains("the sale goes on after the start"));

@@ -5,6 +5,7 @@
 #include "base/core/large_variant.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/catalogue/assets.hpp"
+#include "domain/catalogue/client_name.hpp"
 #include "domain/catalogue/key_messages.hpp"
 #include "domain/catalogue/revocations.hpp"
 #include "domain/catalogue/sign_outs.hpp"
@@ -258,7 +259,11 @@ struct ban_client {
 
   static void fields(auto& m, auto& f) { f(1, m.what)(2, m.request_id)(3, m.detail); }
 
-  std::uint32_t level() const { return what.issuer.empty() ? abuse_level : issuer_level; }
+  std::uint32_t level() const {
+    if (what.client.starts_with(hashed_client_prefix))
+      return clients_level;
+    return what.issuer.empty() ? abuse_level : issuer_level;
+  }
 };
 
 /// Command. Feature level 4.

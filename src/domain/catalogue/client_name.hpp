@@ -1,4 +1,4 @@
-// How the block list and the audit log name a client that is not an address: "user:ann" or "device:d-…".
+// How the block list and the audit log name a client that is not an address: "user:ann", "device:d-…" or "hash:…".
 #pragma once
 
 #include <string>
@@ -8,6 +8,7 @@ namespace sluice::domain {
 
 inline constexpr std::string_view user_client_prefix = "user:";
 inline constexpr std::string_view device_client_prefix = "device:";
+inline constexpr std::string_view hashed_client_prefix = "hash:"; // see queue/client_id.hpp
 
 inline std::string user_client(std::string_view user) {
   return std::string{user_client_prefix}.append(user);

@@ -1,6 +1,7 @@
 // What is said of a definition when it is handed in, beyond what makes it impossible: letters in names, and settings one may regret.
 #include "base/core/text/letters.hpp"
 #include "domain/definition/event_definition.hpp"
+#include "domain/definition/fair_share.hpp"
 #include "domain/definition/issuer.hpp"
 #include "domain/definition/json_pointer.hpp"
 #include "domain/definition/sale_checks.hpp"
@@ -158,6 +159,8 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                                          ", since whole numbers are minor units; write " +
                                          amount_text(d.fee.amount * units, d.currency) + " if that is meant"});
   add_doubts_about_sale_settings(d, doubts);
+  if (auto warning = script_warning(d); !warning.empty())
+    doubts.push_back({"/fairShare", "is off, so " + warning});
   return doubts;
 }
 

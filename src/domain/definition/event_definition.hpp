@@ -428,6 +428,7 @@ struct event_definition {
   bool internal_tokens = false;
   contact_policy buyer_name = contact_policy::off;
   wording_style wording = wording_style::tickets;
+  bool fair_share = false; // see fair_share.hpp
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -465,6 +466,10 @@ struct event_definition {
 
   /// The organiser's site or identity provider says who a user is.
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
+
+  challenge_policy effective_challenge() const {
+    return fair_share && challenge == challenge_policy::never ? challenge_policy::on_score : challenge;
+  }
 
   bool pays_externally() const { return payment == external_payment; }
 
@@ -597,6 +602,12 @@ inline constexpr setting<event_definition> event_table[] = {
         37, "wording", wording_words,
         "whether pages, mail and reports speak of `tickets` and a sale, or of `courses` and a registration")
         .since(registration_level)
+        .omitted_by_default(),
+    flag<&event_definition::fair_share>(
+        38, "fairShare",
+        "whether an address, a network or a login that takes more than its share waits in a slow lane; it also "
+        "challenges suspected bots, and limits wrong access codes")
+        .since(clients_level)
         .omitted_by_default(),
 };
 

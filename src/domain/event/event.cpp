@@ -3,6 +3,7 @@
 #include "base/core/overloaded.hpp"
 #include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/queue/client_control.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -11,7 +12,9 @@ namespace sluice::domain {
 
 event::event(event_number number, event_head head, waiting_room room)
     : number_{number}, placement_{std::move(head.placement)}, schedule_{std::move(head.schedule)},
-      announcement_{head.announcement}, guard_{std::move(head.guard)}, queue_{std::move(head.queue), std::move(room)},
+      announcement_{head.announcement}, guard_{std::move(head.guard)}, queue_{std::move(head.queue), std::move(room),
+                                                                              std::move(head.clients),
+                                                                              is_defined() ? &definition() : nullptr},
       raffle_{std::move(head.raffle)}, stock_{std::move(head.stock)}, blocks_{std::move(head.blocks)},
       seats_{std::move(head.seats)}, routing_{std::move(head.routing)}, waitlists_{std::move(head.waitlists)},
       owners_{std::move(head.owners)}, sales_{head.sales}, payments_{head.payments}, ranking_{head.ranking},
@@ -38,7 +41,8 @@ event_head_view event::head() const {
           .cancelled_areas = cancelled_areas_.state(),
           .retention = retention_.state(),
           .messages = messages_.state(),
-          .requests = requests_};
+          .requests = requests_,
+          .clients = queue_.clients().state()};
 }
 
 // ---- the superstep --------------------------------------------------------------------------------------------------
@@ -64,7 +68,7 @@ void event::finish(const moment& at, effects& out) {
   follow_schedule(ctx); // the messages may have opened the sale
   sync_sale_window(ctx);
   start_self_check(ctx);
-  queue_.admit(ctx, conditions(at.now));
+  queue_.admit(ctx, conditions(at.now), waitlists_);
   ranking_.flush(ctx, sales_);
   sales_.detect_sell_out(ctx, stock_.total());
   auto sale = published_conditions(at.now); // admission may have emptied the queue
@@ -120,6 +124,7 @@ reply event::ask(const entry_time& now, const event_query& wanted) const {
                         [&](const ask_owner& q) { return owners_.owner_of(q.reservation, book); },
                         [&](const ask_entry_owners& q) { return owners_.owners_of(q.entry, book); },
                         [&](const ask_waiting_list& q) { return reply{waitlists_.entries(q, phase(now))}; },
+                        [&](const ask_clients& q) { return reply{describe_clients(queue_, q, stock_.total())}; },
                         [&](const ask_retention&) {
                           return reply{retention_reply{retention_due(), book.last()}};
                         },
@@ -230,6 +235,8 @@ waiting_lists::screen event::offer_screen(const event_context& ctx) {
                       const buyer_standing& buyer) -> std::optional<refusal> {
     if (ctx.now().wall < entry.paused_until)
       return refusal{errc::client_blocked, {}, {}};
+    if (ctx.now().wall < entry.slowed_until)
+      return refusal{errc::too_many_requests, {}, {}};
     return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };
 }

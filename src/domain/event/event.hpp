@@ -57,6 +57,7 @@ struct basic_event_head {
   Part<retention_tracker::stored> retention;
   Part<holder_messenger::stored> messages;
   Part<request_memory> requests;
+  Part<client_table::stored> clients;
 };
 
 template <class T>
@@ -116,6 +117,7 @@ private:
   void on(event_context& ctx, const put_off_removal& t);
   void on(event_context& ctx, const cancel_event& c);
   void on(event_context& ctx, const route_hold& t);
+  void on(event_context& ctx, const list_user& t);
   void on(event_context& ctx, const stock_changed& t);
   void on(event_context& ctx, const sale_settled& t);
   void on(event_context& ctx, const note_mismatches& c);

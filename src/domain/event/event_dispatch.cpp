@@ -2,9 +2,11 @@
 #include "domain/event/event.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/definition/issuer.hpp"
 #include "domain/event/deferral.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/queue/client_control.hpp"
 #include "domain/rebooking/rebooking_relay.hpp"
 
 #include <algorithm>
@@ -32,25 +34,25 @@ std::string request_id_in(const event_message& m) {
 
 /// Replies for an event that is not defined.
 void refuse_unknown_event(event_context& ctx, const event_message& m) {
-  std::visit(
-      overloaded{
-          [&](const route_hold& t) { // its session waits for this, and then answers
-            auto why = std::make_shared<const refusal>(refusal{errc::event_unknown, {}, {}});
-            ctx.send_to_session(t.user, hold_routed{.hold = t.wish.hold, .refused = std::move(why)});
-          },
-          [&]<class Body>([[maybe_unused]] const Body& body) {
-            constexpr bool has_asker =
-                !message_among<Body, pulse, check_ins_changed, stock_changed, stock_taken, holding_changed, visit_done,
-                               sale_settled, charges_changed, count_received, types_changed, owner_changed,
-                               served_changed, offer_settled, offer_ended, reconsider_user, buyer_standing,
-                               session_released, person_served, items_withheld, begin_replacement>;
-            if constexpr (rebooking_note<Body>)
-              rebooking_relay::bounce(ctx, body, errc::event_unknown);
-            else if constexpr (has_asker)
-              ctx.refuse(errc::event_unknown);
-          },
-      },
-      m);
+  std::visit(overloaded{
+                 [&](const route_hold& t) { // its session waits for this, and then answers
+                   auto why = std::make_shared<const refusal>(refusal{errc::event_unknown, {}, {}});
+                   ctx.send_to_session(t.user, hold_routed{.hold = t.wish.hold, .refused = std::move(why)});
+                 },
+                 [&]<class Body>([[maybe_unused]] const Body& body) {
+                   constexpr bool has_asker =
+                       !message_among<Body, pulse, check_ins_changed, stock_changed, stock_taken, holding_changed,
+                                      visit_done, sale_settled, charges_changed, count_received, types_changed,
+                                      owner_changed, served_changed, offer_settled, offer_ended, reconsider_user,
+                                      buyer_standing, session_released, person_served, items_withheld,
+                                      begin_replacement, entry_stock_changed, hold_ended_by_staff>;
+                   if constexpr (rebooking_note<Body>)
+                     rebooking_relay::bounce(ctx, body, errc::event_unknown);
+                   else if constexpr (has_asker)
+                     ctx.refuse(errc::event_unknown);
+                 },
+             },
+             m);
 }
 
 /// As the feed has it.
@@ -96,8 +98,14 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_among<leave, complete_visit, visit_done> auto& c) {
         queue_.on(ctx, conditions(now), c, waitlists_);
       },
-      [&](const message_among<mark_away, steer, cap_admission, state_order> auto& c) { queue_.on(ctx, c); },
-      [&](const message_among<holding_changed, served_changed, person_served> auto& t) { queue_.on(ctx, t); },
+      [&](const message_among<mark_away, steer, cap_admission, state_order, set_blocked_clients> auto& c) {
+        queue_.on(ctx, c);
+      },
+      [&](const message_among<holding_changed, served_changed, person_served, entry_stock_changed> auto& t) {
+        queue_.on(ctx, t);
+      },
+      [&](const remove_client& c) { remove_entries(ctx, c, queue_, waitlists_); },
+      [&](const hold_ended_by_staff& t) { ctx.record_change("hold_ended", t.by, to_text(t.hold)); },
       [&](const draw_places& c) { raffle_.draw(ctx, *current_phase(), c, queue_); },
       // The definition
       [&](const define_event& c) {
@@ -120,7 +128,6 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_among<pin_items, begin_replacement> auto& t) { relay.on(t); },
       [&](const rebooking_note auto& t) { relay.pass_on(t); },
       // Waiting lists
-      [&](const list_user& t) { waitlists_.enrol(ctx, t, phase(now), queue_.book(), stock_); },
       [&](const accept_area_terms& c) { waitlists_.accept_terms(ctx, c, offer_screen(ctx)); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const pause_offers& c) { waitlists_.pause(ctx, c, offer_screen(ctx)); },
@@ -159,6 +166,11 @@ void event::on(event_context& ctx, const route_hold& t) {
     routing_.postpone(ctx, t);
   else
     routing_.route(ctx, for_routing(ctx.now()), t);
+}
+
+void event::on(event_context& ctx, const list_user& t) {
+  if (waitlists_.enrol(ctx, t, phase(ctx.now()), queue_.book(), stock_, queue_.list_delay(t.user)))
+    queue_.set_listed(queue_.book().find(t.user), true);
 }
 
 void event::on(event_context& ctx, const stock_changed& t) {

@@ -17,6 +17,7 @@
 #include "domain/feature_level.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/queue/client_messages.hpp"
 #include "domain/queue/join_messages.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/route_messages.hpp"
@@ -393,7 +394,7 @@ using event_message = large_variant<std::variant<
     leave_waiting_list, pause_offers, accept_area_terms, offer_settled, offer_ended, reconsider_user, buyer_standing,
     erase_users, deferred_erasure, session_released, note_retention, end_visits, message_holders, items_withheld,
     begin_replacement, replace_items, replacement_settled, pin_items, check_pin, release_pin, forward_refund,
-    refund_forwarded, join_checked>>;
+    refund_forwarded, join_checked, remove_client, set_blocked_clients, entry_stock_changed, hold_ended_by_staff>>;
 
 /// The user's own ticket.
 struct ask_ticket {
@@ -418,6 +419,6 @@ struct ask_owner {
   static std::uint32_t level() { return accounts_level; }
 };
 
-using event_query = std::variant<ask_ticket, ask_owner, ask_entry_owners, ask_waiting_list, ask_retention>;
+using event_query = std::variant<ask_ticket, ask_owner, ask_entry_owners, ask_waiting_list, ask_retention, ask_clients>;
 
 } // namespace sluice::domain

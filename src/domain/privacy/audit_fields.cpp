@@ -20,7 +20,7 @@ constexpr auto public_audit_entries = std::to_array<audit_entry_kind>({
     // Events
     {"defined"}, {"checked"}, {"admission"}, {"steered"}, {"capped"}, {"phase"}, {"rescheduled"}, {"raffle_removed"},
     {"raffle_reopened"}, {"area_cancelled"}, {"area_cancellation_finished"}, {"warmed_up"}, {"warm_up_failed"},
-    {"mismatch"}, {"agreed"}, {"customers erased"},
+    {"mismatch"}, {"agreed"}, {"customers erased"}, {"client_removed"}, {"hold_ended"},
     // Bookings, whose reasons have a field of their own
     {"box office booking"}, {"exchange"}, {"rebooking failed"}, {"refund"}, {"refund failed"}, {"refund paid out"},
     {"refund resolved"}, {"refund retried"}, {"refund sent to the original payment"}, {"refund uncertain"},

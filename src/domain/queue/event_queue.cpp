@@ -1,24 +1,41 @@
 #include "domain/queue/event_queue.hpp"
 
+#include "base/core/time/earliest.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/queue/join_rules.hpp"
 #include "domain/schedule/sale_schedule.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace sluice::domain {
 
+event_queue::event_queue(stored state, waiting_room room, client_table::stored clients,
+                         const event_definition* definition)
+    : room_{std::move(room)}, clients_{std::move(clients), room_}, by_stock_{state.counts_seekers},
+      order_statement_{std::move(state.order_statement)} {
+  if (definition != nullptr)
+    set_allowance(*definition);
+}
+
 void event_queue::reset(std::uint64_t index_seed) {
   room_ = waiting_room{index_seed};
+  clients_ = {};
   by_stock_.clear();
   order_statement_.clear();
 }
 
 void event_queue::configure(event_context& ctx) {
   room_.change_lane_weights(lane_weights(ctx.definition()));
+  set_allowance(ctx.definition());
   if (auto back = room_.configure(ctx.now().log, ctx.definition().admission); !back.empty())
     ctx.record(presence_changed{{}, std::move(back)});
+}
+
+void event_queue::set_allowance(const event_definition& d) {
+  allowance_ = allowance_of(d);
+  room_.set_overflow_interval(allowance_.interval);
 }
 
 void event_queue::announce_visits() {
@@ -58,6 +75,11 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
                  : ctx.is_active(queue_rules_level) ? why_not_rejoin(room_, known, c, lane)
                                                     : std::nullopt)
     return ctx.respond(std::move(*why));
+  auto overflow = live ? 0 : clients_.overflow_lane(c.client, allowance_, room_);
+  if (!overflow || (*overflow > 0 && room_.is_full(true)))
+    return ctx.refuse(errc::line_full, "too many people wait from this address or network; try another connection");
+  if (*overflow > 0)
+    lane = overflow;
   if (live) {
     mark_present(ctx, known);
   } else if (ctx.is_active(queue_rules_level)) {
@@ -72,6 +94,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   if (!c.claims.empty() || !d.provider.report_claims.empty())
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
+    clients_.add(room_.book(), joined.ticket, c.client, lane.value_or(0));
     user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
     if (checked != nullptr && ctx.is_active(access_record_level))
       for (const auto* earlier : {&checked->granted, &checked->joined})
@@ -80,6 +103,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     if (joined.passed_at_once) {
       ctx.record(users_admitted{{joined.ticket}});
       by_stock_.note_admitted(ctx, joined.ticket);
+      clients_.note_unchecked_visit();
     }
     ctx.mark_board_changed();
   }
@@ -137,6 +161,19 @@ void event_queue::on(event_context& ctx, const state_order& c) {
   ctx.respond(done{});
 }
 
+std::vector<ticket_number> event_queue::draw(std::string_view seed, ticket_number entrants, log_time now) {
+  auto anew = book().last();
+  auto order = room_.draw(seed, entrants, now);
+  for (auto former : order)
+    clients_.move(room_.book(), former, {++anew.value});
+  return order;
+}
+
+milliseconds event_queue::list_delay(const std::string& user) const {
+  auto t = book().find(user);
+  return allowance_.interval * static_cast<std::int64_t>(t ? clients_.excess_on_lists(book(), t, allowance_) : 0);
+}
+
 std::optional<ticket_number> event_queue::entry_of(const std::string& user, ticket_number t,
                                                    const queue_conditions& sale) const {
   if (!book().contains(t) || book().user_of(t) != user)
@@ -152,6 +189,8 @@ ticket_reply event_queue::reply_for(ticket_number t, const entry_time& now, cons
   ticket_reply result{t, book().state_of(t), false, now.wall};
   if (auto deadline = room_.deadline_of(t, sale.earliest_resumption))
     result.ends = now.wall + (*deadline - now.log);
+  if (auto lane = room_.apart().lane_of(t); is_overflow_lane(lane))
+    result.overflow_lane = lane;
   return result;
 }
 
@@ -162,17 +201,55 @@ bool event_queue::has_vacancy(const entry_time& now, const queue_conditions& sal
 }
 
 std::optional<log_time> event_queue::next_deadline(const entry_time& now, const queue_conditions& sale) const {
-  return room_.next_deadline(now.log, has_vacancy(now, sale));
+  auto next = room_.next_deadline(now.log, has_vacancy(now, sale));
+  keep_earliest(next, clients_.next_deadline(book()));
+  return next;
 }
 
-void event_queue::admit(event_context& ctx, const queue_conditions& sale) {
+void event_queue::on(event_context& ctx, const set_blocked_clients& c) {
+  clients_.set_blocks(c);
+  ctx.mark_board_changed();
+  ctx.respond(done{});
+}
+
+void event_queue::end_blocked_visits(event_context& ctx, event_waitlists& waitlists) {
+  if (room_.present() == 0 || !clients_.take_unchecked_visits())
+    return;
+  std::vector<ticket_number> blocked;
+  for (const auto& [t, v] : room_.visits())
+    if (clients_.is_blocked(book().client_of(t), ctx.now().wall))
+      blocked.push_back(t);
+  for (auto t : blocked)
+    evict(ctx, t, {}, waitlists);
+}
+
+std::vector<ticket_number> event_queue::promote(event_context& ctx, const queue_conditions& sale,
+                                                event_waitlists& waitlists) {
+  std::vector<ticket_number> blocked;
+  auto loses_turn = [&](ticket_number t) {
+    bool is_blocked = clients_.is_blocked(book().client_of(t), ctx.now().wall);
+    if (is_blocked)
+      blocked.push_back(t);
+    return is_blocked;
+  };
+  auto admitted = room_.promote(ctx.now().log, people_to_admit(room_, sale, ctx.now().level),
+                                ctx.is_active(queue_rules_level), std::ref(loses_turn));
+  for (auto t : blocked)
+    report_end(ctx, {t, ticket_state::expired}, waitlists);
+  for (auto t : admitted)
+    clients_.set_flag(room_.book(), t, client_row::slowed, false);
+  return admitted;
+}
+
+void event_queue::admit(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists) {
+  if (is_admitting(sale.phase))
+    end_blocked_visits(ctx, waitlists);
   if (by_stock_.start_counting(ctx, room_))
     for (const auto& [t, v] : room_.visits())
       if (v.claimed)
         open_session(ctx, sale, t, v);
   if (is_admitting(sale.phase) && !by_stock_.defers_admission(ctx)) {
-    auto admitted =
-        room_.promote(ctx.now().log, people_to_admit(room_, sale, ctx.now().level), ctx.is_active(queue_rules_level));
+    auto admitted = promote(ctx, sale, waitlists);
     if (!admitted.empty()) {
       ctx.record(users_admitted{admitted});
       ctx.mark_board_changed();
@@ -210,6 +287,11 @@ void event_queue::on(event_context& ctx, const cap_admission& c) {
 
 void event_queue::on(const event_context&, const holding_changed& t) {
   room_.note_holding(t.ticket, t.holds);
+}
+
+void event_queue::on(const event_context&, const entry_stock_changed& t) {
+  if (book().contains(t.stock.entry) && book().user_of(t.stock.entry) == t.user) // the id may be the box office's
+    clients_.set_stock(room_.book(), t.stock);
 }
 
 // The next two count as a change of stock, which defers admission to the next entry. Otherwise every admission could cause
@@ -295,6 +377,7 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const end
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
   for (const auto& ended : room_.expire(ctx.now().log))
     report_end(ctx, ended, waitlists);
+  clients_.forget(room_.book(), ctx.now().log);
 }
 
 bool event_queue::clear(event_context& ctx, event_waitlists& waitlists) {
@@ -374,7 +457,15 @@ void event_queue::withdraw(event_context& ctx, const std::string& user, event_wa
       report_end(ctx, room_.end(t, ticket_state::left), waitlists);
 }
 
+void event_queue::evict(event_context& ctx, ticket_number t, const std::string& by, event_waitlists& waitlists) {
+  if (!is_terminal(book().state_of(t)))
+    report_end(ctx, room_.end(t, by.empty() ? ticket_state::expired : ticket_state::left), waitlists);
+  if (clients_.held_by(t) > 0)
+    ctx.send_to_session(std::string{book().user_of(t)}, end_holds{t, by});
+}
+
 void event_queue::report_end(event_context& ctx, const ended_ticket& ended, event_waitlists& waitlists) {
+  clients_.end(room_.book(), ended.ticket);
   ctx.mark_board_changed();
   ctx.record(ticket_ended{ended.ticket, ended.state});
   if (!ended.was_active)
@@ -402,6 +493,7 @@ void event_queue::describe(board_update& board, const entry_time& now, const que
   board.servable = servable_entries(room_, sale, now.level);
   board.order_statement = order_statement_;
   board.lane_turns = count.turns;
+  board.blocks_digest = clients_.state().blocks_digest;
 }
 
 void event_queue::take_changes(board_update& board) {

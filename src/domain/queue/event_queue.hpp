@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/event/event_context.hpp"
+#include "domain/queue/client_table.hpp"
 #include "domain/queue/queue_conditions.hpp"
 #include "domain/queue/stock_admission.hpp"
 #include "domain/queue/waiting_room.hpp"
@@ -26,14 +27,16 @@ public:
 
   event_queue() = default;
 
-  event_queue(stored state, waiting_room room)
-      : room_{std::move(room)}, by_stock_{state.counts_seekers}, order_statement_{std::move(state.order_statement)} {}
+  /// `definition` is null for an event that has none.
+  event_queue(stored state, waiting_room room, client_table::stored clients, const event_definition* definition);
 
   stored state() const { return {order_statement_, by_stock_.counts_seekers()}; }
 
   const waiting_room& room() const { return room_; }
 
   const ticket_book& book() const { return room_.book(); }
+
+  const client_table& clients() const { return clients_; }
 
   /// For the checkpoint, which takes the room's changed chunks.
   waiting_room& room_to_save() { return room_; }
@@ -66,6 +69,7 @@ public:
   void on(event_context& ctx, const steer& c);
   void on(event_context& ctx, const cap_admission& c);
   void on(event_context& ctx, const state_order& c);
+  void on(event_context& ctx, const set_blocked_clients& c);
 
   // Reports of sessions
 
@@ -73,6 +77,7 @@ public:
   void on(const event_context& ctx, const holding_changed& t);
   void on(const event_context& ctx, const served_changed& t);
   void on(const event_context& ctx, const person_served& t);
+  void on(const event_context& ctx, const entry_stock_changed& t);
 
   // Time
 
@@ -82,7 +87,7 @@ public:
   /// Suspends the timeouts of those who cannot enter now, and restarts them once they can.
   void suspend_timeouts(event_context& ctx, const queue_conditions& sale);
   /// Admits as many people as the rate, the cap and the stock allow. Call once, at the end of a superstep.
-  void admit(event_context& ctx, const queue_conditions& sale);
+  void admit(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists);
   std::optional<log_time> next_deadline(const entry_time& now, const queue_conditions& sale) const;
 
   // For other components
@@ -90,12 +95,19 @@ public:
   void note_stock_changed(const event_context& ctx) { by_stock_.note_stock_changed(ctx.entry()); }
 
   /// Gives everybody who waits a new queue number. Returns the former ones, in the new order.
-  std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now) {
-    return room_.draw(seed, entrants, now);
-  }
+  std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now);
 
   /// Ends the user's entry unless its visit has begun.
   void withdraw(event_context& ctx, const std::string& user, event_waitlists& waitlists);
+  /// Ends the entry if it is live, and its holds that are not being paid for. `by` is an operator, or empty for a block.
+  void evict(event_context& ctx, ticket_number t, const std::string& by, event_waitlists& waitlists);
+
+  /// How long a new entry of the user on a waiting list must wait for offers, because its client is over the allowance.
+  milliseconds list_delay(const std::string& user) const;
+
+  void set_listed(ticket_number t, bool is_listed) {
+    clients_.set_flag(room_.book(), t, client_row::has_listed, is_listed);
+  }
 
   void rename(const alias_table& aliases) { room_.rename(aliases); }
 
@@ -115,6 +127,11 @@ private:
   ticket_reply reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const;
   bool has_vacancy(const entry_time& now, const queue_conditions& sale) const;
 
+  void set_allowance(const event_definition& d);
+  /// A blocked client keeps its visits until somebody waits.
+  void end_blocked_visits(event_context& ctx, event_waitlists& waitlists);
+  std::vector<ticket_number> promote(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists);
+
   void mark_present(event_context& ctx, ticket_number t);
   /// Frees the user from a party whose visit began below `queue_rules_level` and has ended.
   void dissolve_former_party(event_context& ctx, const std::string& user);
@@ -127,6 +144,8 @@ private:
   void report_end(event_context& ctx, const ended_ticket& ended, event_waitlists& waitlists);
 
   waiting_room room_;
+  client_table clients_;
+  allowance allowance_;
   stock_admission by_stock_;
   std::string order_statement_;
   std::vector<ticket_number> entered_; // what gates have yet to hear: visits that began,

@@ -3,6 +3,7 @@
 
 #include "domain/definition/identity_provider.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/queue/client_id.hpp"
 
 #include <cstdint>
 #include <string>
@@ -18,14 +19,18 @@ struct join {
   std::string access_code = {};         // in capitals; likewise
   std::vector<std::string> groups = {}; // buyer groups by the claims of the signed identity; since feature level 5
   std::vector<claim_value> claims = {}; // see `report_claims`
+  client_id client = {};
 
   static constexpr std::uint32_t wire_number = 5;
 
   static void fields(auto& m, auto& f) {
     f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code)(100, m.groups)(240, m.claims);
+    f.unless(client_id{}, 241, m.client);
   }
 
   std::uint32_t level() const {
+    if (client != client_id{})
+      return clients_level;
     if (!claims.empty())
       return registration_level;
     return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : party_level;

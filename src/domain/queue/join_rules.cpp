@@ -87,7 +87,9 @@ std::optional<refusal> why_not_rejoin(const waiting_room& room, ticket_number t,
   if (!lane)
     return unknown_access_code();
   // Once the ticket is admitted, a code has nothing left to do.
-  if (!c.access_code.empty() && room.book().state_of(t) == ticket_state::waiting && room.apart().lane_of(t) != *lane)
+  auto own = room.apart().lane_of(t);
+  if (!c.access_code.empty() && room.book().state_of(t) == ticket_state::waiting && own != *lane &&
+      !is_overflow_lane(own))
     return refusal{errc::already_queued,
                    "accessCode: this user already waits in another lane; leave the queue, and join again with the code",
                    {}};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "domain/definition/fair_share.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -16,6 +17,7 @@ namespace sluice::domain {
 
 /// Knows who waits in lanes 1, 2, …; lane 0 is everybody else's, and its people are the caller's. Whichever lane had the fewest
 /// turns for its weight goes next. One that was empty begins where the others are, so that nobody saves turns up, or owes some.
+/// Overflow lanes take no turns; the waiting room paces them.
 /// Owned by a waiting room. Deterministic.
 class lanes {
 public:
@@ -58,6 +60,19 @@ public:
       count += tickets.size();
     return static_cast<std::uint32_t>(count);
   }
+
+  std::size_t present_in(std::uint32_t lane) const { return lane <= present_.size() ? present_[lane - 1].size() : 0; }
+
+  /// Those of them in overflow lanes.
+  std::uint32_t slowed() const {
+    std::size_t count = 0;
+    for (auto lane = first_overflow_lane; lane <= present_.size(); ++lane)
+      count += present_in(lane);
+    return static_cast<std::uint32_t>(count);
+  }
+
+  /// Somebody must be present there.
+  ticket_number first_in(std::uint32_t lane) const { return *present_[lane - 1].begin(); }
 
   /// `others_wait`: somebody in lane 0 is present.
   void join(ticket_number t, std::uint32_t lane, std::vector<std::uint64_t>& turns, bool others_wait) {
@@ -104,7 +119,7 @@ public:
   /// The next one, if it is another lane's turn than lane 0's, where `others_wait`.
   std::optional<ticket_number> next(const std::vector<std::uint64_t>& turns, bool others_wait) const {
     std::optional<std::uint32_t> best = others_wait ? std::optional{0u} : std::nullopt;
-    for (std::uint32_t lane = 1; lane <= present_.size(); ++lane)
+    for (std::uint32_t lane = 1; lane <= last_with_turns(); ++lane)
       if (!present_[lane - 1].empty() && (!best || had(turns, lane) * weight(*best) < had(turns, *best) * weight(lane)))
         best = lane;
     return best.value_or(0) == 0 ? std::nullopt : std::optional{*present_[*best - 1].begin()};
@@ -145,6 +160,8 @@ public:
   }
 
 private:
+  std::size_t last_with_turns() const { return std::min(present_.size(), lanes_max); }
+
   std::uint64_t weight(std::uint32_t lane) const { return lane < weights_.size() ? weights_[lane] : 1; }
 
   static std::uint64_t had(const std::vector<std::uint64_t>& turns, std::uint32_t lane) {
@@ -160,10 +177,10 @@ private:
   bool is_waited_in(std::uint32_t lane) const { return lane <= present_.size() && !present_[lane - 1].empty(); }
 
   void begin(std::uint32_t lane, std::vector<std::uint64_t>& turns, bool others_wait) {
-    if (lane != 0 && is_waited_in(lane))
+    if (is_overflow_lane(lane) || (lane != 0 && is_waited_in(lane)))
       return;
     std::optional<std::uint64_t> level;
-    for (std::uint32_t other = 0; other <= present_.size(); ++other)
+    for (std::uint32_t other = 0; other <= last_with_turns(); ++other)
       if (other != lane && (other == 0 ? others_wait : is_waited_in(other))) {
         auto reached = had(turns, other) * weight(lane) / weight(other);
         level = std::min(level.value_or(reached), reached);

@@ -72,6 +72,22 @@ void ticket_book::set_state(ticket_number t, ticket_state s) {
   writable(chunk_of(t)).states[row_of(t)] = s;
 }
 
+void ticket_book::set_client(ticket_number t, const client_row& client) {
+  auto& chunk = writable(chunk_of(t));
+  auto& rows = chunk.clients;
+  auto at = std::size_t{row_of(t)} * client_row::bytes;
+  if (rows.empty() && chunk_of(t) > 0)
+    rows.reserve(std::size_t{ticket_chunk::capacity} * client_row::bytes);
+  rows.resize(std::max(rows.size(), at + client_row::bytes));
+  auto packed = client.network | std::uint64_t{client.host} << 32U | std::uint64_t{client.flags} << 48U;
+  for (std::size_t i = 0; i < client_row::bytes; ++i)
+    rows[at + i] = static_cast<char>(packed >> (8 * i));
+  while (!rows.empty() && !chunk.client_at(static_cast<std::uint32_t>(rows.size() / client_row::bytes - 1)))
+    rows.resize(rows.size() - client_row::bytes);
+  if (rows.empty())
+    rows.shrink_to_fit();
+}
+
 std::vector<std::pair<std::uint32_t, std::shared_ptr<const ticket_chunk>>> ticket_book::take_changed() {
   std::vector<std::pair<std::uint32_t, std::shared_ptr<const ticket_chunk>>> taken;
   for (std::uint32_t i = 0; i < chunks_.size(); ++i)
@@ -103,7 +119,8 @@ std::size_t ticket_book::bytes() const {
   auto total = index_.bytes() + chunks_.capacity() * sizeof(chunks_[0]);
   for (const auto& chunk : chunks_)
     total += sizeof(ticket_chunk) + chunk->states.capacity() + 4 * chunk->joined_ms.capacity() +
-             2 * chunk->joined_high.capacity() + 4 * chunk->user_ends.capacity() + chunk->users.capacity();
+             2 * chunk->joined_high.capacity() + 4 * chunk->user_ends.capacity() + chunk->users.capacity() +
+             chunk->clients.capacity();
   return total;
 }
 

@@ -4,6 +4,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/privacy/alias.hpp"
+#include "domain/queue/client_id.hpp"
 #include "domain/queue/user_index.hpp"
 #include "domain/states.hpp"
 
@@ -26,11 +27,22 @@ struct ticket_chunk {
   std::vector<std::uint16_t> joined_high; // the others; empty while all are 0, for the first 49 days
   std::vector<std::uint32_t> user_ends;   // where each user's bytes end in `users`
   std::string users;
+  std::string clients = {}; // a `client_row` each, up to the last one that is known
+
+  client_row client_at(std::uint32_t row) const {
+    auto at = std::size_t{row} * client_row::bytes;
+    if (at + client_row::bytes > clients.size())
+      return {};
+    auto byte = [&](std::size_t i) { return std::uint32_t{static_cast<std::uint8_t>(clients[at + i])}; };
+    return {byte(0) | byte(1) << 8U | byte(2) << 16U | byte(3) << 24U,
+            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U), static_cast<std::uint8_t>(byte(6))};
+  }
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(states.size()); }
 
   static void fields(auto& m, auto& f) {
     f(1, m.first_joined).bytes(2, m.states)(3, m.joined_ms)(4, m.user_ends).bytes(5, m.users)(6, m.joined_high);
+    f.bytes(7, m.clients);
   }
 
   friend bool operator==(const ticket_chunk&, const ticket_chunk&) = default;
@@ -55,6 +67,24 @@ public:
   std::string_view user_of(ticket_number t) const;
   log_time joined(ticket_number t) const;
   void set_state(ticket_number t, ticket_state s);
+
+  client_row client_of(ticket_number t) const { return chunks_[chunk_of(t)]->client_at(row_of(t)); }
+
+  void set_client(ticket_number t, const client_row& client);
+
+  /// Calls `visit(number, client_row)` for the entries behind `after` whose client is known, until it returns false.
+  template <class Visit>
+  void each_client(ticket_number after, const Visit& visit) const {
+    for (auto number = after.value / ticket_chunk::capacity; number < chunks_.size(); ++number) {
+      const auto& chunk = *chunks_[number];
+      for (std::uint32_t row = 0; row < chunk.clients.size() / client_row::bytes; ++row) {
+        ticket_number t{number * ticket_chunk::capacity + row + 1};
+        if (auto client = chunk.client_at(row); client && t > after && !visit(t, client))
+          return;
+      }
+    }
+  }
+
   /// In all rows. The book must have none of the aliases.
   void rename(const alias_table& aliases);
 

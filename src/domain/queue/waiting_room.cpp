@@ -90,7 +90,7 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
   }
   traffic{count_.rush}.joined(now, settings_.queue_above_per_minute);
   // Whoever waits goes first: only an empty line lets a newcomer through at once.
-  bool passes = may_pass && present() == 1 && room(now) > 0 && ripe(ticket) <= now;
+  bool passes = may_pass && !is_overflow_lane(lane) && present() == 1 && room(now) > 0 && ripe(ticket) <= now;
   if (passes)
     admit(ticket, now);
   return {ticket, true, passes};
@@ -155,16 +155,25 @@ std::vector<ended_ticket> waiting_room::expire_all() {
   return ended;
 }
 
-std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most, bool counts_members) {
+std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most, bool counts_members,
+                                                 const std::function<bool(ticket_number)>& loses_turn) {
   std::vector<ticket_number> admitted;
-  if (present() == 0)
+  auto is_awaited = [this] { return count_.waiting > absent_.away(); };
+  if (!is_awaited())
     return admitted;
   traffic{count_.rush}.look(now, settings_.queue_above_per_minute);
-  for (auto left = room(now); left > 0 && most > 0 && present() > 0; --left) {
+  std::size_t lost = 0;
+  for (auto left = room(now); left > 0 && most > 0 && lost < lapses_max && is_awaited();) {
     move_head();
     auto next = next_in_line();
     if (!next || ripe(*next) > now)
       break;
+    if (loses_turn && loses_turn(*next)) {
+      end(*next, ticket_state::expired);
+      ++lost;
+      continue;
+    }
+    --left;
     most -= std::min(most, counts_members ? people_of(*next) : 1);
     admitted.push_back(*next);
     admit(*next, now);
@@ -394,8 +403,9 @@ const visit* waiting_room::visit_of(ticket_number t) const {
   return found == visits_.end() ? nullptr : &found->second;
 }
 
-bool waiting_room::is_full() const {
-  return settings_.max_waiting_users != 0 && count_.waiting >= settings_.max_waiting_users;
+bool waiting_room::is_full(bool for_overflow) const {
+  return settings_.max_waiting_users != 0 &&
+         count_.waiting - (for_overflow ? 0 : lanes_.slowed()) >= settings_.max_waiting_users;
 }
 
 std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass) const {
@@ -509,7 +519,13 @@ std::uint32_t waiting_room::room(log_time now) const {
 
 log_time waiting_room::ripe(ticket_number t) const {
   bool all_queue = !is_free_for_all() && (settings_.mode == admission_mode::always || count_.rush.queues);
-  return all_queue ? book_.joined(t) + milliseconds{settings_.batch_ms} : log_time{};
+  auto from = all_queue ? book_.joined(t) + milliseconds{settings_.batch_ms} : log_time{};
+  auto lane = lanes_.lane_of(t);
+  if (!is_overflow_lane(lane) || is_free_for_all())
+    return from;
+  const auto& admitted = count_.overflow_admitted;
+  log_time last{milliseconds{admitted.empty() ? 0 : admitted[lane - first_overflow_lane]}};
+  return std::max(from, std::max(book_.joined(t), last) + overflow_interval_);
 }
 
 std::optional<ticket_number> waiting_room::first_present() const {
@@ -531,7 +547,13 @@ std::optional<ticket_number> waiting_room::next_in_line() const {
     return *absent_.back().begin();
   if (auto other = lanes_.next(count_.turns, others() > 0))
     return other;
-  return first_present();
+  if (others() > 0 || lanes_.slowed() == 0)
+    return first_present();
+  std::optional<ticket_number> soonest;
+  for (auto lane = first_overflow_lane; lane < first_overflow_lane + overflow_lanes; ++lane)
+    if (lanes_.present_in(lane) > 0 && (!soonest || ripe(lanes_.first_in(lane)) < ripe(*soonest)))
+      soonest = lanes_.first_in(lane);
+  return soonest;
 }
 
 void waiting_room::admit(ticket_number t, log_time now) {
@@ -544,8 +566,12 @@ void waiting_room::admit(ticket_number t, log_time now) {
   seekers_ += people_of(t);
   ++count_.admitted_total;
   turnover_.admitted.push_back(t);
-  if (lanes_.is_used())
+  if (auto lane = lanes_.lane_of(t); is_overflow_lane(lane)) {
+    count_.overflow_admitted.resize(overflow_lanes);
+    count_.overflow_admitted[lane - first_overflow_lane] = now.time_since_epoch().count();
+  } else if (lanes_.is_used()) {
     lanes_.count_turn(t, count_.turns);
+  }
   if (lanes_.has(t)) {
     lanes_.end(t);
   } else {

@@ -14,6 +14,7 @@
 #include "domain/states.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <map>
 #include <optional>
@@ -82,6 +83,7 @@ public:
     std::vector<std::uint64_t> turns;                 // by lane, once the event has lanes
     suspension suspended = {};                        // these two since feature level 5
     std::optional<log_time> restarted = std::nullopt; // when the timeouts of waiting tickets last began afresh
+    std::vector<std::int64_t> overflow_admitted = {}; // log time in ms of each overflow lane's last admission
 
     static void fields(auto& m, auto& f) {
       f(20, m.waiting)(21, m.admitted_total)(22, m.completed_total)(23, m.now_serving)(24, m.head);
@@ -154,7 +156,9 @@ public:
   std::vector<ended_ticket> expire_all();
   /// Lets through whom rate and cap allow, in order, and no more than `most`. Call only while the event lets people through.
   /// With `counts_members`, `most` is in people, and the last party may exceed it.
-  std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody, bool counts_members = false);
+  /// Up to `lapses_max` of those for whom `loses_turn` holds expire instead, and use none of the rate.
+  std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody, bool counts_members = false,
+                                     const std::function<bool(ticket_number)>& loses_turn = {});
   /// How many tickets `promote` would admit for so many people. An estimate with lanes, and far from the front.
   std::uint32_t tickets_for(std::uint32_t people) const;
 
@@ -209,8 +213,11 @@ public:
     lanes_.set_weights(std::move(weights));
   }
 
-  /// Those who wait and are not away.
-  std::uint32_t present() const { return count_.waiting - absent_.away(); }
+  /// Overflow lanes go last, and each admits one entry per interval.
+  void set_overflow_interval(milliseconds interval) { overflow_interval_ = interval; }
+
+  /// Those who wait, and are neither away nor in an overflow lane.
+  std::uint32_t present() const { return count_.waiting - absent_.away() - lanes_.slowed(); }
 
   std::uint32_t active() const { return static_cast<std::uint32_t>(visits_.size()); }
 
@@ -220,7 +227,8 @@ public:
   /// The people inside, party members included, who are not served yet.
   std::uint32_t seekers() const { return seekers_; }
 
-  bool is_full() const;
+  /// Entries in overflow lanes fill the queue only for each other.
+  bool is_full(bool for_overflow = false) const;
 
   /// When something is due: a lapse, or (while people may pass) the next batch.
   std::optional<log_time> next_deadline(log_time now, bool may_pass) const;
@@ -296,6 +304,7 @@ private:
   parties parties_;
   lanes lanes_;
   admission_settings settings_;
+  milliseconds overflow_interval_{};
   std::optional<log_time> last_batch_; // not replicated: only spaces out pulses
   std::vector<ticket_number> gone_;    // not replicated: what the board has yet to hear
   std::vector<std::uint32_t> waits_;   // likewise

@@ -97,13 +97,22 @@ void hold_handler::on(const release_hold& c) {
     return ctx_.respond(done{});
   if (!holds_.contains(c.hold))
     return ctx_.respond(buyer_.unknown_hold(c.hold));
-  if (!buyer_.visit.admits(ctx_.now.log, c.admission) && buyer_.needs_visit(c.hold))
+  if (c.by.empty() && !buyer_.visit.admits(ctx_.now.log, c.admission) && buyer_.needs_visit(c.hold))
     return ctx_.respond(not_admitted_refusal());
   if (buyer_.pins.contains(c.hold))
     return ctx_.respond(payment_running_refusal());
   holds_.release(ctx_, c.hold);
+  if (!c.by.empty())
+    ctx_.tell_event(hold_ended_by_staff{c.hold, c.by});
   end_visit_if_done(ctx_, buyer_);
   ctx_.respond(done{});
+}
+
+void hold_handler::on(const end_holds& t) {
+  for (auto next = holds_.begin(); next != holds_.end();)
+    if (auto id = (next++)->first;
+        id.queue_entry() == t.entry && !buyer_.pins.contains(id) && !buyer_.offers.contains(id))
+      holds_.lapse(ctx_, id);
 }
 
 void hold_handler::on(const part_lapsed& t) {

@@ -17,6 +17,7 @@ public:
   void on(const request_hold& c);
   void on(const extend_hold& c);
   void on(const release_hold& c);
+  void on(const end_holds& t);
   void on(const part_lapsed& t);
   /// Answers `request_hold`.
   [[nodiscard]] keyed_refusal settle(settled_hold&& settled);

@@ -18,6 +18,7 @@
 #include "domain/rebooking/rebooking_handler.hpp"
 #include "domain/rebooking/rebooking_rules.hpp"
 #include "domain/rebooking/replaced_booking.hpp"
+#include "domain/session/entry_stock.hpp"
 #include "domain/session/hold_handler.hpp"
 #include "domain/session/stock_demand.hpp"
 #include "domain/tickets/ticket_handler.hpp"
@@ -206,6 +207,11 @@ private:
     assignments().on(c);
   }
 
+  void on(const end_holds& t) {
+    offer_handler::on(for_offers(), t);
+    holds().on(t);
+  }
+
   void on(const close_visit& t) {
     if (t.keeps_holds && state_.visit && state_.visit->ticket == t.ticket)
       holds().detach_from_visit();
@@ -336,16 +342,21 @@ private:
 } // namespace
 
 void session::begin(const moment& at, effects& out) {
+  stock_before_ = stock_by_entry(view_of(state_, requests_), at.now.level);
   session_dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_}.begin();
 }
 
 void session::apply(const moment& at, const session_message& m, effects& out) {
   session_dispatcher dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_};
   std::visit([&](const auto& body) { dispatcher.dispatch(body); }, m);
+  if (std::holds_alternative<release_session>(m) || std::holds_alternative<adopt_session>(m)) // only the name changes
+    stock_before_ = stock_by_entry(view_of(state_, requests_), at.now.level);
 }
 
 void session::finish(const moment& at, effects& out) {
-  session_dispatcher{{event_, user_, at.now, at.index, out}, state_, requests_}.finish();
+  session_context ctx{event_, user_, at.now, at.index, out};
+  session_dispatcher{ctx, state_, requests_}.finish();
+  report_entry_stock(ctx, std::exchange(stock_before_, {}), stock_by_entry(view_of(state_, requests_), at.now.level));
 }
 
 reply session::ask(const entry_time& now, const session_query& question) const {

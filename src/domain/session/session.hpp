@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace sluice::domain {
 
@@ -61,6 +62,7 @@ private:
   std::string user_;
   session_state state_;
   session_requests requests_;
+  std::vector<entry_stock> stock_before_; // this superstep
 };
 
 } // namespace sluice::domain

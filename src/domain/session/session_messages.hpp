@@ -15,6 +15,7 @@
 #include "domain/payment/refund_messages.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 #include "domain/pulse.hpp"
+#include "domain/queue/client_messages.hpp"
 #include "domain/queue/join_messages.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
 #include "domain/rules/group_grant.hpp"
@@ -158,10 +159,13 @@ struct extend_hold {
 struct release_hold {
   admission_id admission;
   hold_id hold;
+  std::string by = {}; // an operator, who needs no admission
 
   static constexpr std::uint32_t wire_number = 22;
 
-  static void fields(auto& m, auto& f) { f(1, m.admission)(2, m.hold); }
+  static void fields(auto& m, auto& f) { f(1, m.admission)(2, m.hold)(3, m.by); }
+
+  std::uint32_t level() const { return by.empty() ? 1 : clients_level; }
 };
 
 /// Tell of a block or area: the part is held.
@@ -351,7 +355,7 @@ using session_message = large_variant<std::variant<
     release_session, adopt_session, rename_partners, deliver_message, relayed<pin_items>, relayed<check_pin>,
     relayed<release_pin>, relayed<replace_items>, relayed<replacement_settled>, relayed<forward_refund>,
     relayed<refund_forwarded>, record_payment, resolve_rebooking, save_selection, set_group_grant, check_join,
-    claims_given>>;
+    claims_given, end_holds>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -252,27 +252,41 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
-void event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-                            const inventory& stock) {
+bool event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
+                            const inventory& stock, milliseconds delay) {
   const auto& c = t.command;
-  if (!is_valid_wish(c.wish))
-    return ctx.refuse(errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100");
   auto list = list_named(ctx.placed(), c.wish);
+  auto answer = earlier_entry(t, list);
+  if (!is_valid_wish(c.wish))
+    answer = refusal{errc::bad_value, "an entry needs an area or a category, and a quantity from 1 to 100", {}};
+  if (auto why = answer ? std::nullopt : why_not_enrol(ctx, t, list, phase, book, stock))
+    answer = std::move(*why);
+  if (answer) {
+    ctx.respond(std::move(*answer));
+    return false;
+  }
+  waiting_entry entry{{}, t.user, *list, c.wish, c.hold, ctx.now().wall};
+  if (delay.count() > 0)
+    entry.slowed_until = ctx.now().wall + delay;
+  const auto& made = state_.lists.add(std::move(entry));
+  record_entry(ctx, moved_record(made));
+  ctx.respond(waiting_list_reply{{lists().listed(made.number)}, true});
+  if (ctx.is_active(screening_level))
+    ctx.send_to_session(t.user, watch_buyer{});
+  return true;
+}
+
+std::optional<reply> event_waitlists::earlier_entry(const list_user& t, const std::optional<list_id>& list) const {
+  const auto& c = t.command;
   for (auto number : lists().entries_of(t.user)) {
     const auto& known = *lists().find(number);
     if (known.hold != c.hold && (known.list != list || !is_live(known.state)))
       continue;
     if (known.wish != c.wish)
-      return ctx.refuse(errc::already_listed, "you are on this list with other choices; leave it, and join again");
-    return ctx.respond(waiting_list_reply{{lists().listed(number)}, known.hold == c.hold});
+      return refusal{errc::already_listed, "you are on this list with other choices; leave it, and join again", {}};
+    return waiting_list_reply{{lists().listed(number)}, known.hold == c.hold};
   }
-  if (auto why = why_not_enrol(ctx, t, list, phase, book, stock))
-    return ctx.respond(std::move(*why));
-  const auto& made = state_.lists.add({{}, t.user, *list, c.wish, c.hold, ctx.now().wall});
-  record_entry(ctx, moved_record(made));
-  ctx.respond(waiting_list_reply{{lists().listed(made.number)}, true});
-  if (ctx.is_active(screening_level))
-    ctx.send_to_session(t.user, watch_buyer{});
+  return std::nullopt;
 }
 
 std::optional<refusal> event_waitlists::why_not_enrol(const event_context& ctx, const list_user& t,
@@ -348,12 +362,12 @@ void event_waitlists::pause(event_context& ctx, const pause_offers& c, const wai
   ctx.respond(done{});
 }
 
-void event_waitlists::withdraw(event_context& ctx, const std::string& user) {
+void event_waitlists::withdraw(event_context& ctx, const std::string& user, const std::string& by) {
   if (!lists().was_used())
     return;
   for (auto number : std::vector{lists().entries_of(user)})
     if (lists().find(number)->state == waiting_state::waiting && !lists().is_attempted(number))
-      end_entry(ctx, number, waiting_state::removed);
+      end_entry(ctx, number, waiting_state::removed, by);
 }
 
 void event_waitlists::end_entry(event_context& ctx, entry_number number, waiting_state state, std::string by) {

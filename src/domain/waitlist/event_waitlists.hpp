@@ -72,13 +72,14 @@ public:
 
   // Entries
 
-  void enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-             const inventory& stock);
+  /// A new entry gets no offer for `delay`. False: there is no new entry.
+  bool enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book, const inventory& stock,
+             milliseconds delay = {});
   void accept_terms(event_context& ctx, const accept_area_terms& c, const waiting_lists::screen& screen);
   void remove(event_context& ctx, const leave_waiting_list& c);
   void pause(event_context& ctx, const pause_offers& c, const waiting_lists::screen& screen);
   /// Ends the user's entries that still wait.
-  void withdraw(event_context& ctx, const std::string& user);
+  void withdraw(event_context& ctx, const std::string& user, const std::string& by = {});
 
   void rename(const alias_table& aliases) { state_.lists.rename(aliases); }
 
@@ -108,6 +109,8 @@ public:
 private:
   std::uint32_t available_in(const event_context& ctx, const stock_sources& from, const list_id& pool);
   void find_share_ends(const event_context& ctx);
+  /// The answer if the user is on that list already.
+  std::optional<reply> earlier_entry(const list_user& t, const std::optional<list_id>& list) const;
   std::optional<refusal> why_not_enrol(const event_context& ctx, const list_user& t, const std::optional<list_id>& list,
                                        event_phase phase, const ticket_book& book, const inventory& stock) const;
   void end_entry(event_context& ctx, entry_number number, waiting_state state, std::string by = {});

@@ -84,6 +84,16 @@ void offer_handler::on(const dependencies& d, const withdraw_offer& t) {
   d.ctx.respond(done{});
 }
 
+void offer_handler::on(const dependencies& d, const end_holds& t) {
+  d.offers.erase_if([&](const hold_id& hold, const standing_offer& offer) {
+    if (t.by.empty() || hold.queue_entry() != t.entry || !d.holds.contains(hold) || d.buyer.pins.contains(hold))
+      return false;
+    d.holds.release(d.ctx, hold);
+    d.ctx.tell_event(offer_ended{offer.entry, waiting_state::removed, t.by});
+    return true;
+  });
+}
+
 void offer_handler::report_ended(const dependencies& d) {
   d.offers.erase_if([&](const hold_id& hold, const standing_offer& offer) {
     if (d.holds.contains(hold) || d.buyer.is_being_paid(hold))

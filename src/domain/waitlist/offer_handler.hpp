@@ -31,6 +31,7 @@ public:
 
   static void on(const dependencies& d, const join_waiting_list& c);
   static void on(const dependencies& d, const withdraw_offer& t);
+  static void on(const dependencies& d, const end_holds& t);
   /// Tells the event of offers that have ended, in whichever way.
   static void report_ended(const dependencies& d);
 

@@ -163,6 +163,7 @@ struct waiting_entry {
   errc skipped_for = errc::ok;   // why the last attempt failed
   wall_time paused_until{};      // see `pause_offers`
   bool has_unseen_terms = false; // its area has other times or credits than the user has accepted
+  wall_time slowed_until{};      // it gets no offer before: its client was over the allowance
 
   /// The id of the hold of its latest attempt.
   hold_id offer() const;
@@ -171,7 +172,7 @@ struct waiting_entry {
 
   static void fields(auto& m, auto& f) {
     f(1, m.number)(2, m.user)(3, m.list)(4, m.wish)(5, m.hold)(6, m.joined)(7, m.state)(8, m.attempts)(9, m.expires);
-    f(10, m.skipped_for)(11, m.paused_until)(12, m.has_unseen_terms);
+    f(10, m.skipped_for)(11, m.paused_until)(12, m.has_unseen_terms)(13, m.slowed_until);
   }
 
   friend bool operator==(const waiting_entry&, const waiting_entry&) = default;

@@ -54,6 +54,10 @@ bool makes_sense(const domain::asset_reply& r) {
   return !r.content.empty();
 }
 
+bool makes_sense(const domain::clients_reply&) {
+  return true;
+}
+
 bool makes_sense(const domain::owner_reply& r) {
   return !r.user.empty();
 }

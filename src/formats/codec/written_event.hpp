@@ -46,6 +46,7 @@ struct written_head {
     f(242, payments.payouts_due)(243, payments.payout_amount)(244, payments.rebookings_failed);
     f(245, schedule.phase_id)(246, schedule.is_clearing)(247, h.raffle.past)(248, h.raffle.last_before_phase);
     f(249, h.stock.reserved)(250, h.waitlists.last_share_end)(251, h.waitlists.next_share_end);
+    f.unless(domain::client_table::stored{}, 252, h.clients)(253, m.count.overflow_admitted);
   }
 };
 

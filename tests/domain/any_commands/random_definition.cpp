@@ -211,6 +211,7 @@ event_definition random_definition(dice& d, const entry_time& now) {
     if (definition.raffle)
       definition.sale_opens_at = now.wall + std::chrono::seconds{2};
   }
+  definition.fair_share = now.level >= domain::clients_level && d.chance(30);
   if (now.level >= domain::accounts_level && d.chance(25))
     definition.payment = domain::external_payment;
   if (now.level >= domain::sale_settings_level && d.chance(40)) {

@@ -18,6 +18,12 @@ const Item& recent(dice& d, const std::vector<Item>& items, std::size_t few) {
   return items[items.size() - 1 - d.below(d.chance(90) ? std::min(few, items.size()) : items.size())];
 }
 
+client_id some_client(dice& d) {
+  if (d.chance(80))
+    return {1, 1};
+  return {d.below(3), d.chance(70) ? std::optional{d.one_of({0U, 1U, 70'000U})} : std::nullopt, d.chance(20)};
+}
+
 } // namespace
 
 sale_clients::sale_clients(event_number event, dice& d, const entry_time& now, entry_host& host, command_writer& out)
@@ -205,6 +211,8 @@ void sale_clients::enter() {
   while (dice_.chance(15))
     c.party.push_back(dice_.name("u", users_ + 2));
   c.access_code = dice_.chance(85) ? "" : dice_.one_of({"LANE", "MEMBER"});
+  if (now_.level >= clients_level)
+    c.client = some_client(dice_);
   to_event(c);
 }
 
@@ -317,8 +325,9 @@ void sale_clients::use_ticket() {
 
 void sale_clients::ask() {
   auto r = some_reservation();
-  for (const auto& query : {codec::encode(ask_owner{r.reservation}), codec::encode(ask_entry_owners{buyer_->ticket}),
-                            codec::encode(ask_waiting_list{}), codec::encode(ask_retention{})})
+  for (const auto& query :
+       {codec::encode(ask_owner{r.reservation}), codec::encode(ask_entry_owners{buyer_->ticket}),
+        codec::encode(ask_waiting_list{}), codec::encode(ask_retention{}), codec::encode(ask_clients{})})
     host_.ask(entity_ref::of_event(event_), now_, query);
   for (const auto& query : {codec::encode(ask_hold{r.hold}), codec::encode(ask_tickets{}), codec::encode(ask_contact{}),
                             codec::encode(ask_obstacles{}), codec::encode(ask_repeat{{{dice_.name("k", keys_ + 1)}}})})
@@ -487,6 +496,12 @@ void sale_clients::define() {
 }
 
 void sale_clients::operate() {
+  if (now_.level >= clients_level && dice_.chance(15)) {
+    if (dice_.chance(50))
+      return to_event(
+          remove_client{some_client(dice_), {dice_.one_of({0U, 0U, 2U, 9'000U})}, "admin", new_request_id()});
+    return to_event(set_blocked_clients{{{some_client(dice_), now_.wall + std::chrono::seconds{dice_.below(5)}}}, 1});
+  }
   switch (dice_.below(16)) {
   case 0:
   case 1:

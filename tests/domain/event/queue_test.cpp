@@ -28,6 +28,7 @@ TEST_CASE_METHOD(component_fixture, "stock_admission: seats are reserved for the
 TEST_CASE_METHOD(component_fixture, "event_queue: the conditions decide who joins and who is admitted",
                  "[domain][event]") {
   event_queue queue;
+  event_waitlists waitlists;
   queue.configure(next_entry());
   queue_conditions sale;
   sale.phase = event_phase::closed;
@@ -36,11 +37,11 @@ TEST_CASE_METHOD(component_fixture, "event_queue: the conditions decide who join
 
   sale.phase = event_phase::paused;
   queue.on(next_entry(), sale, join{"ann", true});
-  queue.admit(next_entry(1min), sale);
+  queue.admit(next_entry(1min), sale, waitlists);
   CHECK(queue.book().state_of({1}) == ticket_state::waiting);
 
   sale.phase = event_phase::queueing;
-  queue.admit(next_entry(), sale);
+  queue.admit(next_entry(), sale, waitlists);
   CHECK(queue.book().state_of({1}) == ticket_state::admitted);
 }
 

@@ -1,0 +1,39 @@
+#include "domain/session/entry_stock.hpp"
+
+#include "domain/session/buyer_view.hpp"
+#include "domain/session/session_context.hpp"
+
+#include <algorithm>
+
+namespace sluice::domain {
+
+std::vector<entry_stock> stock_by_entry(const buyer_view& buyer, std::uint32_t level) {
+  std::vector<entry_stock> all;
+  if (level < clients_level)
+    return all;
+  auto stock_of = [&all](const hold_id& hold) -> entry_stock& {
+    auto found = std::ranges::find(all, hold.queue_entry(), &entry_stock::entry);
+    return found != all.end() ? *found : all.emplace_back(entry_stock{hold.queue_entry()});
+  };
+  for (const auto& [id, h] : buyer.holds)
+    stock_of(id).held += h.count();
+  for (const auto& [id, r] : buyer.reservations) {
+    if (r.state == reservation_state::confirmed)
+      stock_of(r.hold).has_bought = true;
+    else if (counts_against_limit(r))
+      stock_of(r.hold).held += r.count();
+  }
+  return all;
+}
+
+void report_entry_stock(const session_context& ctx, const std::vector<entry_stock>& before,
+                        const std::vector<entry_stock>& after) {
+  for (const auto& stock : after)
+    if (std::ranges::find(before, stock) == before.end())
+      ctx.tell_event(entry_stock_changed{ctx.user, stock});
+  for (const auto& stock : before)
+    if (std::ranges::find(after, stock.entry, &entry_stock::entry) == after.end())
+      ctx.tell_event(entry_stock_changed{ctx.user, {stock.entry}});
+}
+
+} // namespace sluice::domain
