@@ -123,7 +123,7 @@ struct node::components {
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
                                    write_audit,
                                    [this](event_number event, admission::sale_reading& r) { read_node(event, r); },
-                                   secrets, payments.accounts(), budget}};
+                                   secrets, payments.accounts(), budget, commands}};
   abuse::edge_watch abuse{
       {&calls, &models, settings.name, [this] { return &server.abuse(); }, reachable_others, who.self, write_audit}};
 

@@ -29,23 +29,39 @@ std::string narrowest_name(const abuse::caller& who) {
   return who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
 }
 
+/// They count as `admin`, since the bot signals have the counts of `join`.
+std::span<const domain::call_limit> guess_limits(const call& c, const domain::client_id& client) {
+  using enum domain::limit_scope;
+  constexpr auto what = domain::limited_call::admin;
+  static constexpr domain::call_limit by_address[] = {{what, address, 60, 600}, {what, network, 180, 600}};
+  static constexpr domain::call_limit by_user[] = {{what, identity, 10, 600}};
+  if (!client || !c.plan->definition().fair_share)
+    return {};
+  return client.is_user ? std::span<const domain::call_limit>{by_user} : by_address;
+}
+
 } // namespace
 
 void abuse_filter::set_secrets(const auth::credentials& secrets) {
   call_limits_.emplace(secrets.cluster_keys.front(), services_.abuse.spent, services_.abuse.book, services_.clock);
   works_.emplace(secrets.cluster_keys);
+  clients_.emplace(secrets.cluster_keys.front());
+}
+
+std::optional<net::client_address> abuse_filter::address_of(const call& c) const {
+  auto address = net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
+  // Behind a local proxy that is not trusted, all clients would share one address.
+  if (!address.is_loopback() || c.req.forwarded_for.empty() || !services_.shared.counts_as_client(c.req.peer))
+    return address;
+  services_.abuse.has_unnamed_proxy = true;
+  return std::nullopt;
 }
 
 abuse::caller abuse_filter::caller_of(const call& c, std::string_view identity, domain::limited_call what) const {
   abuse::caller who{c.event ? c.event->number() : event_number{}, identity, {}, {}};
   if (!c.key_name.empty() && what != domain::limited_call::admin)
     return who; // a server: many users share its address and device
-  who.address = net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies);
-  // Behind a local proxy that is not trusted, all clients would share one address.
-  if (who.address->is_loopback() && !c.req.forwarded_for.empty() && services_.shared.counts_as_client(c.req.peer)) {
-    services_.abuse.has_unnamed_proxy = true;
-    who.address.reset();
-  }
+  who.address = address_of(c);
   bool needs_device = what != domain::limited_call::poll || !c.plan->own_poll_limits().empty();
   // Phones of one model send the same fields, so the address is part of the device name.
   if (who.address && call_limits_ && needs_device)
@@ -67,6 +83,8 @@ void abuse_filter::record(const abuse::caller& who, const std::string& client, a
 
 void abuse_filter::sample(const call& c) {
   constexpr unsigned one_of = 64;
+  if (auto& proxies = services_.abuse.proxies; !proxies.has_seen_many() && c.event && c.key_name.empty())
+    proxies.note(net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies));
   if (!call_limits_ || ++sampled_ % one_of != 0)
     return;
   auto who = caller_of(c, {});
@@ -81,6 +99,8 @@ std::optional<net::response> abuse_filter::check_block_list(const call& c, const
   auto now = services_.clock.wall();
   const auto* ban = bans->find(who.identity, who.device, who.address, now,
                                who.identity.empty() ? "" : views::issuer_of(services_.models, who.event));
+  if (ban == nullptr && who.address && clients_)
+    ban = bans->find(clients_->of_address(*who.address), now);
   if (ban == nullptr)
     return std::nullopt;
   record(who, ban->client, abuse::edge_deed::blocked, "on the block list");
@@ -97,7 +117,7 @@ std::optional<net::response> abuse_filter::check(call& c, domain::limited_call w
   bool can_be_blocked = what == join || what == hold || what == pay;
   if (!call_limits_ || (limits.empty() && !can_be_blocked))
     return std::nullopt;
-  bool watches = counts && judged_as(c.plan->definition().challenge) == domain::challenge_policy::on_score;
+  bool watches = counts && judged_as(c.plan->definition().effective_challenge()) == domain::challenge_policy::on_score;
   if (limits.empty() && !watches && services_.models.bans()->empty())
     return std::nullopt;
   auto who = caller_of(c, identity, what);
@@ -149,6 +169,39 @@ void abuse_filter::uncount(call& c) {
     call_limits_->give_back(limits_for(c, *what), caller_of(c, c.counted_as, *what), c.counted_by);
 }
 
+// ---- allowances -----------------------------------------------------------------------------------------------------
+
+domain::client_id abuse_filter::client_of(const call& c, std::string_view user) {
+  if (!clients_ || services_.models.catalogue()->feature_level < domain::clients_level)
+    return {};
+  const auto& d = c.plan->definition();
+  if (d.has_verified_users() || !c.key_name.empty())
+    return d.fair_share ? clients_->of_user(user) : domain::client_id{};
+  auto address = address_of(c);
+  bool is_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req.peer, c.req.forwarded_for,
+                                                               services_.shared.limits.trusted_proxies);
+  c.event->clients().note_join(is_proxy);
+  return is_proxy ? domain::client_id{} : clients_->of_address(*address);
+}
+
+std::vector<domain::client_id> abuse_filter::clients_named(std::string_view client) {
+  return clients_ ? clients_->of_listed(client) : std::vector<domain::client_id>{};
+}
+
+bool abuse_filter::may_try_code(const call& c, const domain::client_id& client, std::string_view user) {
+  auto limits = guess_limits(c, client);
+  auto who = caller_of(c, user);
+  auto sense = [&](bool takes) {
+    return std::ranges::all_of(limits, [&](const auto& limit) { return call_limits_->sense(limit, who, takes); });
+  };
+  return sense(false) && sense(true);
+}
+
+void abuse_filter::code_was_right(const call& c, const domain::client_id& client, std::string_view user) {
+  for (const auto& limit : guess_limits(c, client))
+    call_limits_->unsense(limit, caller_of(c, user));
+}
+
 // ---- bots ------------------------------------------------------------------------------------------------------------
 
 void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity, const abuse::suspicion& why,
@@ -159,7 +212,7 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
   if (c->req.challenge.empty() || without_provider) // wrong answers count
     uncount(*c);
   // Count tasks, not solutions: otherwise a bot could collect easy tasks first and solve them later.
-  if (c->plan->definition().challenge == domain::challenge_policy::at_join && !without_provider)
+  if (c->plan->definition().effective_challenge() == domain::challenge_policy::at_join && !without_provider)
     abuse::note_deed(*call_limits_, services_.abuse.beat, caller_of(*c, identity), domain::limited_call::join);
   std::string extra = ",\"challenge\":";
   json::json_writer w{extra};
@@ -192,13 +245,14 @@ std::vector<std::string> abuse_filter::widget_hostnames(const call& c) const {
 std::optional<abuse::suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
                                                               const std::string& identity) {
   // A server with a key vouches for its users.
-  if (judged_as(c.plan->definition().challenge) != policy || !works_ || !call_limits_ || !c.key_name.empty())
+  if (judged_as(c.plan->definition().effective_challenge()) != policy || !works_ || !call_limits_ ||
+      !c.key_name.empty())
     return std::nullopt;
   auto who = caller_of(c, identity);
   auto why = abuse::suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;
-  if (c.plan->definition().challenge == domain::challenge_policy::dry_run) {
+  if (c.plan->definition().effective_challenge() == domain::challenge_policy::dry_run) {
     record(who, narrowest_name(who), abuse::edge_deed::counted, why.reasons);
     return std::nullopt;
   }

@@ -5,6 +5,7 @@
 #include "api/http/call.hpp"
 #include "services/abuse/call_limits.hpp"
 #include "services/abuse/challenge.hpp"
+#include "services/abuse/client_hash.hpp"
 #include "services/abuse/robot_signs.hpp"
 
 #include <functional>
@@ -42,6 +43,14 @@ public:
   /// The call needs no event.
   /// Addresses for offers have a count of their own, so that bookings cannot use it up.
   bool may_cause_mail(const call& c, bool is_for_offers = false);
+  /// Whom a join counts against: a login, or the address. Unknown behind a proxy that is not trusted.
+  domain::client_id client_of(const call& c, std::string_view user);
+  /// See `client_hash::of_listed`.
+  std::vector<domain::client_id> clients_named(std::string_view client);
+  /// With `fairShare`, counts a join with an access code as a guess. False: the client has guessed too often.
+  bool may_try_code(const call& c, const domain::client_id& client, std::string_view user);
+  /// Takes that back.
+  void code_was_right(const call& c, const domain::client_id& client, std::string_view user);
   /// Records one call in 64 in the statistics of the busiest addresses.
   void sample(const call& c);
 
@@ -60,6 +69,7 @@ private:
     fallback,      // the hardest proof of work: a bot can ask for it too
   };
 
+  std::optional<net::client_address> address_of(const call& c) const;
   void send_challenge(const call_ptr& c, const std::string& identity, const abuse::suspicion& why,
                       challenge_kind kind = challenge_kind::usual);
   /// Whose pages may show the provider's widget for this call.
@@ -72,6 +82,7 @@ private:
   on_rejected reject_;
   mutable std::optional<abuse::call_limits> call_limits_; // mutable: hashing a device name uses its scratch state
   std::optional<abuse::work_office> works_;               // set together with call_limits_
+  std::optional<abuse::client_hash> clients_;             // likewise
   unsigned sampled_ = 0;
 };
 

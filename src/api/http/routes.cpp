@@ -17,7 +17,8 @@ const std::vector<route>& all_routes() {
           routes::analytics_routes,    routes::inspect_routes,  routes::cluster_routes,    routes::backup_routes,
           routes::monitoring_routes,   routes::node_routes,     routes::edge_routes,       routes::plain_routes,
           routes::feed_routes,         routes::consumer_routes, routes::letter_routes,     routes::erasure_routes,
-          routes::sign_in_routes,      routes::me_routes,       routes::my_booking_routes, routes::group_routes}) {
+          routes::sign_in_routes,      routes::me_routes,       routes::my_booking_routes, routes::group_routes,
+          routes::client_routes}) {
       auto more = group();
       rows.insert(rows.end(), more.begin(), more.end());
     }

@@ -41,6 +41,7 @@ std::vector<route> backup_routes();
 std::vector<route> monitoring_routes();
 std::vector<route> node_routes();
 std::vector<route> edge_routes();
+std::vector<route> client_routes();
 std::vector<route> plain_routes();
 std::vector<route> feed_routes();
 std::vector<route> consumer_routes();

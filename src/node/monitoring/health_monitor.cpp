@@ -51,7 +51,7 @@ diagnosis::queue_observation observe_queue(const views::serving_board& board, bo
   const auto& f = board.figures();
   bool admits = (f.phase == domain::event_phase::queueing || f.phase == domain::event_phase::draining) &&
                 f.servable != 1; // 1: the stock can serve nobody
-  return {.waiting = admits ? f.waiting - std::min(f.waiting, board.away()) : 0,
+  return {.waiting = admits ? board.present() : 0,
           .admitted = f.admitted_total,
           .is_stale = is_stale,
           .is_at_cap = f.active >= f.admission.max_active_users,
@@ -75,7 +75,9 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
                                                             f.phase == domain::event_phase::prequeue,
                                        .warm_up_failure = f.warm.failure,
                                        .requires_warm_up = definition.warm_up == domain::warm_up_policy::require,
-                                       .queue = observe_queue(board, event.is_stale())};
+                                       .queue = observe_queue(board, event.is_stale()),
+                                       .dominant_share = event.clients().dominant_share(),
+                                       .lacks_addresses = definition.fair_share && event.clients().is_behind_proxy()};
   });
 }
 

@@ -221,6 +221,14 @@ void check_sale(const sale_observation& sale, findings& out) {
                (seconds < 120 ? counted(seconds, "second") : counted(seconds / 60, "minute")) + ", with " +
                std::to_string(sale.queue.waiting) + " waiting",
            fix_for_queue(sale));
+  if (sale.dominant_share > 0)
+    report(code::client_dominates,
+           " has one address or network with " + std::to_string(sale.dominant_share) +
+               " % of its queue, visits, held stock or buyers",
+           "it may be a script, a campus, or a proxy that --trusted-proxy lacks; see: sluicectl fairness " + sale.id);
+  if (sale.lacks_addresses)
+    report(code::proxy_not_trusted, " cannot apply fairShare, since its visitors all seem to come from one proxy",
+           "start every node with --trusted-proxy and the proxy's address, and let the proxy send X-Forwarded-For");
   if (sale.is_before_opening && !sale.warm_up_failure.empty())
     report(code::warm_up_failed, " failed its warm-up: " + sale.warm_up_failure,
            sale.requires_warm_up ? "it opens once the cause is removed, or with: sluicectl event open " + sale.id

@@ -75,6 +75,8 @@ constexpr std::array code_table{
     entry(code::warm_up_failed, "WARM_UP_FAILED", severity::warning, scope::sale),
     entry(code::consumer_failing, "CONSUMER_FAILING", severity::warning, scope::sale),
     entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it
+    entry(code::client_dominates, "CLIENT_DOMINATES", severity::warning, scope::sale),
+    entry(code::proxy_not_trusted, "PROXY_NOT_TRUSTED", severity::warning, scope::sale),
     entry(code::notices_late, "NOTICES_LATE", severity::warning, scope::sale),
     entry(code::backup_overdue, "BACKUP_OVERDUE", severity::warning, scope::node),
     entry(code::backup_lagging, "BACKUP_LAGGING", severity::warning, scope::node),

@@ -79,6 +79,8 @@ enum class code : std::uint8_t {
   warm_up_failed,
   consumer_failing,
   queue_stalled,
+  client_dominates,
+  proxy_not_trusted,
   notices_late,
   backup_overdue,
   backup_lagging,

@@ -139,6 +139,8 @@ struct sale_observation {
   std::string warm_up_failure{}; // empty: none
   bool requires_warm_up = false;
   queue_observation queue{};
+  std::uint32_t dominant_share = 0; // of one address or network, in percent; 0: none dominates
+  bool lacks_addresses = false;     // it has `fairShare`, but its visitors come through a proxy that is not trusted
 };
 
 // ---- the cluster ----------------------------------------------------------------------------------------------------

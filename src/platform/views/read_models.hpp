@@ -7,6 +7,7 @@
 #include "domain/publications.hpp"
 #include "domain/seating/places.hpp"
 #include "platform/views/ban_list.hpp"
+#include "platform/views/client_activity.hpp"
 #include "platform/views/ended_access.hpp"
 #include "platform/views/event_activity.hpp"
 #include "platform/views/leader_liveness.hpp"
@@ -194,6 +195,10 @@ public:
 
   newcomers& new_visitors() { return new_visitors_; }
 
+  client_activity& clients() { return clients_; }
+
+  const client_activity& clients() const { return clients_; }
+
   pass_users& visit_clients() { return visit_clients_; }
 
   net::unchecked_passes& passed_unchecked() { return passed_unchecked_; }
@@ -235,6 +240,7 @@ private:
   std::optional<visit_activity> visit_activity_;
   newcomers new_visitors_;
   pass_users visit_clients_;
+  client_activity clients_;
   net::unchecked_passes passed_unchecked_;
   std::atomic<bool> watches_presence_{false};
   std::vector<ticket_number> drawn_; // by the former number; see domain::tickets_drawn

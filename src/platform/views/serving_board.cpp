@@ -1,7 +1,10 @@
 #include "platform/views/serving_board.hpp"
 
+#include "domain/definition/fair_share.hpp"
+
 #include <algorithm>
 #include <bit>
+#include <numeric>
 
 namespace sluice::views {
 
@@ -142,6 +145,9 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
     auto waiting = waiting_in(lane);
     present_[lane] = waiting == 0 ? 0 : waiting - std::min(waiting, away_in(lane).between({}, u.last_ticket));
   }
+  auto regular = std::min<std::size_t>(present_.size(), domain::first_overflow_lane);
+  slowed_ = std::accumulate(present_.begin() + static_cast<std::ptrdiff_t>(regular), present_.end(), 0U);
+  present_.resize(regular);
   estimator_.observe(u, present_, now);
   published_phase_ = u.phase;
   if (is_suspended_)
@@ -183,6 +189,10 @@ std::uint32_t serving_board::away() const {
   return count;
 }
 
+std::uint32_t serving_board::present() const {
+  return std::accumulate(present_.begin(), present_.end(), 0U);
+}
+
 std::uint32_t serving_board::lane_of(ticket_number t) const {
   for (std::size_t i = 0; i < lanes_.size(); ++i)
     if (lanes_[i].waiting.contains(t))
@@ -192,8 +202,8 @@ std::uint32_t serving_board::lane_of(ticket_number t) const {
 
 ticket_number serving_board::first_in_lanes() const {
   ticket_number first;
-  for (const auto& lane : lanes_)
-    if (auto t = lane.waiting.first(); t && (!first || t < first))
+  for (std::size_t i = 0; i < std::min(lanes_.size(), domain::lanes_max); ++i)
+    if (auto t = lanes_[i].waiting.first(); t && (!first || t < first))
       first = t;
   return first;
 }
@@ -252,18 +262,22 @@ queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, s
   return standing;
 }
 
-queue_standing serving_board::standing_of_newcomer(steady_time now, wall_time wall) const {
+queue_standing serving_board::standing_of_newcomer(steady_time now, wall_time wall, std::uint32_t overflow_lane) const {
   const auto& f = figures_;
   bool has_room = f.active < f.admission.max_active_users && f.servable != 1;
-  if (present_.empty() || (f.phase == domain::event_phase::open && has_room))
+  if (present_.empty() || (overflow_lane == 0 && f.phase == domain::event_phase::open && has_room))
     return {};
-  auto standing = standing_at({0, present_.front(), waiting_in(0) - present_.front(), false}, now, wall);
+  auto standing = standing_at(overflow_lane > 0 ? queue_place{overflow_lane, waiting_in(overflow_lane)}
+                                                : queue_place{0, present_.front(), waiting_in(0) - present_.front()},
+                              now, wall);
   if (estimator_.awaits_draw())
     standing.in_draw = f.raffle.at == domain::raffle_state::stage::gathering;
   return standing;
 }
 
 queue_standing serving_board::standing_at(queue_place place, steady_time now, wall_time wall) const {
+  if (domain::is_overflow_lane(place.lane))
+    return slowed_standing_at(place, now, wall);
   place.is_standby =
       figures_.servable > 0 && !estimator_.awaits_draw() && admitted_before(place) + 1 >= figures_.servable;
   queue_standing standing;
@@ -272,6 +286,25 @@ queue_standing serving_board::standing_at(queue_place place, steady_time now, wa
   if (estimator_.outline().has_raffle)
     standing.in_draw = false;
   standing.wait = estimator_.estimate(place, now, wall);
+  return standing;
+}
+
+/// Behind everybody else, and then at the lane's own pace.
+queue_standing serving_board::slowed_standing_at(const queue_place& place, steady_time now, wall_time wall) const {
+  auto standing = standing_at({0, present_.front()}, now, wall);
+  standing.users_ahead = place.present_ahead + place.away_ahead;
+  standing.is_slowed = true;
+  auto interval = figures_.admission.mode == domain::admission_mode::off ? milliseconds{} : outline().overflow_interval;
+  auto add_turns = [&](std::uint32_t& seconds, std::uint64_t turns) {
+    constexpr std::uint64_t longest = 604'800;
+    seconds = static_cast<std::uint32_t>(
+        std::min(seconds + turns * static_cast<std::uint64_t>(interval.count()) / 1'000, longest));
+  };
+  auto& wait = standing.wait;
+  add_turns(wait.min_seconds, place.present_ahead);
+  add_turns(wait.soonest_seconds, place.present_ahead);
+  add_turns(wait.likely_seconds, place.present_ahead + std::uint64_t{1});
+  add_turns(wait.max_seconds, standing.users_ahead + std::uint64_t{1});
   return standing;
 }
 

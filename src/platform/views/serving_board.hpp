@@ -50,6 +50,7 @@ struct queue_standing {
   bool is_standby = false;     // the stock can serve only those who are admitted earlier
   std::optional<bool> in_draw; // empty: the event has no raffle
   wait_estimate wait;
+  bool is_slowed = false; // in an overflow lane
 };
 
 /// Not thread-safe: event_view guards it with its lock.
@@ -88,12 +89,18 @@ public:
   /// The same for any number, as if it waited in this lane.
   queue_standing standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const;
   /// The same for somebody who joins now without an access code. No wait: they pass at once.
-  queue_standing standing_of_newcomer(steady_time now, wall_time wall) const;
+  queue_standing standing_of_newcomer(steady_time now, wall_time wall, std::uint32_t overflow_lane = 0) const;
 
   /// Its owner has been silent, and the line goes past.
   bool is_away(ticket_number t) const;
 
   std::uint32_t away() const;
+
+  /// Those who wait, and are neither away nor in an overflow lane.
+  std::uint32_t present() const;
+
+  /// Those in overflow lanes who are not away.
+  std::uint32_t slowed() const { return slowed_; }
 
   /// The lane in which it waits; 0: that of everybody without an access code.
   std::uint32_t lane_of(ticket_number t) const;
@@ -122,7 +129,7 @@ public:
 
   const sale_outline& outline() const { return estimator_.outline(); }
 
-  /// Who has waited longest in any lane; nobody: no ticket.
+  /// Who has waited longest in any priority lane; nobody: no ticket.
   ticket_number first_in_lanes() const;
 
   /// Includes lane 0, and removed lanes in which people still wait.
@@ -155,6 +162,7 @@ private:
   const ticket_set& away_in(std::uint32_t lane) const { return lane == 0 ? away_ : lanes_[lane - 1].away; }
 
   queue_standing standing_at(queue_place place, steady_time now, wall_time wall) const;
+  queue_standing slowed_standing_at(const queue_place& place, steady_time now, wall_time wall) const;
   /// How many people of all lanes are admitted before this place, if nobody joins or leaves. Follows domain::lanes.
   std::uint64_t admitted_before(const queue_place& place) const;
   /// Who waits, and joined after entry to the raffle had closed.
@@ -169,7 +177,8 @@ private:
   ticket_set gone_;                    // will not be served
   ticket_set away_;                    // in lane 0
   std::vector<lane_sets> lanes_;       // 1, 2, …; for everybody else these tickets are gone
-  std::vector<std::uint32_t> present_; // by lane: who waits and is not away
+  std::vector<std::uint32_t> present_; // by lane, without the overflow lanes: who waits and is not away
+  std::uint32_t slowed_ = 0;
   ticket_set inside_;
   wait_estimator estimator_;
   std::array<std::pair<std::int64_t, std::uint64_t>, 60> samples_{}; // {second, admitted_total}, a ring

@@ -16,7 +16,7 @@ inline bool is_open_to_all(const serving_board& board) {
   using enum domain::event_phase;
   auto phase = board.published_phase();
   bool is_over = phase == closed || phase == sold_out; // whoever still waits will not be admitted
-  return is_over || (phase != paused && board.figures().waiting <= board.away());
+  return is_over || (phase != paused && board.present() == 0);
 }
 
 /// Whether the admission rate allows so many admissions within `instant_entry_wait`.
@@ -29,7 +29,7 @@ inline bool is_within_rate(const serving_board& board, std::uint64_t admissions)
 inline bool has_room_now(const serving_board& board) {
   using enum domain::event_phase;
   const auto& f = board.figures();
-  std::uint32_t ahead = f.waiting > board.away() ? f.waiting - board.away() : 0;
+  auto ahead = board.present();
   bool is_stock_short = f.servable > 0 && ahead + 1 >= f.servable;
   return f.admission.mode == domain::admission_mode::automatic && (f.phase == open || f.phase == queueing) &&
          std::uint64_t{f.active} + ahead < f.admission.max_active_users && !is_stock_short &&

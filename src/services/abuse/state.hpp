@@ -4,6 +4,7 @@
 #include "services/abuse/challenge_provider.hpp"
 #include "services/abuse/edge_book.hpp"
 #include "services/abuse/key_refusals.hpp"
+#include "services/abuse/proxy_detector.hpp"
 #include "services/abuse/robot_signs.hpp"
 #include "services/abuse/spending.hpp"
 
@@ -17,6 +18,7 @@ struct state {
   edge_book book;
   machine_beat beat;
   key_refusals refused_keys;
+  proxy_detector proxies;
   std::shared_ptr<challenge_provider> provider; // null: challenges are proof of work
   std::atomic<bool> has_unnamed_proxy{false};   // a proxy on this machine that --trusted-proxy does not name
 };

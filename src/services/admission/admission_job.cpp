@@ -23,13 +23,16 @@ void admission_job::step(time_point now) {
     activity_.look(now, event, others);
     estimates_.look(now, event);
     audit_unchecked(*event);
-    if (!parts_.leads(event->number()))
+    if (!parts_.leads(event->number())) {
+      event->clients().set_dominant_share(0);
       continue;
+    }
     outflow_.look(now, *event);
     order_.look(now, event);
     led.push_back(event);
   }
   presence_.step(now, led, others);
+  clients_.step(now, led, parts_.secrets());
   if (auto catalogue = parts_.models.catalogue(); catalogue->feature_level >= domain::accounts_level)
     caps_.step(now, led);
 }

@@ -6,6 +6,7 @@
 #include "actors/router.hpp"
 #include "services/admission/activity_watch.hpp"
 #include "services/admission/cap_controller.hpp"
+#include "services/admission/client_watch.hpp"
 #include "services/admission/decisions.hpp"
 #include "services/admission/estimate_watch.hpp"
 #include "services/admission/order_watch.hpp"
@@ -33,6 +34,7 @@ public:
     std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     const payments::account_directory& accounts;
     payment_budget& budget;
+    rpc::command_port& queries;
   };
 
   explicit admission_job(parts p);
@@ -53,6 +55,7 @@ private:
   activity_watch activity_;
   estimate_watch estimates_;
   cap_controller caps_;
+  client_watch clients_{parts_.models, parts_.queries};
   event_number polled_to_{};
 };
 

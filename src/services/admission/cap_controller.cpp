@@ -19,7 +19,7 @@ std::optional<paying_event> paying_event_of(const views::event_view& event,
     return paying_event{.users_per_minute = definition.admission.users_per_minute,
                         .cap = f.admission_cap,
                         .is_selling = f.phase == open || f.phase == queueing || f.phase == draining,
-                        .waiting = f.waiting,
+                        .waiting = f.waiting - std::min(f.waiting, board.slowed()),
                         .active = f.active,
                         .admitted_total = f.admitted_total,
                         .checkouts_total = f.checkouts_total};

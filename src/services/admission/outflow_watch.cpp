@@ -24,7 +24,7 @@ void outflow_watch::look(clock::time_point now, const views::event_view& event) 
     const auto& f = board.figures();
     r.rate = f.admission.users_per_minute;
     r.is_capped = f.admission_cap > 0 && r.rate >= f.admission_cap;
-    r.waiting = f.waiting;
+    r.waiting = f.waiting - std::min(f.waiting, board.slowed());
     r.active = f.active;
     r.payments_open = f.charges_open;
   });

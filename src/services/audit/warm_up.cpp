@@ -7,6 +7,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
 #include "base/logging/logging.hpp"
+#include "domain/definition/fair_share.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/payment/restores.hpp"
 #include "platform/rpc/awaited.hpp"
@@ -157,6 +158,8 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
   std::vector<finding> all{
       {"definition", mistakes.empty() ? "" : mistakes.front().pointer + " " + mistakes.front().detail},
       {"stock", board.found.stopped.empty() ? "" : "blocks are stopped by a mismatch"}};
+  if (auto warning = domain::script_warning(d); !warning.empty())
+    all.push_back({"scripts", std::move(warning), false});
   check_nodes(*plan, all);
   if (domain::takes_money(d) && !d.pays_externally())
     all.push_back({"provider", payment_problem(plan->placed())});

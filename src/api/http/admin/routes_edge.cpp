@@ -85,7 +85,7 @@ std::optional<domain::ban> ban_in(bridge& b, const call_ptr& c) {
   if (!client.empty() && ban.client.empty())
     r.fail(
         "client",
-        "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, or device:ID as listed by `sluicectl edge show`");
+        "must be an address (203.0.113.7), a network (203.0.113.0/24), user:ID, device:ID as listed by `sluicectl edge show`, or hash:ID as listed by `sluicectl fairness`");
   else if (!wide && views::is_wide_network(ban.client))
     r.fail(
         "client",

@@ -60,6 +60,7 @@ sale_state sale_state::of(const event_view& event, const plan_view& plan) {
   return event.with_board([&](const serving_board& board) {
     auto s = of(plan.definition(), board.figures(), board.away(), stock);
     s.is_suspended = board.is_suspended();
+    s.slowed = board.slowed();
     const auto& stopped = board.figures().found.stopped;
     s.is_stopped = !stopped.empty() && std::ranges::all_of(plan.placed().blocks, [&](const auto& block) {
       return block.retired || std::binary_search(stopped.begin(), stopped.end(), block.number);

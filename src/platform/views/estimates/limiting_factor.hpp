@@ -33,12 +33,13 @@ struct sale_state {
   std::optional<wall_time> closes_at;
   domain::gate_mode gate{};
   bool has_lanes = false;
+  std::uint32_t slowed = 0; // of those who wait, in overflow lanes
 
   static sale_state of(const domain::event_definition& d, const domain::board_update& figures, std::uint32_t away,
                        const domain::stock_counts& stock);
   static sale_state of(const event_view& event, const plan_view& plan);
 
-  std::uint32_t present() const { return waiting > away ? waiting - away : 0; }
+  std::uint32_t present() const { return waiting - std::min(waiting, away + slowed); }
 
   bool is_early() const { return phase == domain::event_phase::scheduled || phase == domain::event_phase::prequeue; }
 

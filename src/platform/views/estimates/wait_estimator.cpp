@@ -1,5 +1,6 @@
 #include "platform/views/estimates/wait_estimator.hpp"
 
+#include "domain/definition/fair_share.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>
@@ -50,7 +51,13 @@ std::string_view word_of(unknown_wait why) {
 }
 
 sale_outline sale_outline::of(const domain::event_definition& d) {
-  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate, domain::lane_weights(d), d.phases};
+  return {d.sale_opens_at,
+          d.capacity(),
+          d.raffle,
+          d.gate,
+          domain::lane_weights(d),
+          d.phases,
+          domain::allowance_of(d).interval};
 }
 
 void sale_outline::enter(std::string_view phase_id) {
@@ -104,6 +111,7 @@ void wait_estimator::pass(crowd& seen, double seconds) const {
 
 void wait_estimator::count_crowd(const domain::board_update& u, const std::vector<std::uint32_t>& present) {
   auto joined = static_cast<double>(u.last_ticket.value) - last_ticket_.value;
+  joined -= static_cast<double>(std::ranges::count_if(u.lanes, domain::is_overflow_lane));
   auto admitted = static_cast<double>(u.admitted_total) - static_cast<double>(admitted_total_);
   auto were_present = std::accumulate(present_.begin(), present_.end(), 0.0);
   auto are_present = std::accumulate(present.begin(), present.end(), 0.0);

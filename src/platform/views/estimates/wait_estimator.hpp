@@ -50,6 +50,7 @@ struct sale_outline {
   domain::gate_mode gate{};
   std::vector<std::uint32_t> lane_weights{1};
   std::vector<domain::sale_phase> phases = {};
+  milliseconds overflow_interval = {};
 
   static sale_outline of(const domain::event_definition& d);
 

@@ -81,6 +81,7 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
   v.text = f.text;
   v.is_away = standing.is_away;
   v.is_standby = standing.is_standby;
+  v.is_slowed = standing.is_slowed;
   v.in_draw = standing.in_draw;
   v.opens_at = board.opens_at();
   return v;
@@ -134,7 +135,7 @@ ticket_view combine(const event_view& event, const domain::ticket_reply& reply, 
     auto standing = board.standing_of(reply.ticket, now, wall);
     board_agrees = standing.has_value();
     if (!standing && reply.ticket > board.figures().last_ticket) // the answer overtook the board
-      standing = board.standing_of_newcomer(now, wall);
+      standing = board.standing_of_newcomer(now, wall, reply.overflow_lane);
     return view_of(board, reply.ticket, standing.value_or(queue_standing{}));
   });
   v.state = reply.state;
@@ -184,6 +185,8 @@ void write_entry_fields(json::json_writer& w, const ticket_view& v, std::string_
   write_wait(w, waits ? v.wait : wait_estimate{});
   if (waits && v.in_draw)
     w.field("inDraw", *v.in_draw);
+  if (waits && v.is_slowed)
+    w.field("slowed", true);
   if (v.opens_at)
     w.field("opensAt", json::to_text(*v.opens_at));
   w.field("pollAfterMs", poll_after_ms(v)).field("phase", word_of(v.phase));
@@ -425,7 +428,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
     w.field("accessCodes", true);
   bool counts_devices =
       std::any_of(d.limits.begin(), d.limits.end(), [](const auto& l) { return l.per == domain::limit_scope::device; });
-  if (counts_devices || d.challenge != domain::challenge_policy::never)
+  if (counts_devices || d.effective_challenge() != domain::challenge_policy::never)
     w.field("looksForRobots", true);
   if (d.gate != domain::gate_mode::off)
     w.field("gate", true);

@@ -27,6 +27,7 @@ struct ticket_view {
   std::optional<wall_time> opens_at; // while the sale has not opened
   log_index joined_in = 0;           // beside a receipt: the log entry of the join that is answered
   std::optional<std::vector<std::string>> groups = std::nullopt; // that a join gave, where the event has buyer groups
+  bool is_slowed = false;                                        // its client is over the allowance
 };
 
 /// For callers that look up many places within one `event_view::with_board`.

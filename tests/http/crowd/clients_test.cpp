@@ -1,0 +1,169 @@
+// `fairShare` and the removal of a client, as browsers, scripts and staff see them.
+#include "domain/feature_level.hpp"
+#include "support/test_node.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace clients_test {
+
+using namespace sluice;
+using namespace sluice::test;
+using namespace std::chrono_literals;
+using Catch::Contains;
+
+namespace {
+
+const std::string script = "203.0.113.7";
+
+/// An address has 3 entries, and an overflow lane admits one in 20 minutes.
+struct show {
+  test_node node;
+  unsigned users = 0;
+
+  explicit show(std::uint32_t level = domain::feature_level()) : node{level} {}
+
+  http_response join_from(const std::string& address, const std::string& more = {}, header_fields fields = {}) {
+    fields.emplace_back("X-Forwarded-For", address);
+    return node.post("/api/v1/events/show/queue", R"({"userId":"u)" + std::to_string(++users) + '"' + more + "}", {},
+                     fields);
+  }
+
+  customer enters_from(const std::string& address) {
+    customer c{node, "show", "u" + std::to_string(users + 1)};
+    c.token = join_from(address).text("/token");
+    c.claim();
+    return c;
+  }
+
+  http_response remove(const std::string& client, bool is_dry_run) {
+    return node.post("/admin/v1/events/show/clients/remove",
+                     R"({"client":")" + client + R"(","dryRun":)" + (is_dry_run ? "true}" : "false}"), node.admin_key);
+  }
+};
+
+struct fair_show : show {
+  fair_show() { node.put_event("show", {}, R"("fairShare":true,"lanes":[{"id":"m","name":"M","codes":["RIGHT"]}])"); }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever headers it sends", "[http][clients]") {
+  for (int n = 0; n < 3; ++n)
+    CHECK(join_from(script).status == 200);
+  std::string token;
+  for (int n = 1; n <= 3; ++n) {
+    auto name = std::to_string(n);
+    auto told = join_from("198.51.100." + name + ", " + script, {}, {{"X-Device", "d" + name}, {"User-Agent", name}});
+    CHECK(told.has("/slowed"));
+    CHECK(told.number("/position") == n);
+    CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(n * 1'200).margin(5));
+    token = told.text("/token");
+  }
+  CHECK_THAT(node.get("/plain/show", {}, {{"Cookie", "sluice-line-show=" + token}}).body, Contains("slower line"));
+  auto person = join_from("198.51.100.1");
+  CHECK(person.status == 200);
+  CHECK(person.text("/phase") == "OPEN");
+  node.pass(20min, 1min);
+  CHECK(node.get("/api/v1/events/show/queue", token).number("/position") == 2);
+}
+
+TEST_CASE_METHOD(fair_show, "clients: an IPv6 home is one address, and its /48 one network", "[http][clients]") {
+  for (const auto* host : {"1", "2", "3"})
+    CHECK(join_from(std::string{"2001:db8:1:1::"} + host).status == 200);
+  CHECK(join_from("2001:db8:1:1::4").has("/slowed"));
+  for (int home = 2; home < 8; ++home)
+    CHECK(join_from("2001:db8:1:" + std::to_string(home) + "::1").status == 200);
+  CHECK(join_from("2001:db8:1:ff00::1").has("/slowed"));
+  CHECK(join_from("2001:db8:2::1").status == 200);
+}
+
+TEST_CASE_METHOD(fair_show, "clients: a proxy that is not trusted slows nobody, and is reported", "[http][clients]") {
+  for (int n = 0; n < 20; ++n)
+    CHECK(join_from("198.51.100." + std::to_string(n) + ", 192.168.0.9").status == 200);
+  auto report = [&] { return node.admin("GET", "/events/show/clients").body; };
+  CHECK_THAT(report(), Contains(R"("behindUntrustedProxy":true)"));
+
+  for (int n = 0; n < 8; ++n) // a campus with private addresses, on which somebody sends the header
+    join_from("192.168." + std::to_string(n + 1) + ".1");
+  for (int n = 0; n < 3; ++n)
+    join_from("198.51.100.1, 192.168.0.9");
+  CHECK(join_from("198.51.100.2, 192.168.0.9").has("/slowed"));
+  CHECK_THAT(report(), Contains(R"("behindUntrustedProxy":false)"));
+}
+
+TEST_CASE_METHOD(fair_show, "clients: wrong access codes are limited, and right ones are not", "[http][clients]") {
+  for (int n = 0; n < 70; ++n)
+    CHECK(join_from(script, R"(,"accessCode":"RIGHT")").status < 300);
+  for (int n = 0; n < 60; ++n)
+    CHECK(join_from(script, R"(,"accessCode":"WRONG")").problem() == "422 BAD_VALUE");
+  CHECK(join_from(script, R"(,"accessCode":"RIGHT")").problem() == "429 TOO_MANY_REQUESTS");
+  CHECK(join_from(script).status == 202);
+  CHECK(join_from("198.51.100.1", R"(,"accessCode":"RIGHT")").status == 200);
+  node.pass(10s, 1s);
+  CHECK(join_from(script, R"(,"accessCode":"RIGHT")").status == 202);
+}
+
+TEST_CASE_METHOD(show, "clients: people with a login are not judged by their address", "[http][clients]") {
+  node.put_event("show", {}, R"("fairShare":true,"identity":"keyed")");
+  for (int n = 0; n < 20; ++n) {
+    auto body = R"({"userId":"u)" + std::to_string(n) + "\"}";
+    CHECK(node.post("/api/v1/events/show/queue", body, node.admin_key, {{"X-Forwarded-For", script}}).status == 200);
+  }
+}
+
+TEST_CASE_METHOD(show, "clients: staff see a script, preview its removal, and block it by its hash",
+                 "[http][clients]") {
+  node.put_event("show", R"("maxActiveUsers":2)");
+  auto buyer = enters_from(script);
+  auto booking = buyer.pay(buyer.hold({"A-1-1"}));
+  node.pass(1s);
+  enters_from(script).hold({"A-1-2", "A-1-3"});
+  for (int n = 0; n < 30; ++n)
+    join_from(script);
+  customer person{node, "show", "ann"};
+  person.token = join_from("198.51.100.1").text("/token");
+
+  auto seen = node.admin("GET", "/events/show/clients");
+  CHECK_THAT(seen.body, Contains(R"("kind":"ADDRESS","dominates":true,"waiting":29,"slowed":0,"visits":2,"held":2)") &&
+                            !Contains("203.0"));
+  auto hash = seen.text("/clients/0/client");
+  for (const auto& name : {hash, script, std::string{"203.0.113.0/24"}})
+    CHECK(remove(name, true).number("/waiting") == 29);
+  CHECK(remove("203.0.0.0/16", true).status == 422);
+  CHECK(node.seat_status("show", "A-1-2") == "HELD");
+
+  node.admin("POST", "/blocklist", R"({"client":")" + hash + "\"}");
+  auto removed = remove(hash, false);
+  CHECK(removed.number("/waiting") == 29);
+  CHECK(removed.number("/held") == 2);
+  CHECK_THAT(booking, Contains(removed.text("/bookings/0/reservationId")));
+  node.pass(1s);
+  CHECK(node.seat_status("show", "A-1-2") == "AVAILABLE");
+  CHECK(person.state() == "ADMITTED");
+  CHECK(join_from(script).problem() == "403 CLIENT_BLOCKED");
+  CHECK(join_from("203.0.113.8").status == 200);
+}
+
+TEST_CASE_METHOD(show, "clients: staff can end a hold that is not being paid for", "[http][clients]") {
+  node.put_event("show");
+  auto buyer = enters_from(script);
+  auto end = [&](const std::string& hold) {
+    return node.send("DELETE", "/admin" + hold.substr(std::string{"/api"}.size()), {}, node.admin_key);
+  };
+  CHECK(end(buyer.hold({"A-1-1"})).status == 204);
+  CHECK(node.seat_status("show", "A-1-1") == "AVAILABLE");
+  node.pause_provider(true);
+  auto paid = buyer.hold({"A-1-2"});
+  buyer.pay(paid);
+  CHECK_THAT(end(paid).problem(), Contains("PAYMENT_RUNNING"));
+  CHECK(end("/api/v1/events/show/holds/none").problem() == "404 HOLD_UNKNOWN");
+}
+
+TEST_CASE("clients: below the feature level, joins work and have no client", "[http][clients]") {
+  show old{domain::clients_level - 1};
+  old.node.put_event("show");
+  CHECK(old.join_from(script).status == 200);
+  CHECK(old.node.get("/admin/v1/events/show/clients", test_node::admin_key).problem() == "409 ACTION_NOT_ALLOWED");
+}
+
+} // namespace clients_test
