@@ -64,6 +64,21 @@ void require_complete_answer(const json::document& answer) {
                   "the result may be incomplete" + gaps + "; try again, and see: sluicectl cluster status"};
 }
 
+/// Their items in words, by id.
+std::map<std::string, std::string> open_holds_in(const json::document& event) {
+  std::map<std::string, std::string> holds;
+  for (const auto& entry : list_in(event, "history")) {
+    if (auto code = text_in(entry, "code"); code == "hold.made" || code == "hold.exchanged")
+      holds[text_in(entry, "holdId")] = items_in_words(entry, "items");
+    else if (code == "hold.released" || code == "hold.lapsed")
+      holds.erase(text_in(entry, "holdId"));
+  }
+  for (const auto& r : list_in(event, "reservations"))
+    if (text_in(r, "state") != "FAILED")
+      holds.erase(text_in(r, "holdId"));
+  return holds;
+}
+
 void print_event_history(const json::document& event) {
   auto zone = text_in(event, "timeZone");
   auto name = flag_in(event, "deleted") ? "deleted" : text_in(event, "eventName");
@@ -73,6 +88,8 @@ void print_event_history(const json::document& event) {
              printable(text_in(r, "reservationId") + "  " + text_in(r, "state") + "  " +
                        money(number_in(r, "amount"), text_in(r, "currency")) + "  " + items_in_words(r, "items") +
                        "  booking number " + text_in(r, "bookingNumber")));
+  for (const auto& [id, items] : open_holds_in(event))
+    put_line("  hold " + printable(id) + "  " + printable(items));
   for (const auto& entry : list_in(event, "history"))
     put_line("  " + local_time_in(entry, "at", zone) + "  " + printable(history_in_words(entry, zone)));
   if (flag_in(event, "truncated"))

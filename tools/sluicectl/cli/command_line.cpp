@@ -16,6 +16,7 @@
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/task_help.hpp"
+#include "sluicectl/cluster/client_commands.hpp"
 #include "sluicectl/cluster/key_commands.hpp"
 #include "sluicectl/cluster/monitoring_commands.hpp"
 #include "sluicectl/events/event_export.hpp"
@@ -341,7 +342,8 @@ void add_node_commands(CLI::App& app, arguments& a) {
           [&a] { verify_events(a.common, a.events, a.seal); });
   verify->add_option("event", a.events, "Event IDs (default: all events)")->check(is_id)->type_name("");
   add_seal(verify, a);
-  add_event(add(app, a, "fairness", "Report an event's queue fairness: out-of-order admissions and waiting times",
+  add_event(add(app, a, "fairness",
+                "Report an event's queue fairness: out-of-order admissions, waiting times and the largest clients",
                 [&a] { show_fairness(a.common, a.event); }),
             a);
   auto* order = add(app, a, "verify-order", "Verify an event's queue order from its public log; needs no API key",
@@ -546,7 +548,7 @@ const CLI::Validator is_duration{[](std::string& text) {
                                  "TIME"};
 
 void add_edge_commands(CLI::App& app, arguments& a) {
-  auto& edge = *app.add_subcommand("edge", "Inspect rate limits and bot challenges, and manage the block list");
+  auto& edge = *app.add_subcommand("edge", "Inspect rate limits and bot challenges, and block or remove clients");
   edge.require_subcommand(1);
   add(edge, a, "show", "Show which clients were rate-limited, challenged or blocked, and why",
       [&a] { show_edge(a.common, a.limit); })
@@ -558,8 +560,9 @@ void add_edge_commands(CLI::App& app, arguments& a) {
   auto* block = add(edge, a, "block", "Temporarily block a client from joining queues, holding seats and paying",
                     [&a] { block_client(a.common, a.block); });
   block
-      ->add_option("client", a.block.client,
-                   "IP address, network such as 203.0.113.0/24, user:ID, or device:ID as listed by `edge show`")
+      ->add_option(
+          "client", a.block.client,
+          "IP address, network such as 203.0.113.0/24, user:ID, device:ID from `edge show`, or hash:ID from `fairness`")
       ->required()
       ->type_name("");
   block->add_option("--for", a.block.seconds, "Duration of the block, such as 30m, 2h or 7d")
@@ -573,6 +576,7 @@ void add_edge_commands(CLI::App& app, arguments& a) {
   for (auto* command : {block, unblock})
     add_issuer_option(*command, a.block.issuer);
   unblock->add_option("client", a.block.client, "Client as listed by `edge blocked`")->required()->type_name("");
+  add_client_commands(edge, a.common, a.run, is_id, is_duration);
 }
 
 void add_payment_commands(CLI::App& app, arguments& a) {

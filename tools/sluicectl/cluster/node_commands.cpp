@@ -3,6 +3,7 @@
 #include "platform/diagnosis/finding_json.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cluster/client_commands.hpp"
 #include "sluicectl/events/event_series.hpp"
 #include "sluicectl/feed/feed_commands.hpp"
 
@@ -257,8 +258,10 @@ void show_fairness(const settings& s, const std::string& event) {
   admin_api api{s};
   auto told =
       api.get("/admin/v1/events/" + percent_encoded(event) + "/fairness", "replaying the queue of " + event, true);
+  auto clients = ask_largest_clients(api, event);
   if (s.json)
-    return put_line(told.text);
+    return put_line(clients ? told.text.substr(0, told.text.rfind('}')) + ",\"largestClients\":" + clients->text + "}"
+                            : told.text);
   const auto& f = told.body;
   auto overtaken = number_in(f, "overtaken");
   put_line(printable(event) + ": " + grouped(number_in(f, "admitted")) + " of " + grouped(number_in(f, "joined")) +
@@ -276,6 +279,8 @@ void show_fairness(const settings& s, const std::string& event) {
            figure_in(lost ? *lost : none, "waiting") + " still in the queue, or were when the sale ended");
   put_line("  away         " + figure_in(f, "wentAway") + ", of whom " + figure_in(f, "cameBack") + " came back");
   put_line("  came again   " + figure_in(f, "cameAgain") + " of " + figure_in(f, "people") + " people");
+  if (clients)
+    print_largest_clients(clients->body, event);
 }
 
 void show_audit(const settings& s, const std::string& event, const std::string& seal) {

@@ -1,6 +1,7 @@
 #include "sluicectl/events/event_summary.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/definition/fair_share.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/payment/restores.hpp"
 #include "domain/seating/places.hpp"
@@ -54,9 +55,15 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
                          : ""));
   for (const auto& limit : d.limits)
     lines.push_back("rate limit " + limit.name() + ": " + text_of(limit));
+  if (auto allowed = domain::allowance_of(d); allowed && d.has_verified_users())
+    lines.push_back("a user is slowed after " + std::to_string(allowed.per_user) +
+                    " visits with unpaid holds in a day");
+  else if (allowed)
+    lines.push_back("an address is slowed beyond " + std::to_string(allowed.per_address) +
+                    " queue entries, and a network beyond " + std::to_string(allowed.per_network));
   if (d.challenge == domain::challenge_policy::dry_run)
     lines.emplace_back("suspected bots are only counted, not challenged (dry run)");
-  else if (d.challenge != domain::challenge_policy::never)
+  else if (d.effective_challenge() != domain::challenge_policy::never)
     lines.push_back(d.challenge == domain::challenge_policy::at_join
                         ? "everyone must pass a bot challenge before joining"
                         : "suspected bots must pass a challenge before their turn begins");
