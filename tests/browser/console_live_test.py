@@ -67,6 +67,38 @@ class Live(ConsoleTest):
         self.assertEqual([r["what"] for r in records if r["by"] == "operator"], ["pause", "admission", "admission", "message", "resume", "close", "open"])
         self.assertEqual((records[-1]["usersPerMinute"], records[-1]["maxActiveUsers"]), (1200, 10))
 
+    def test_an_operator_notices_a_script_and_removes_it(self):
+        self.begin_sale("scripted")
+        for n in range(30):
+            self.stack.join("scripted", f"script{n}")
+        self.open("/events/scripted/live", language="ko")
+        self.browser.wait_text("한 주소나 네트워크가 이 판매의 많은 부분을 차지하고 있습니다.")
+        self.look("script-ko")
+        self.open("/events/scripted/live")
+        self.browser.wait_text("One address or network has a large share of this sale.")
+        self.browser.press("main button", "Remove…")
+        self.browser.wait_text("Remove this client?", "dialog")
+        self.look("script-preview")
+        self.assertEqual(self.stack.stats("scripted")["waitingUsers"], 32, "nothing happens before the confirmation")
+        self.browser.click("dialog input[name=block]")  # the other tests have the same address
+        self.confirm()
+        self.browser.wait_text("Its bookings stay.", "dialog")
+        self.look("script-removed")
+        stats = self.stack.stats("scripted")
+        self.assertEqual((stats["waitingUsers"], stats["activeUsers"], stats["sold"]), (0, 0, 2))
+        self.assertEqual(self.stack.admin("GET", "/blocklist")["blocked"], [])
+
+    def test_an_operator_ends_one_hold(self):
+        self.begin_sale("held")
+        self.open("/support")
+        self.browser.type("input[name=query]", "bob")
+        self.browser.type("input[name=event]", "held")
+        self.browser.press("main button", "Search")
+        self.browser.press("main button", "End the hold")
+        self.confirm()
+        self.browser.wait_text("was released")
+        self.assertEqual(self.stack.admin("GET", "/events/held/audit")["records"][-1]["what"], "hold_ended")
+
     def test_a_viewer_watches_in_korean_and_is_told_of_an_outage(self):
         self.begin_sale("watched")
         self.open("/events/watched/live?last=900", role="viewer", language="ko")

@@ -249,6 +249,17 @@ class Line(PageTest):
         finally:
             self.browser.no_longer_before(handle)
 
+    def test_somebody_who_is_slowed_is_told_why(self):
+        self.sell(SMALL, fairShare=True, admission={**SMALL["admission"], "maxActiveUsers": 100})
+        for n in range(3):
+            self.stack.join(self.event, f"neighbour{n}")
+        self.join()
+        for language, why in (("en", "Many people have joined from your network"), ("ko", "같은 네트워크에서 많은 분이 접속하여")):
+            self.browser.wait_text(why)
+            self.place(1)
+            self.look(f"59-slowed-{language}")
+            self.browser.click("#language")
+
     def test_stand_by_and_away_in_both_languages(self):
         self.sell(SMALL, sections=[], areas=[{"id": "pit", "name": "Pit", "capacity": 2, "category": "all"}],
                   admission={**SMALL["admission"], "admitByStock": True, "awayAfterSeconds": 1})

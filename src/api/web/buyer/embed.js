@@ -25,6 +25,7 @@ const texts = {
     early: 'People are let in when entry begins.',
     paused: 'Entry is paused. You keep your position.',
     standby: 'You are on stand-by: everything may be sold when your turn comes.',
+    slowed: 'You wait in a slower line, because of many visits from your network or account. Another connection may be faster.',
     stay: 'Keep this page open. Your position is kept if you reload it.',
     stayHere: 'Keep this page open and do not reload it: this browser cannot store your position.',
     turn: 'It is your turn',
@@ -46,6 +47,7 @@ const texts = {
     early: '입장이 시작되면 차례대로 들어갑니다.',
     paused: '입장이 잠시 멈췄습니다. 내 순서는 유지됩니다.',
     standby: '예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다.',
+    slowed: '같은 네트워크나 계정에서 접속이 많아 더 느린 줄에서 대기합니다. 다른 연결을 쓰면 더 빠를 수 있습니다.',
     stay: '이 페이지를 열어 두세요. 새로 고쳐도 순서는 유지됩니다.',
     stayHere: '이 페이지를 닫거나 새로 고치지 마세요. 이 브라우저에는 순서를 저장할 수 없습니다.',
     turn: '내 차례입니다',
@@ -229,7 +231,7 @@ class SluiceLine extends HTMLElement {
     }
   }
 
-  showEntry({ state, phase, position, inDraw, message, estimatedWaitSeconds: wait }) {
+  showEntry({ state, phase, position, inDraw, slowed, message, estimatedWaitSeconds: wait }) {
     const halt = { SCHEDULED: 'early', PREQUEUE: 'early', PAUSED: 'paused' }[phase];
     const isWaiting = ['WAITING', 'AWAY', 'STANDBY'].includes(state);
     if (!isWaiting && halt !== 'early') return; // a turn waits while the sale is postponed
@@ -237,6 +239,7 @@ class SluiceLine extends HTMLElement {
     this.show((t) => [
       [hasPosition ? t.place(position) : t.joined, 'place'],
       [t[halt] ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? t.standby : wait.unknown ? t.unknown : t.wait(shownMinutes(wait))), ''],
+      [slowed && t.slowed, 'small'],
       [message, 'message'],
       [this.hasAttribute('token') || kept.isStored(this.key) ? t.stay : t.stayHere, 'small'],
     ]);

@@ -23,6 +23,7 @@
  * @property {{min: number, max: number, likely?: number, unknown?: string}} estimatedWaitSeconds
  * @property {'SCHEDULED' | 'PREQUEUE' | 'OPEN' | 'QUEUEING' | 'PAUSED' | 'DRAINING' | 'SOLD_OUT' | 'CLOSED'} phase
  * @property {boolean} [inDraw]
+ * @property {boolean} [slowed] it waits in an overflow lane
  * @property {string} [opensAt]
  * @property {string} [message] the operator's, as plain text
  */

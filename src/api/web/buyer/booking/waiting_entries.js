@@ -5,7 +5,7 @@ import { refreshCatalogue } from '../courses/live_catalogue.js';
 import { currentTerms } from '../courses/seen_terms.js';
 import { areaFacts } from '../purchase/area_row.js';
 import { button, el, every, say, setText } from '../ui/dom.js';
-import { count, itemText, t } from '../ui/format.js';
+import { count, itemText, moment, t } from '../ui/format.js';
 import { byId, hasCourses, nameOf } from '../items.js';
 import { askFirst } from '../ui/parts.js';
 import { explain } from '../ui/problems.js';
@@ -14,7 +14,7 @@ import * as store from '../client/store.js';
 import { offerBody } from './offer.js';
 
 /**
- * @typedef {{entryId: number, area?: string, category?: string, quantity: number, ticketType?: string, state: string, position?: number, skippedFor?: string,
+ * @typedef {{entryId: number, area?: string, category?: string, quantity: number, ticketType?: string, state: string, position?: number, skippedFor?: string, slowedUntil?: string,
  *   termsChanged?: boolean, give?: {reservationId: string, items: import('../items.js').Item[]}, offer?: {holdId: string, expiresAt: string}}} Entry
  */
 
@@ -96,7 +96,11 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     }
     const given = entry.give?.items.map((item) => itemText(item, event).what).join('; ');
     const out = askFirst(t`Leave the waiting list`, { question: t`Leave? You lose your position.`, keep: t`Stay`, sure: t`Yes, leave`, act: () => leave(entry), danger: false });
-    const skipped = entry.skippedFor && el('p', { class: 'small conflict', text: t`You were passed over, and keep your position. ${explain({ code: entry.skippedFor }).text}` });
+    const isSlowed = entry.slowedUntil && Date.parse(entry.slowedUntil) > api.now();
+    const delay = isSlowed
+      ? t`Many people have joined from your network, so you get no offer before ${moment(entry.slowedUntil)}.`
+      : entry.skippedFor && t`You were passed over, and keep your position. ${explain({ code: entry.skippedFor }).text}`;
+    const skipped = delay && el('p', { class: 'small conflict', text: delay });
     const isPaused = given && entry.termsChanged;
     const changed = entry.termsChanged && el('p', { class: 'small conflict' }, t`Its times or credits have changed.`, ' ', isPaused && t`Nothing is swapped until you accept that.`);
     const seen = factsOf(entry);

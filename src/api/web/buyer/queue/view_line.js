@@ -71,6 +71,11 @@ const special = () => ({
   STANDBY: t`You are on stand-by: everything may be sold when your turn comes. Whatever is given back goes to this line.`,
 });
 
+const whySlowed = (event) =>
+  ['keyed', 'signed'].includes(event.identity)
+    ? t`You have made several holds without booking, so you wait in a slower line. Keep this page open: your position is kept.`
+    : t`Many people have joined from your network, so you wait in a slower line. It may be faster to leave the line and join again from another connection, such as mobile data.`;
+
 export async function mount(root, context) {
   const { id, signal, go, known } = context;
   // A buyer who found nobody waiting is let in within a moment, and sees nothing of the queue unless that takes longer.
@@ -249,7 +254,7 @@ export async function mount(root, context) {
     bar.value = most ? (most - v.usersAhead) / most : 1;
     if (v.state === 'AWAY') welcomed = api.now();
     const isBack = api.now() - welcomed < welcomeFor;
-    const personal = [isBack && special().AWAY, isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
+    const personal = [isBack && special().AWAY, v.slowed && whySlowed(event), isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
     const reason = isLate && !isLatecomer ? t`The opening is delayed. You stay in line.` : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
     if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;

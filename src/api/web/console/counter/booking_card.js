@@ -10,7 +10,7 @@ import { showTickets } from './tickets.js';
 import { t } from './words.js';
 
 /**
- * @typedef {{reservationId: string, bookingNumber?: string, state: string, reason?: string, items: import('./item_words.js').Item[], amount: number,
+ * @typedef {{reservationId: string, holdId?: string, bookingNumber?: string, state: string, reason?: string, items: import('./item_words.js').Item[], amount: number,
  *   currency?: string, method?: string, refundableAmount: number, orderId?: string, providerPaymentId?: string, email?: string, name?: string,
  *   dispute?: string, refunds: {number: number, state: string, amount: number}[], createdAt: string, boxOffice?: import('./owed.js').BoxOfficeSale,
  *   split?: {tickets: number, kept: number, moved: number, credited: number}}} Booking

@@ -1,5 +1,6 @@
 // The Live sale view: what is happening in one event's sale, and the controls for it.
 import { el, poll } from '../frame/index.js';
+import { clients } from './clients.js';
 import { controls } from './controls.js';
 import { forecast } from './forecast.js';
 import { funnel } from './funnel.js';
@@ -14,6 +15,7 @@ function show({ root, signal, query, event }) {
   const sells = Boolean(event.sections?.length || event.areas?.length);
   const top = headline(event, sells);
   const steps = funnel(sells);
+  const largest = clients(event, sells, signal);
   const outlook = forecast(event, sells, signal);
   const panel = controls(event, () => {
     refresh();
@@ -25,8 +27,10 @@ function show({ root, signal, query, event }) {
   });
   root.append(
     top.node,
+    largest.warning,
     el('div', { class: 'split live-row' }, el('div', { class: 'stack live-side' }, panel.node, outlook.node), charts),
     el('div', { class: 'split live-row' }, sells ? hall(event, signal) : null, steps.node),
+    largest.node,
   );
 
   async function loadStats() {

@@ -6,6 +6,7 @@ const polls = {
   timeline: { base: '/admin/v1', target: '/timeline', everyMs: 5000 },
   seats: { base: '/api/v1', target: '/plan/state', everyMs: 5000 },
   forecast: { base: '/admin/v1', target: '/forecast', everyMs: 10000 },
+  clients: { base: '/admin/v1', target: '/clients', everyMs: 10000 },
 };
 
 /** Short, so that a node that has stopped answering does not pass for a quiet sale. */

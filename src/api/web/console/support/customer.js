@@ -39,6 +39,23 @@ function timeline(/** @type {CustomerEvent} */ { history, timeZone }) {
   return el('ol', { class: 'support-timeline' }, lines);
 }
 
+/** @type {(event: CustomerEvent, reload: () => Promise<void>) => HTMLElement[]} One line for each hold that has not ended. */
+function openHolds({ event, history, reservations, timeZone }, reload) {
+  /** @type {Map<string, import('./history_words.js').Entry>} */
+  const holds = new Map();
+  for (const entry of history) {
+    if (['hold.made', 'hold.exchanged'].includes(entry.code)) holds.set(entry.holdId, { ...entry, code: 'hold.made' });
+    else if (['hold.released', 'hold.lapsed'].includes(entry.code)) holds.delete(entry.holdId);
+  }
+  for (const booking of reservations) if (booking.state !== 'FAILED') holds.delete(booking.holdId);
+  const end = async (/** @type {string} */ id) => {
+    const run = () => api('DELETE', path`/events/${event}/holds/${id}`);
+    const text = t`What it holds goes back on sale. The customer keeps their turn.`;
+    if (await confirmAction({ title: t`End this hold?`, text, confirm: t`End the hold`, danger: true, run, done: t`The hold has ended.` })) await reload();
+  };
+  return [...holds].map(([id, entry]) => el('div', { class: 'support-line' }, el('p', { text: sentenceOf(entry, timeZone)[0] }), actionButton(t`End the hold`, () => end(id))));
+}
+
 /**
  * @param {CustomerEvent} event
  * @param {boolean} canMail
@@ -61,7 +78,7 @@ function eventCard(event, canMail, reload, found) {
     el(
       'div',
       { class: 'columns support-details' },
-      el('div', { class: 'stack' }, el('h4', { text: t`Bookings` }), bookings.length ? bookings : el('p', { class: 'muted', text: t`None in this event.` })),
+      el('div', { class: 'stack' }, el('h4', { text: t`Bookings` }), can('operator') && !event.deleted && openHolds(event, reload), bookings.length ? bookings : el('p', { class: 'muted', text: t`None in this event.` })),
       el('div', { class: 'stack' }, el('h4', { text: t`History` }), timeline(event), event.truncated && note(t`Later entries are left out.`, 'warn')),
     ),
   );

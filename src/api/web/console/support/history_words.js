@@ -5,7 +5,7 @@ import { t } from './words.js';
 
 /**
  * @typedef {import('../counter/item_words.js').Item} Item
- * @typedef {{at: string, code: string, reservationId?: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
+ * @typedef {{at: string, code: string, holdId?: string, reservationId?: string, ticketNumber?: number, partySize?: number, items?: Item[], gave?: Item[], amount?: number,
  *   currency?: string, waitingList?: {name: string}, reason?: string, by?: string, email?: string, name?: string, until?: string, buyerGroups?: string[],
  *   claims?: Record<string, string>}} Entry
  */

@@ -155,4 +155,9 @@ export const korean = {
   'Sign out everywhere': '모든 기기에서 로그아웃',
   'The customer is signed out.': '고객을 로그아웃했습니다.',
   'A refund of {0} was sent to the original booking, which shows whether it is paid': '{0} 환불을 원래 예매로 넘겼습니다. 지급 여부는 원래 예매에서 확인하세요',
+
+  'End the hold': '확보 해제',
+  'End this hold?': '확보한 좌석을 해제할까요?',
+  'What it holds goes back on sale. The customer keeps their turn.': '확보한 좌석이 다시 판매됩니다. 고객의 차례는 유지됩니다.',
+  'The hold has ended.': '확보를 해제했습니다.',
 };
