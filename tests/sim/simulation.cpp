@@ -7,6 +7,7 @@
 #include "sim/clients/auditor.hpp"
 #include "sim/clients/ban_operator.hpp"
 #include "sim/clients/client.hpp"
+#include "sim/clients/client_operator.hpp"
 #include "sim/clients/crowd.hpp"
 #include "sim/clients/feed_readers.hpp"
 #include "sim/clients/operator_client.hpp"
@@ -60,6 +61,7 @@ public:
     home_.found();
     operators_.begin();
     bans_.begin();
+    removals_.begin();
     readers_.begin();
     auditor_.begin();
     reconciliation_.begin();
@@ -241,6 +243,7 @@ private:
   network net_;
   operator_client operators_;
   ban_operator bans_;
+  client_operator removals_{run_, net_, operators_};
   crowd crowd_;
   entry_packer packer_{run_, [this] { operators_.burst(); }};
   page_buyers pages_{run_, checkers_, net_, provider_};

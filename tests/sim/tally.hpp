@@ -264,6 +264,8 @@ enum class deed : std::uint8_t {
   share_refused,
   area_moved,
   // only with disasters
+  slowed,
+  client_removed,
   backup_restored,
   restored_to_time,
   backup_gap,
@@ -391,6 +393,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "phase_refused",
                                                                                           "share_refused",
                                                                                           "area_moved",
+                                                                                          "slowed",
+                                                                                          "client_removed",
                                                                                           "backup_restored",
                                                                                           "restored_to_time",
                                                                                           "backup_gap",

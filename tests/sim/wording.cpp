@@ -171,6 +171,9 @@ std::string words_for(const test::any_message& m) {
         return "request_hold " + brief(x.hold) + " key " + x.once.key + words_for(x.parts) + best_words(x.best);
       },
       [](const domain::extend_hold& x) { return "extend_hold " + brief(x.hold) + " request " + x.request_id; },
+      [](const domain::remove_client& x) {
+        return "remove_client " + number(x.client.network) + " " + (x.client.host ? number(*x.client.host) : "all");
+      },
       [](const domain::release_hold& x) { return "release_hold " + brief(x.hold); },
       [](const domain::pay_hold& x) {
         return "pay_hold " + brief(x.hold) + " reservation " + brief(x.reservation) + " key " + x.once.key + " " +

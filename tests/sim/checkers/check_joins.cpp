@@ -51,7 +51,8 @@ void join_checker::check_ticket(const entry_stamp& at, event_number event, const
   bool is_waiting = r.state == domain::ticket_state::waiting;
   if (has_other_party(wish, *t))
     return fail(at, event, "the party of " + wish.user + " was neither applied nor refused");
-  auto lane = is_waiting ? std::make_optional(t->lane) : std::nullopt; // a lane no longer matters once admitted
+  // The code's lane no longer matters once admitted, and an overflow lane takes its place.
+  auto lane = is_waiting && !domain::is_overflow_lane(t->lane) ? std::make_optional(t->lane) : std::nullopt;
   if (!wish.access_code.empty() && !opens_lane(at, event, wish.access_code, lane) &&
       !grants_group(at, event, wish.access_code))
     return fail(at, event, "the access code of " + wish.user + " was neither applied nor refused");

@@ -11,7 +11,10 @@ namespace sluice::simulation {
 checkers::checkers(scene& run, const sim_provider& provider)
     : cluster{run}, lines{run, asked}, chairs{run, lines}, stock{run, asked, lines, chairs, cluster},
       money{run, asked, lines, stock, provider}, answers{run, asked, lines, stock, money}, replay{run}, tokens{run},
-      limits{run, asked, lines, chairs, stock}, standby{run, lines, stock, limits}, joins{run, lines},
+      limits{run, asked, lines, chairs, stock}, standby{run, lines, stock, limits}, joins{run, lines}, clients{run,
+                                                                                                               asked,
+                                                                                                               lines,
+                                                                                                               stock},
       sales{run, asked, lines, stock, money}, erased{run}, refusals{run}, accounts{run, lines, provider}, run_{run} {
   lines.sold_out = [this](event_number event) { return stock.sold_out(event, 0, sales.lists.offered(event)); };
   lines.may_be_sold_out = [this](event_number event) {
@@ -63,6 +66,8 @@ void checkers::asked_of(const partition::origin& by, partition_id partition, con
   auto& all = requests_[{by.node, by.incarnation}];
   if (by.request != all.size() + 1)
     return run_.fail("host", "a bridge does not count its requests");
+  if (const auto* removal = m->get_if<domain::remove_client>())
+    clients.sent(*removal, heard_of(partition, to.event));
   all.push_back({to, std::move(m), heard_of(partition, to.event)});
 }
 
@@ -104,6 +109,9 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
   if (const auto* ends = question.what->get_if<domain::end_visits>();
       ends != nullptr && std::holds_alternative<domain::done>(r))
     lines.executed(at, question.to.event, *ends);
+  if (const auto* removal = question.what->get_if<domain::remove_client>();
+      removal != nullptr && is_current && std::holds_alternative<domain::clients_reply>(r))
+    clients.removed(at, question.to.event, *removal);
   if (is_current)
     sales.answered(at, question.to, *question.what, r);
   if (is_query)
@@ -125,6 +133,7 @@ void checkers::tell_models(const entry_stamp& at, event_number event, const Reco
   };
   tell_one(chairs);
   tell_one(standby);
+  tell_one(clients);
   tell_one(lines);
   tell_one(stock);
   tell_one(money);
@@ -185,6 +194,7 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
     limits.end_entry(at, event);
     sales.end_entry(at, event);
     standby.end_entry(event);
+    clients.end_entry(event);
     lines.end_entry(at, event);
     if (lines.removed(event)) {
       chairs.group_ended(event);

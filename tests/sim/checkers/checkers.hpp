@@ -14,6 +14,7 @@
 #include "sim/checkers/check_stock.hpp"
 #include "sim/checkers/check_tokens.hpp"
 #include "sim/checkers/history.hpp"
+#include "sim/checkers/queue/check_clients.hpp"
 #include "sim/checkers/queue/check_line.hpp"
 #include "sim/privacy/erased_people.hpp"
 #include "sim/provider/sim_provider.hpp"
@@ -46,6 +47,7 @@ public:
   limit_checker limits;
   standby_checker standby;
   join_checker joins;
+  client_checker clients;
   sales_checkers sales;
   erased_people erased;
   refusal_checker refusals;

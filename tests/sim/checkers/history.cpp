@@ -123,10 +123,15 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
   m.visit(overloaded{
       [&](const domain::join& c) {
         joins_.insert({event, c.user});
+        if (c.client)
+          clients_[{event, c.user}] = c.client;
         if (!c.access_code.empty())
           proofs_.insert({event, c.user, c.access_code});
         for (const auto& group : c.groups)
           proofs_.insert({event, c.user, group});
+      },
+      [&](const domain::remove_client& c) {
+        removals_.insert({event, c.client});
       },
       [&](const domain::leave& c) {
         leaves_.insert({event, c.ticket, c.user});

@@ -69,7 +69,19 @@ public:
   bool joined(event_number event, const std::string& user) const { return joins_.contains({event, user}); }
 
   bool left(event_number event, ticket_number t, const std::string& user) const {
-    return leaves_.contains({event, t, user}) || erased(event, user);
+    return leaves_.contains({event, t, user}) || erased(event, user) || removed(event, user);
+  }
+
+  /// Unknown if the user has never joined with one.
+  domain::client_id client_of(event_number event, const std::string& user) const {
+    auto found = clients_.find({event, user});
+    return found == clients_.end() ? domain::client_id{} : found->second;
+  }
+
+  /// An operator asked to remove the user's address or network.
+  bool removed(event_number event, const std::string& user) const {
+    auto client = client_of(event, user);
+    return removals_.contains({event, client}) || removals_.contains({event, {client.network}});
   }
 
   bool erased(event_number event, const std::string& user) const { return erasures_.contains({event, user}); }
@@ -91,7 +103,9 @@ public:
     return claims_.contains({event, t, user});
   }
 
-  bool released(const hold_id& id, const std::string& user) const { return releases_.contains({id, user}); }
+  bool released(const hold_id& id, const std::string& user) const {
+    return releases_.contains({id, user}) || removed(id.event(), user);
+  }
 
   /// How many requests to extend it there were, each sent any number of times.
   std::size_t extensions(const hold_id& id) const {
@@ -179,6 +193,8 @@ private:
   std::set<std::tuple<event_number, domain::entry_number, std::string>> unlistings_;
   std::set<std::tuple<event_number, bool, std::string>> off_sale_;
   std::set<event_number> write_offs_;
+  std::map<std::pair<event_number, std::string>, domain::client_id> clients_;
+  std::set<std::pair<event_number, domain::client_id>> removals_;
 };
 
 } // namespace sluice::simulation

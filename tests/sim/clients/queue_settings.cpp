@@ -1,5 +1,7 @@
 #include "sim/clients/queue_settings.hpp"
 
+#include "sim/clients/origins.hpp"
+
 #include <array>
 
 namespace sluice::simulation {
@@ -30,6 +32,8 @@ void queue_settings::vary(domain::event_definition& d, std::uint64_t odds) {
   }
   if (run_.level() >= domain::visit_limit_level && is_drawn())
     a.max_visit_seconds = dice_.coin() ? 0 : a.active_ttl_seconds + between(0, 6) - 1;
+  if (has_clients(run_) && dice_.below(odds / 2) == 0)
+    d.fair_share = dice_.below(4) != 0;
 }
 
 /// The engine refuses to remove a lane in which people wait.

@@ -1,5 +1,7 @@
 #include "sim/clients/user_client.hpp"
 
+#include "sim/clients/origins.hpp"
+
 #include "base/core/hash/hash.hpp"
 #include "base/core/slot.hpp"
 #include "base/core/text/text_id.hpp"
@@ -151,6 +153,8 @@ void user_client::join() {
   if (placed != nullptr && !placed->definition.lanes.empty() && whim / 100 % 3 == 0)
     code = placed->definition.lanes[whim / 300 % placed->definition.lanes.size()].codes.front();
   domain::join wish{name_, false, party, code};
+  if (has_clients(run_))
+    wish.client = origin_of(name_);
   bool is_varied = placed != nullptr && run_.level() >= queue_rules_level;
   if (is_varied) {
     vary_join(wish, placed->definition);

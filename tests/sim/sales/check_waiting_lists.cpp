@@ -91,7 +91,8 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   bool may_have_limit =
       at.level >= domain::screening_level && std::ranges::any_of(lines_.in_force(event, at.index), has_limit);
   if ((f.state == left && !asked_.unlisted(event, f.entry, f.user) && !may_have_limit) ||
-      (f.state == removed && !asked_.unlisted(event, f.entry, {}) && !asked_.erased(event, f.user)))
+      (f.state == removed && !asked_.unlisted(event, f.entry, {}) && !asked_.erased(event, f.user) &&
+       !asked_.removed(event, f.user)))
     return fail(at, event, f.entry, "ended, which nobody asked for");
   if (f.state == waiting || f.state == exchanged) {
     events_[event].attempted += e.wish.quantity;
@@ -110,7 +111,8 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
                              [lasts](const auto* d) { return lasts == std::chrono::seconds{d->offer_seconds}; }))
       return fail(at, event, f.entry, "has an offer that does not last offerSeconds");
     stock_.offered(*f.hold, at.log + lasts);
-  } else if (e.offer && asked_.unlisted(event, f.entry, f.state == removed ? "" : f.user)) {
+  } else if (e.offer && (asked_.unlisted(event, f.entry, f.state == removed ? "" : f.user) ||
+                         (f.state == removed && asked_.removed(event, f.user)))) {
     stock_.may_end(*e.offer);
   }
   run_.counts[deed::offer_accepted] += f.state == accepted ? 1 : 0;

@@ -4,6 +4,7 @@
 #include "sim/checkers/history.hpp"
 #include "sim/scene.hpp"
 
+#include "domain/definition/fair_share.hpp"
 #include "domain/facts.hpp"
 #include "domain/publications.hpp"
 
@@ -106,6 +107,9 @@ public:
   std::optional<ticket_number> ticket_of(event_number event, const std::string& user) const;
   /// The ticket of the user's present or last visit.
   std::optional<ticket_number> last_visit_of(event_number event, const std::string& user) const;
+
+  const std::vector<ticket>& tickets(event_number event) const { return lines_.at(event).tickets; }
+
   /// The tickets that are admitted or active.
   std::vector<ticket_number> inside(event_number event) const;
   /// Whether the user had a live ticket, or was in the party of one, at some time in this entry.
@@ -206,6 +210,7 @@ private:
     std::optional<log_time> could_pass_since; // somebody waits, and neither phase nor cap is in the way
     std::vector<std::uint64_t> turns;         // by lane
     std::uint32_t in_lanes = 0;               // who wait there
+    bool had_overflow = false;
     log_index timed_at = 0;
     std::map<log_index, entry_stamp> addressed; // after `begun_at`
     log_index begun_at = 0;
@@ -254,6 +259,8 @@ private:
   void check_party(const entry_stamp& at, event_number event, line& l, const domain::user_joined& f);
   /// The first one in a lane who is there; nobody: 0.
   static ticket_number first_in(const line& l, std::uint32_t lane);
+  /// Those who wait, and are neither away nor in an overflow lane.
+  static std::uint32_t present(const line& l);
   static std::uint64_t weight_of(const line& l, std::uint32_t lane);
   static bool has_lanes(const line& l);
   static void begin_lane(line& l, std::uint32_t lane);

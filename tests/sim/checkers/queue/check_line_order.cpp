@@ -26,7 +26,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
   if (before != l->latest.end() && !domain::is_terminal(l->at(before->second)->state))
     return fail(at, event, f.user + " has two live tickets");
   check_party(at, event, *l, f);
-  if (f.lane > l->definition->lanes.size())
+  l->had_overflow = l->had_overflow || domain::is_overflow_lane(f.lane);
+  if (f.lane > l->definition->lanes.size() && !domain::is_overflow_lane(f.lane)) // see client_checker
     return fail(at, event, f.user + " joined a lane that there is not");
   run_.counts[deed::in_a_lane] += f.lane > 0 ? 1 : 0;
   if (has_lanes(*l) || f.lane > 0)
@@ -34,9 +35,10 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
   l->in_lanes += f.lane > 0 ? 1 : 0;
   run_.counts[deed::came_together] += f.party.empty() ? 0 : 1;
   l->latest[f.user] = f.ticket;
+  auto present_before = present(*l);
   l->tickets.push_back({f.user, ticket_state::waiting, at.log, {}, false, {}, f.party, f.lane});
   l->tickets.back().joined_at = at.index;
-  l->tickets.back().found_waiting = l->waiting - l->away;
+  l->tickets.back().found_waiting = present_before;
   ++l->waiting;
 }
 
@@ -137,6 +139,14 @@ ticket_number line_checker::first_in(const line& l, std::uint32_t lane) {
   return {};
 }
 
+std::uint32_t line_checker::present(const line& l) {
+  auto is_slowed = [](const ticket& k) {
+    return k.state == ticket_state::waiting && !k.is_away && domain::is_overflow_lane(k.lane);
+  };
+  auto slowed = l.had_overflow ? std::ranges::count_if(l.tickets, is_slowed) : 0;
+  return l.waiting - l.away - static_cast<std::uint32_t>(slowed);
+}
+
 std::uint64_t line_checker::weight_of(const line& l, std::uint32_t lane) {
   return lane == 0 || lane > l.definition->lanes.size() ? 1 : l.definition->lanes[lane - 1].weight;
 }
@@ -148,7 +158,7 @@ bool line_checker::has_lanes(const line& l) {
 /// An empty lane begins where the others are: with as many turns for its weight as the one that had fewest, or one round more.
 void line_checker::begin_lane(line& l, std::uint32_t lane) {
   l.turns.resize(std::max<std::size_t>(l.turns.size(), 16));
-  if (first_in(l, lane))
+  if (domain::is_overflow_lane(lane) || first_in(l, lane))
     return;
   std::optional<std::uint64_t> level;
   for (std::uint32_t other = 0; other < l.turns.size(); ++other)
@@ -165,6 +175,11 @@ void line_checker::check_order(const entry_stamp& at, event_number event, line& 
   if (l.at(t)->is_away)
     return fail(at, event, "ticket " + std::to_string(t.value) + " was let through while it is away");
   auto lane = l.at(t)->lane;
+  if (domain::is_overflow_lane(lane)) {
+    if (present(l) > 0 || first_in(l, lane) != t)
+      fail(at, event, "ticket " + std::to_string(t.value) + " of an overflow lane has overtaken somebody");
+    return;
+  }
   if (has_lanes(l)) {
     l.turns.resize(std::max<std::size_t>(l.turns.size(), 16));
     std::optional<std::uint32_t> due;

@@ -32,6 +32,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     return; // see sales/
   if (f.by != "operator")
     return fail(at, event, "'" + f.what + "' does not say who did it");
+  if (f.what == "client_removed")
+    return; // see client_checker
   if (f.what == "defined") {
     defined(at, event, l, f);
   } else if (f.what == "rescheduled") {
@@ -196,7 +198,7 @@ domain::event_phase line_checker::phase(event_number event, const line& l, wall_
     return event_phase::sold_out;
   if (l.flags.draining)
     return event_phase::draining;
-  return l.waiting > l.away ? event_phase::queueing : event_phase::open;
+  return present(l) > 0 ? event_phase::queueing : event_phase::open;
 }
 
 bool line_checker::fits_schedule(event_number event, domain::event_phase shown, wall_time now) const {
