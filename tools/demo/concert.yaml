@@ -68,3 +68,4 @@ limitPerUser: 8
 receipts: true # anybody can check the order of the line
 organiser: {name: River Hall, colour: "#1a5fb4"}
 identity: anonymous # browsers join by themselves; "keyed": your servers join for buyers, with a key
+fairShare: true # one address gets only a small share at full speed

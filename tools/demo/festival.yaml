@@ -31,3 +31,4 @@ admission:
 holdTtlSeconds: 300
 limitPerUser: 6
 identity: anonymous
+fairShare: true # one address gets only a small share at full speed

@@ -32,6 +32,7 @@ tickets: true
 contact: required
 notices: en
 identity: anonymous
+fairShare: true # one address gets only a small share at full speed
 limitPerUser: 6
 admission: {usersPerMinute: 600, maxActiveUsers: 200, admitByStock: true} # for each date
 
