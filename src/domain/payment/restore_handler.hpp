@@ -31,6 +31,8 @@ public:
   /// While it is, the blocks' replies are for this handler. Never between log entries.
   bool is_running() const { return running_.has_value(); }
 
+  bool is_running(const hold_id& hold) const { return running_ && running_->request.hold == hold; }
+
   static void on(const dependencies& d, const restore_payment& c);
   void on(const dependencies& d, const restore_checked& t);
   void on(const dependencies& d, const part_held& t);

@@ -220,7 +220,7 @@ private:
   }
 
   void on(const one_of<part_held, part_refused> auto& t) {
-    if (requests_.restores.is_running())
+    if (requests_.restores.is_running(t.hold))
       requests_.restores.on(for_restores(), t);
     else if (auto replies = requests_.holds.on(t))
       settle_hold(std::move(*replies));
