@@ -165,6 +165,7 @@ class Webhooks(Case):
             ann = Customer(self.node, "told", user)
             ann.http.token = self.node.key
             ann.enter()
+        wait_for(lambda: self.sink.mail, 30, "the turn's mail, which is urgent and so has no order")
         hold = ann.hold("A-1-7")
         ann.await_state(ann.pay(hold, "4000000000009995"), "FAILED")
         booking = ann.await_state(ann.pay(hold), "CONFIRMED")["reservationId"]
