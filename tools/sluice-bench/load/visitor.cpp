@@ -1,5 +1,7 @@
 #include "sluice-bench/load/visitor.hpp"
 
+#include "base/core/hash/hash.hpp"
+
 #include <cstdio>
 #include <utility>
 
@@ -30,6 +32,14 @@ void append_head(std::string& out, std::string_view method, std::string_view pat
 void append_token(std::string& out, std::string_view token) {
   out += "Authorization: Bearer ";
   out += token;
+  out += "\r\n";
+}
+
+void append_address(std::string& out, std::string_view user) {
+  auto hash = mix(hash_of(user));
+  out += "X-Forwarded-For: " + std::to_string(11 + hash % 80);
+  for (unsigned shift : {8U, 16U, 24U})
+    out += '.' + std::to_string(hash >> shift & 255U);
   out += "\r\n";
 }
 
@@ -93,6 +103,8 @@ step visitor::send(guest& g, act what, lane_number lane) {
   switch (what) {
   case act::join: {
     append_head(out, "POST", path("/queue"), plan_.host);
+    if (plan_.has_addresses)
+      append_address(out, g.user);
     std::string body = "{\"userId\":\"";
     body += g.user;
     body += "\"}";

@@ -77,6 +77,7 @@ struct visit_plan {
   bool free_of_charge = false;
   bool gives_contacts = false; // a name and an address with each payment
   bool keep_tokens = false;
+  bool has_addresses = false; // each join names an address of its own in X-Forwarded-For
 };
 
 struct token_holder {

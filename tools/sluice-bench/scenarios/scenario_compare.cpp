@@ -22,7 +22,8 @@ int compare(options o, unsigned rounds) {
   report r{"compare", o.json_file};
   constexpr unsigned yardstick_seconds = 3;
   auto hold = [](node_under_test& n, const options& all, const std::string& name) { return hold_stage(n, all, name); };
-  line lines[] = {{"join", join_stage, {}, {}, {}, {}}, {"hold", hold, {}, {}, {}, {}}};
+  auto join = [](node_under_test& n, const options& all, const std::string& name) { return join_stage(n, all, name); };
+  line lines[] = {{"join", join, {}, {}, {}, {}}, {"hold", hold, {}, {}, {}, {}}};
   std::vector<double> nginx_rates;
   std::vector<double> nginx_cpu;
   auto at_64 = yardstick(r, 64, yardstick_seconds).per_second;

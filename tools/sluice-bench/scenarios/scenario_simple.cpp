@@ -4,7 +4,36 @@
 
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
+
 namespace sluice::bench {
+
+namespace {
+
+/// Alternates, so that a change of the machine's speed affects both sides.
+int compare_fair_share(options o) {
+  constexpr std::size_t rounds = 5;
+  o.node_words.insert(o.node_words.end(), {"--trusted-proxy", "127.0.0.1"});
+  report r{"join", o.json_file};
+  node_under_test node{o};
+  auto rate = [&](bool fair_share) {
+    auto s = join_stage(node, o, fair_share ? "with fairShare" : "without", {true, fair_share});
+    judge_errors(r, s);
+    auto joins = s.units_per_second();
+    r.add(std::move(s));
+    return joins;
+  };
+  std::vector<double> ratios;
+  while (ratios.size() < rounds) {
+    auto without = rate(false);
+    ratios.push_back(100 * rate(true) / without);
+  }
+  std::ranges::sort(ratios);
+  r.add("fairShareThroughput", ratios[rounds / 2], "%");
+  return r.finish();
+}
+
+} // namespace
 
 void add_join(CLI::App& app, chosen_run& chosen) {
   auto* sub = app.add_subcommand("join", "durable joins, each by a new user, into a line that only grows");
@@ -14,8 +43,13 @@ void add_join(CLI::App& app, chosen_run& chosen) {
   sub->add_option("--event", o->event, "into the line of this one, which exists; else into those of new ones")
       ->excludes(sub->get_option("--start"))
       ->excludes(sub->get_option("--events-per-run"));
-  sub->callback([o, &chosen] {
-    chosen = [o] {
+  auto* compares = sub->add_flag("--fair-share")
+                       ->description("compare events with and without fairShare; each user has an address")
+                       ->needs(sub->get_option("--start"));
+  sub->callback([o, compares, &chosen] {
+    chosen = [o, is_comparison = compares->count() > 0] {
+      if (is_comparison)
+        return compare_fair_share(*o);
       report r{"join", o->json_file};
       node_under_test node{*o};
       auto s = join_stage(node, *o, "join");

@@ -43,6 +43,8 @@ std::string event_file(const event_wish& wish) {
   if (wish.away_after_seconds > 0)
     w.field("awayAfterSeconds", wish.away_after_seconds);
   w.end_object().field("holdTtlSeconds", wish.hold_ttl_seconds).field("limitPerUser", wish.limit_per_user);
+  if (wish.fair_share)
+    w.field("fairShare", true).field("challenge", "dry-run");
   w.field("keepActiveAfterBooking", wish.keep_active).end_object();
   return text;
 }

@@ -27,6 +27,7 @@ struct event_wish {
   std::uint32_t limit_per_user = 10'000;
   bool keep_active = false;
   std::uint32_t away_after_seconds = 0;
+  bool fair_share = false; // bots are scored, but not challenged
 };
 
 /// The event file, as JSON.

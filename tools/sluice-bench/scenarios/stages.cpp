@@ -97,11 +97,14 @@ std::vector<token_holder> collect_tokens(node_under_test& node, const std::vecto
   return all.tokens();
 }
 
-stage_report join_stage(node_under_test& node, const options& o, const std::string& name) {
+stage_report join_stage(node_under_test& node, const options& o, const std::string& name, const join_wish& w) {
   std::atomic<std::uint64_t> next{0};
+  auto wish = closed_room();
+  wish.fair_share = w.fair_share;
   visit_plan plan;
   plan.host = node.to().host;
-  plan.events = o.event.empty() ? make_events(node, closed_room(), o.events_per_run) : std::vector{o.event};
+  plan.has_addresses = w.has_addresses;
+  plan.events = o.event.empty() ? make_events(node, wish, o.events_per_run) : std::vector{o.event};
   plan.until = visit_goal::ticket;
   plan.user_prefix = fresh_name("u") + "-";
   plan.next_user = &next;

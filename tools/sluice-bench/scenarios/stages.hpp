@@ -39,7 +39,12 @@ std::vector<token_holder> collect_tokens(node_under_test& node, const std::vecto
 
 // ---- one stage each, on events of its own ----
 
-stage_report join_stage(node_under_test& node, const options& o, const std::string& name);
+struct join_wish {
+  bool has_addresses = false; // the node must trust this machine as a proxy
+  bool fair_share = false;
+};
+
+stage_report join_stage(node_under_test& node, const options& o, const std::string& name, const join_wish& w = {});
 
 struct hold_wish {
   std::uint64_t seats = 0; // 0: places of an area
