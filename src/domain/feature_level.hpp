@@ -178,6 +178,8 @@ constexpr std::uint32_t former_holders_level = 7;
 constexpr std::uint32_t exact_reserve_level = 8;
 /// The limit per user counts what a pending exchange takes for a place of a cancelled area.
 constexpr std::uint32_t pending_exchange_level = 8;
+/// A repair books no seat while a new definition is being decided.
+constexpr std::uint32_t ordered_repair_level = 8;
 /// Queue entries know their client; `fairShare`; staff can remove a client's entries, and end a hold.
 constexpr std::uint32_t clients_level = 8;
 

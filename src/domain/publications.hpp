@@ -178,7 +178,8 @@ struct board_update {
   std::uint32_t rebookings_failed = 0; // and not resolved
   std::string phase_id = {};           // of the sale phase that has the queue and `raffle`
   std::vector<past_raffle> past_raffles = {};
-  std::uint64_t blocks_digest = 0; // see `set_blocked_clients`
+  std::uint64_t blocks_digest = 0;                   // see `set_blocked_clients`
+  std::vector<std::uint32_t> overflow_waits_ms = {}; // see `waiting_room::overflow_waits`
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -196,7 +197,7 @@ struct board_update {
     f.steps(50, m.admitted).steps(51, m.vacated)(52, m.lane_turns)(100, m.types_taken);
     f(120, m.list_waiting)(121, m.list_offered);
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
-    f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest);
+    f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest)(246, m.overflow_waits_ms);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

@@ -49,25 +49,36 @@ TEST_CASE("client_hash: ids depend on the secret, and their text reads back", "[
     CHECK_FALSE(views::hashed_client_in(text));
 }
 
-TEST_CASE("proxy_detector: only a node that has seen few addresses suspects a proxy", "[abuse]") {
+TEST_CASE("proxy_detector: it suspects only local addresses, on a node that has seen few", "[abuse]") {
   abuse::proxy_detector detector;
-  const std::vector trusted{net::address_range::from("10.0.0.1").value()};
-  auto is_proxy = [&](const char* peer, const char* forwarded_for, std::span<const net::address_range> proxies = {}) {
-    return detector.is_proxy(net::real_client(address(peer), forwarded_for, proxies), address(peer), forwarded_for,
-                             proxies);
+  steady_time now{};
+  net::request r;
+  r.host = "localhost:8080";
+  auto is_proxy = [&](const char* peer, const char* forwarded_for = "") {
+    const net::address_range trusted[] = {net::address_range::from("10.0.0.1").value()};
+    r.peer = address(peer);
+    r.forwarded_for = forwarded_for;
+    return detector.is_proxy(net::real_client(r.peer, forwarded_for, trusted), r, now);
   };
-  CHECK(is_proxy("172.17.0.1", ""));
-  CHECK(is_proxy("203.0.113.7", "198.51.100.1"));
-  CHECK(is_proxy("10.0.0.1", "198.51.100.1, 10.0.0.2", trusted));
-  CHECK_FALSE(is_proxy("127.0.0.1", ""));
-  CHECK_FALSE(is_proxy("203.0.113.7", ""));
-  CHECK_FALSE(is_proxy("203.0.113.7", "198.51.100.1", trusted));
-  CHECK_FALSE(is_proxy("10.0.0.1", "10.0.0.2", trusted));
-  CHECK_FALSE(is_proxy("10.0.0.1", "198.51.100.1, 203.0.113.7", trusted));
-  for (std::size_t n = 0; n <= abuse::proxy_detector::proxies_max; ++n)
-    detector.note(address("198.51.100." + std::to_string(n)));
-  CHECK_FALSE(is_proxy("172.17.0.1", ""));
+  CHECK(is_proxy("172.17.0.1"));
+  CHECK(is_proxy("10.0.0.1", "198.51.100.1, 10.0.0.2"));
+  CHECK_FALSE(is_proxy("10.0.0.1", "10.0.0.2"));
   CHECK_FALSE(is_proxy("203.0.113.7", "198.51.100.1"));
+  CHECK_FALSE(is_proxy("10.0.0.1", "198.51.100.1, 203.0.113.7"));
+
+  CHECK_FALSE(is_proxy("127.0.0.1"));
+  r.origin = "http://localhost:8080";
+  CHECK_FALSE(is_proxy("127.0.0.1"));
+  r.origin = "https://tickets.example";
+  CHECK(is_proxy("127.0.0.1"));
+  r.host = "tickets.example";
+  CHECK(is_proxy("127.0.0.1"));
+
+  for (std::size_t n = 0; n <= abuse::proxy_detector::proxies_max; ++n)
+    detector.note(address("198.51.100." + std::to_string(n)), now);
+  CHECK_FALSE(is_proxy("172.17.0.1"));
+  now += abuse::proxy_detector::memory;
+  CHECK(is_proxy("172.17.0.1"));
 }
 
 } // namespace client_hash_test

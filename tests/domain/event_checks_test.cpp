@@ -88,6 +88,20 @@ TEST_CASE("event: a mismatch stops its blocks and no others", "[domain][checks]"
   CHECK(std::holds_alternative<hold_reply>(*g.hold("alice", id, 6, {group::seats(1, {1}), group::places(3, 1)})));
 }
 
+TEST_CASE("event: a repair does not book a seat that a definition of the same entry renumbers", "[domain][checks]") {
+  group g;
+  g.now.level = ordered_repair_level;
+  auto d = group::two_blocks_and_a_floor();
+  g.define(d);
+  g.get<done>(show, note_mismatches{{1, "odd", {{1}}, true}});
+  d.sections.front().blocks.front().rows.front().seats.front().number = "22a";
+  settle_mismatch lost{"m", "repaired", {}, "night", "r", group::reservation_named(9), {group::seats(1, {0})}, 100};
+  auto replies = g.run_together(show, {define_event{d, 42, "test"}, lost});
+  CHECK(std::get<event_reply>(*replies[0]).changed);
+  CHECK(std::holds_alternative<refusal>(*replies[1]));
+  CHECK(g.block(1).counts().confirmed == 0);
+}
+
 TEST_CASE("event: a stuck payment keeps its seats, is counted, and can be tried at once", "[domain][checks]") {
   group g;
   g.now.level = 4;

@@ -1,9 +1,9 @@
-# Fuzz targets. The parsers of the gate, the server and the payment adapters are compiled again here, since their
+# Fuzz targets. The parsers of the gate and the payment adapters are compiled again here, since their
 # libraries are large.
 sluice_library(sluice_fuzz_targets SPEED background
   SOURCES targets.cpp payment_targets.cpp ../../src/services/payments/adapters/*.cpp
-    ../../src/api/gate/access/request_path.cpp ../../src/base/net/web_socket.cpp
-  LINKS sluice_auth sluice_codec sluice_event_file sluice_import
+    ../../src/api/gate/access/request_path.cpp
+  LINKS sluice_auth sluice_codec sluice_event_file sluice_import sluice_net
   PRIVATE_LINKS OpenSSL::Crypto)
 target_include_directories(sluice_fuzz_targets PUBLIC "${PROJECT_SOURCE_DIR}/tests" "${PROJECT_SOURCE_DIR}/tools")
 

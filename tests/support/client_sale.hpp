@@ -73,7 +73,7 @@ struct client_sale : group {
     return std::holds_alternative<hold_reply>(answered.value()) ? std::optional{hold} : std::nullopt;
   }
 
-  void pays(const hold_id& hold, payment_method method = payment_method::free) {
+  reservation_id pays(const hold_id& hold, payment_method method = payment_method::free) {
     auto t = hold.queue_entry();
     auto id = id_for<reservation_id>(t);
     get<reservation_reply>(session_of(t), pay_hold{{"k" + std::to_string(made), {1, 2}},
@@ -82,6 +82,7 @@ struct client_sale : group {
                                                    id,
                                                    method,
                                                    method == payment_method::card ? "tok" : ""});
+    return id;
   }
 
   clients_reply clients(const client_id& one = {}) {

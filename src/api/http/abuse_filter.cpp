@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/definition/lookups.hpp"
 #include "platform/views/issuers.hpp"
 
 #include <boost/asio/post.hpp>
@@ -29,15 +30,11 @@ std::string narrowest_name(const abuse::caller& who) {
   return who.named_by(!who.device.empty() ? scope::device : who.address ? scope::address : scope::identity);
 }
 
-/// They count as `admin`, since the bot signals have the counts of `join`.
-std::span<const domain::call_limit> guess_limits(const call& c, const domain::client_id& client) {
-  using enum domain::limit_scope;
-  constexpr auto what = domain::limited_call::admin;
-  static constexpr domain::call_limit by_address[] = {{what, address, 60, 600}, {what, network, 180, 600}};
-  static constexpr domain::call_limit by_user[] = {{what, identity, 10, 600}};
-  if (!client || !c.plan->definition().fair_share)
-    return {};
-  return client.is_user ? std::span<const domain::call_limit>{by_user} : by_address;
+bool is_shared(const domain::event_definition& d, const std::optional<net::client_address>& address) {
+  return address && std::ranges::any_of(d.shared_addresses, [&](const std::string& text) {
+           auto range = net::address_range::from(text);
+           return range && range->has(*address);
+         });
 }
 
 } // namespace
@@ -83,8 +80,8 @@ void abuse_filter::record(const abuse::caller& who, const std::string& client, a
 
 void abuse_filter::sample(const call& c) {
   constexpr unsigned one_of = 64;
-  if (auto& proxies = services_.abuse.proxies; !proxies.has_seen_many() && c.event && c.key_name.empty())
-    proxies.note(net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies));
+  if (auto& proxies = services_.abuse.proxies; proxies.needs_addresses(c.began) && c.key_name.empty())
+    proxies.note(net::real_client(c.req.peer, c.req.forwarded_for, services_.shared.limits.trusted_proxies), c.began);
   if (!call_limits_ || ++sampled_ % one_of != 0)
     return;
   auto who = caller_of(c, {});
@@ -171,35 +168,41 @@ void abuse_filter::uncount(call& c) {
 
 // ---- allowances -----------------------------------------------------------------------------------------------------
 
-domain::client_id abuse_filter::client_of(const call& c, std::string_view user) {
+void abuse_filter::identify(const call& c, domain::join& join) {
   if (!clients_ || services_.models.catalogue()->feature_level < domain::clients_level)
-    return {};
+    return;
   const auto& d = c.plan->definition();
-  if (d.has_verified_users() || !c.key_name.empty())
-    return d.fair_share ? clients_->of_user(user) : domain::client_id{};
+  if (d.has_verified_users() || !c.key_name.empty()) {
+    join.client = d.fair_share ? clients_->of_user(join.user) : domain::client_id{};
+    return;
+  }
   auto address = address_of(c);
-  bool is_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req.peer, c.req.forwarded_for,
-                                                               services_.shared.limits.trusted_proxies);
-  c.event->clients().note_join(is_proxy);
-  return is_proxy ? domain::client_id{} : clients_->of_address(*address);
+  if (is_shared(d, address))
+    return;
+  join.client = address ? clients_->of_address(*address) : domain::client_id{};
+  join.is_through_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req, c.began);
+  c.event->clients().note_join(join.is_through_proxy);
 }
 
 std::vector<domain::client_id> abuse_filter::clients_named(std::string_view client) {
   return clients_ ? clients_->of_listed(client) : std::vector<domain::client_id>{};
 }
 
-bool abuse_filter::may_try_code(const call& c, const domain::client_id& client, std::string_view user) {
-  auto limits = guess_limits(c, client);
-  auto who = caller_of(c, user);
+bool abuse_filter::may_try_code(const call& c, const domain::join& join) {
+  using enum domain::limit_scope;
+  constexpr auto what = domain::limited_call::admin; // the bot signals have the counts of `join`
+  static constexpr domain::call_limit by_address[] = {{what, address, 60, 600}, {what, network, 180, 600}};
+  static constexpr domain::call_limit by_user[] = {{what, identity, 10, 600}};
+  const auto& d = c.plan->definition();
+  if (join.access_code.empty() || !d.fair_share || !join.client || join.is_through_proxy)
+    return true;
+  auto limits = join.client.is_user ? std::span<const domain::call_limit>{by_user} : by_address;
+  auto who = caller_of(c, join.user);
   auto sense = [&](bool takes) {
     return std::ranges::all_of(limits, [&](const auto& limit) { return call_limits_->sense(limit, who, takes); });
   };
-  return sense(false) && sense(true);
-}
-
-void abuse_filter::code_was_right(const call& c, const domain::client_id& client, std::string_view user) {
-  for (const auto& limit : guess_limits(c, client))
-    call_limits_->unsense(limit, caller_of(c, user));
+  return sense(false) && (domain::lane_for(d, join.access_code) ||
+                          !domain::buyer_groups_for(d, join.access_code).empty() || sense(true));
 }
 
 // ---- bots ------------------------------------------------------------------------------------------------------------
@@ -249,6 +252,8 @@ std::optional<abuse::suspicion> abuse_filter::needs_challenge(const call& c, dom
       !c.key_name.empty())
     return std::nullopt;
   auto who = caller_of(c, identity);
+  if (policy == domain::challenge_policy::on_score && is_shared(c.plan->definition(), who.address))
+    return std::nullopt;
   auto why = abuse::suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;

@@ -43,14 +43,12 @@ public:
   /// The call needs no event.
   /// Addresses for offers have a count of their own, so that bookings cannot use it up.
   bool may_cause_mail(const call& c, bool is_for_offers = false);
-  /// Whom a join counts against: a login, or the address. Unknown behind a proxy that is not trusted.
-  domain::client_id client_of(const call& c, std::string_view user);
+  /// Sets whom the join counts against: a login, or the address.
+  void identify(const call& c, domain::join& join);
   /// See `client_hash::of_listed`.
   std::vector<domain::client_id> clients_named(std::string_view client);
-  /// With `fairShare`, counts a join with an access code as a guess. False: the client has guessed too often.
-  bool may_try_code(const call& c, const domain::client_id& client, std::string_view user);
-  /// Takes that back.
-  void code_was_right(const call& c, const domain::client_id& client, std::string_view user);
+  /// With `fairShare`, counts a wrong access code. False: the client has tried too many, so it learns nothing about this one.
+  bool may_try_code(const call& c, const domain::join& join);
   /// Records one call in 64 in the statistics of the busiest addresses.
   void sample(const call& c);
 

@@ -9,6 +9,7 @@
 #include "base/crypto/crypto.hpp"
 #include "platform/views/site_access.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -35,6 +36,12 @@ bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool cou
   bool passes = !b.filter().check(c, domain::limited_call::join, user, counts);
   c.extra_fields = std::move(fields);
   return passes;
+}
+
+/// In a minute, for one address.
+std::uint32_t free_passes(const views::event_view& event, const domain::event_definition& d) {
+  auto allowed = event.with_board([](const views::serving_board& board) { return board.outline().allowed; });
+  return allowed ? std::min(d.admission.users_per_minute, allowed.per_address) : d.admission.users_per_minute;
 }
 
 /// Joins, waits briefly for the admission rate, and claims.
@@ -127,7 +134,7 @@ void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
   auto client = gate_client(who, c->req);
   auto now = b.clock().steady();
   if (is_unattended(c->req))
-    return done({table.take_free_pass(client, d.admission.users_per_minute, now)});
+    return done({table.take_free_pass(client, free_passes(event, d), now)});
   if (is_proven && !table.reserve_proven(user, now))
     return done({true});
   auto is_running = [&event](const views::newcomers::visit& v) {
@@ -135,8 +142,7 @@ void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
         [&](const views::serving_board& board) { return board.version() < v.claimed_in || board.is_inside(v.ticket); });
   };
   if (!is_proven && !table.reserve(client, user, now, is_running))
-    return done(
-        {table.take_free_pass(client, d.admission.users_per_minute, now), {}, {}, hex(crypto::random_bytes<16>())});
+    return done({table.take_free_pass(client, free_passes(event, d), now), {}, {}, hex(crypto::random_bytes<16>())});
   if (!is_within_join_limits(b, *c, user, true)) {
     table.settle(client, user, {});
     return done({});

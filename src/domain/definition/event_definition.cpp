@@ -364,6 +364,8 @@ std::vector<definition_error> check(const event_definition& d, bool printed, std
   check_presentation(d, c);
   check_lanes(d.lanes, c);
   check_origins(d.origins, c);
+  if (d.shared_addresses.size() > shared_addresses_max)
+    c.fail("/sharedAddresses", "must be at most " + std::to_string(shared_addresses_max));
   check_limits(d.limits, c);
   check_cancel_policy(d.cancel_until, c);
   if (d.retention_seconds > retention_seconds_max)
@@ -430,6 +432,8 @@ std::map<std::string, std::string> flattened(const event_definition& d) {
   }
   for (const auto& origin : d.origins)
     put("/origins/" + origin, "may call");
+  for (const auto& range : d.shared_addresses)
+    put("/sharedAddresses/" + range, "is never slowed");
   for (const auto& limit : d.limits)
     put("/limits/" + key_of(limit), text_of(limit));
   put("/startsAt", to_ms(d.starts_at));

@@ -388,6 +388,7 @@ struct lane_definition {
 constexpr std::size_t lanes_max = 15;
 constexpr std::size_t codes_max = 10'000; // of all lanes
 constexpr std::size_t origins_max = 50;
+constexpr std::size_t shared_addresses_max = 100;
 
 struct event_definition {
   std::string id; // the slug in every path
@@ -461,6 +462,8 @@ struct event_definition {
   // Since `assets_level`.
   asset_ref description; // plain text
   asset_ref picture;     // a data: URI
+  // Since feature level 8.
+  std::vector<std::string> shared_addresses; // "203.0.113.0/24": their entries count against no client
 
   std::vector<std::string> asset_digests() const;
 
@@ -468,7 +471,8 @@ struct event_definition {
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
 
   challenge_policy effective_challenge() const {
-    return fair_share && challenge == challenge_policy::never ? challenge_policy::on_score : challenge;
+    bool is_implied = fair_share && !has_verified_users(); // the score judges by address
+    return is_implied && challenge == challenge_policy::never ? challenge_policy::on_score : challenge;
   }
 
   bool pays_externally() const { return payment == external_payment; }
@@ -625,7 +629,7 @@ void event_definition::fields(auto& m, auto& f) {
   f.unless(series_link{}, 85, m.series)(225, m.retention_seconds);
   f(240, m.shapes).unless(organiser_details{}, 241, m.seller).unless(tax_rule{}, 242, m.tax)(243, m.tax_name);
   f.unless(booking_fee{}, 244, m.fee)(245, m.credit_decimals)(246, m.phases);
-  f(247, m.description.digest)(248, m.picture.digest);
+  f(247, m.description.digest)(248, m.picture.digest)(249, m.shared_addresses);
 }
 
 /// By lane, that of everybody without a code first.

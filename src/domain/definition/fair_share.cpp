@@ -4,6 +4,21 @@
 
 namespace sluice::domain {
 
+namespace {
+
+std::uint64_t stock_on_sale(const event_definition& d) {
+  std::uint64_t stock = 0;
+  for (const auto& section : d.sections)
+    for (const auto& block : section.blocks)
+      for (const auto& row : block.rows)
+        stock += static_cast<std::uint64_t>(std::ranges::count(row.seats, 0U, &seat_definition::off_sale));
+  for (const auto& area : d.areas)
+    stock += area.cancelled ? 0 : area.capacity;
+  return stock;
+}
+
+} // namespace
+
 allowance allowance_of(const event_definition& d) {
   constexpr std::uint64_t usual_seats = 300; // enough for an office or a mobile carrier's address
   constexpr std::uint64_t entries_min = 3;   // a household
@@ -13,7 +28,7 @@ allowance allowance_of(const event_definition& d) {
   if (!d.fair_share)
     return {};
   // In front of another site, the stock is the visits, and it returns when they end.
-  std::uint64_t stock = d.sells() ? d.capacity() : d.admission.max_active_users;
+  std::uint64_t stock = d.sells() ? stock_on_sale(d) : d.admission.max_active_users;
   std::uint64_t per_entry = d.sells() ? std::uint64_t{d.limit_per_user} * std::max(d.party_size, 1U) : 1;
   milliseconds period = std::chrono::seconds{d.sells() ? 3'600 : d.admission.visit_seconds()};
   auto seats = std::clamp(usual_seats, stock * 15 / 1'000, stock * 50 / 1'000);

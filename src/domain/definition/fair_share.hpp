@@ -26,7 +26,7 @@ struct allowance {
   explicit operator bool() const { return per_address > 0; }
 };
 
-/// Takes time in proportion to the rows of seats.
+/// Takes time in proportion to the seats.
 allowance allowance_of(const event_definition& d);
 
 /// Why one script could take the sale, and how to prevent that; empty: the event has some protection.

@@ -69,6 +69,7 @@ void event::finish(const moment& at, effects& out) {
   sync_sale_window(ctx);
   start_self_check(ctx);
   queue_.admit(ctx, conditions(at.now), waitlists_);
+  queue_.follow_lists(waitlists_);
   ranking_.flush(ctx, sales_);
   sales_.detect_sell_out(ctx, stock_.total());
   auto sale = published_conditions(at.now); // admission may have emptied the queue
@@ -233,9 +234,10 @@ event_erasure::targets event::for_erasure() {
 waiting_lists::screen event::offer_screen(const event_context& ctx) {
   return [this, &ctx](const waiting_entry& entry, const list_id& pool,
                       const buyer_standing& buyer) -> std::optional<refusal> {
-    if (ctx.now().wall < entry.paused_until)
+    if (ctx.now().wall < entry.paused_until || queue_.is_blocked(entry.hold.queue_entry(), ctx.now().wall))
       return refusal{errc::client_blocked, {}, {}};
-    if (ctx.now().wall < entry.slowed_until)
+    if (entry.is_slowed() && ctx.definition().fair_share &&
+        (ctx.now().wall < entry.slowed_until || waitlists_.lists().has_unslowed(pool)))
       return refusal{errc::too_many_requests, {}, {}};
     return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };

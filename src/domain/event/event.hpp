@@ -117,7 +117,6 @@ private:
   void on(event_context& ctx, const put_off_removal& t);
   void on(event_context& ctx, const cancel_event& c);
   void on(event_context& ctx, const route_hold& t);
-  void on(event_context& ctx, const list_user& t);
   void on(event_context& ctx, const stock_changed& t);
   void on(event_context& ctx, const sale_settled& t);
   void on(event_context& ctx, const note_mismatches& c);

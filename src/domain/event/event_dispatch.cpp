@@ -128,6 +128,7 @@ void event::dispatch(event_context& ctx, const event_message& m) {
       [&](const message_among<pin_items, begin_replacement> auto& t) { relay.on(t); },
       [&](const rebooking_note auto& t) { relay.pass_on(t); },
       // Waiting lists
+      [&](const list_user& t) { queue_.enrol(ctx, t, phase(now), stock_, waitlists_); },
       [&](const accept_area_terms& c) { waitlists_.accept_terms(ctx, c, offer_screen(ctx)); },
       [&](const leave_waiting_list& c) { waitlists_.remove(ctx, c); },
       [&](const pause_offers& c) { waitlists_.pause(ctx, c, offer_screen(ctx)); },
@@ -168,11 +169,6 @@ void event::on(event_context& ctx, const route_hold& t) {
     routing_.route(ctx, for_routing(ctx.now()), t);
 }
 
-void event::on(event_context& ctx, const list_user& t) {
-  if (waitlists_.enrol(ctx, t, phase(ctx.now()), queue_.book(), stock_, queue_.list_delay(t.user)))
-    queue_.set_listed(queue_.book().find(t.user), true);
-}
-
 void event::on(event_context& ctx, const stock_changed& t) {
   queue_.note_stock_changed(ctx);
   bool frees_places = stock_.frees_reserved_places(t);
@@ -206,6 +202,8 @@ void event::on(event_context& ctx, const note_mismatches& c) {
 }
 
 void event::on(event_context& ctx, const settle_mismatch& c) {
+  if (review_.is_pending() && !c.parts.empty() && ctx.is_active(ordered_repair_level))
+    return ctx.refuse(errc::action_not_allowed, "the event is being changed; compare again");
   if (auto lost_sale = guard_.settle(ctx, c, stock_))
     on(ctx, *lost_sale);
 }

@@ -66,6 +66,7 @@ struct define_event {
          needs_catalogue_level(definition) ? catalogue_level : 1u, allows_cuts || is_live_edit ? correction_level : 1u,
          needs_registration_level(definition) ? registration_level : 1u,
          definition.asset_digests().empty() ? 1u : assets_level, level_of<event_definition>(definition, event_table),
+         definition.shared_addresses.empty() ? 1u : clients_level,
          level_of<admission_settings>(definition.admission, admission_table)});
   }
 };

@@ -16,7 +16,7 @@ void add_entry(client_usage& to, const event_queue& queue, ticket_number t, cons
   to.slowed += row.has(client_row::slowed) ? 1 : 0;
   to.held += row.has(client_row::has_held) ? queue.clients().held_by(t) : 0;
   to.buyers += row.has(client_row::has_bought) ? 1 : 0;
-  to.listed += row.has(client_row::has_listed) ? 1 : 0;
+  to.listed += row.has(client_row::listed) ? 1 : 0;
 }
 
 bool is_larger_client(const client_usage& a, const client_usage& b) {
@@ -55,36 +55,39 @@ std::vector<client_usage> largest_clients(const event_queue& queue) {
   return largest;
 }
 
-std::string removal_text(const client_usage& ended) {
-  return std::to_string(ended.waiting) + " waiting, " + std::to_string(ended.visits) + " admitted, " +
-         std::to_string(ended.held) + " held, " + std::to_string(ended.listed) + " on waiting lists";
-}
-
-} // namespace
-
-clients_reply describe_clients(const event_queue& queue, const ask_clients& q, const stock_counts& stock) {
+clients_reply one_client(const event_queue& queue, const client_id& client) {
   constexpr std::size_t users_max = 10'000;
-  clients_reply told;
-  client_usage one{q.client};
+  clients_reply told{{{client}}};
   std::set<std::string_view> users;
   queue.book().each_client({}, [&](ticket_number t, const client_row& row) {
-    told.total.buyers += row.has(client_row::has_bought) ? 1 : 0;
-    told.total.listed += row.has(client_row::has_listed) ? 1 : 0;
-    if (!q.client.covers(row.client()))
+    if (!client.covers(row.client()))
       return true;
-    add_entry(one, queue, t, row);
+    add_entry(told.clients.front(), queue, t, row);
     if (!told.more_after && (row.has(client_row::has_bought) || queue.clients().held_by(t) > 0)) {
       users.insert(queue.book().user_of(t));
       told.more_after = users.size() == users_max ? t : ticket_number{};
     }
     return true;
   });
-  told.clients = q.client ? std::vector{one} : largest_clients(queue);
   told.users.assign(users.begin(), users.end());
-  told.total.waiting = queue.room().count().waiting;
-  told.total.slowed = queue.room().apart().slowed();
-  told.total.visits = queue.room().active();
-  told.total.held = stock.held;
+  return told;
+}
+
+std::string removal_text(const client_usage& ended) {
+  return std::to_string(ended.waiting) + " waiting, " + std::to_string(ended.visits) + " admitted, " +
+         std::to_string(ended.held) + " held or being paid for, " + std::to_string(ended.listed) + " on waiting lists";
+}
+
+} // namespace
+
+clients_reply describe_clients(const event_queue& queue, const ask_clients& q, const stock_counts& stock) {
+  auto told = q.client ? one_client(queue, q.client) : clients_reply{largest_clients(queue)};
+  told.total = {.waiting = queue.room().count().waiting,
+                .slowed = queue.room().apart().waiting_in_overflow(),
+                .visits = queue.room().active(),
+                .held = stock.held,
+                .buyers = queue.clients().buyers(),
+                .listed = queue.clients().listed()};
   return told;
 }
 
@@ -94,7 +97,7 @@ void remove_entries(event_context& ctx, const remove_client& c, event_queue& que
   auto& ended = told.clients.front();
   std::vector<ticket_number> entries;
   queue.book().each_client(c.after, [&](ticket_number t, const client_row& row) {
-    bool has_any = row.has(client_row::live) || row.has(client_row::has_listed);
+    bool has_any = row.has(client_row::live) || row.has(client_row::listed);
     if (c.client.covers(row.client()) && (has_any || queue.clients().held_by(t) > 0)) {
       add_entry(ended, queue, t, row);
       entries.push_back(t);
@@ -103,10 +106,8 @@ void remove_entries(event_context& ctx, const remove_client& c, event_queue& que
     return !told.more_after;
   });
   for (auto t : entries) {
-    if (queue.book().client_of(t).has(client_row::has_listed)) {
+    if (queue.book().client_of(t).has(client_row::listed))
       waitlists.withdraw(ctx, std::string{queue.book().user_of(t)}, c.by);
-      queue.set_listed(t, false);
-    }
     queue.evict(ctx, t, c.by, waitlists);
   }
   if (!entries.empty())

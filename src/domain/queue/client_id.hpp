@@ -34,7 +34,7 @@ struct client_row {
     slowed = 4, // waits in an overflow lane
     has_held = 8,
     has_bought = 16,
-    has_listed = 32, // has joined a waiting list
+    listed = 32, // has a live entry on a waiting list
   };
 
   std::uint32_t network = 0;

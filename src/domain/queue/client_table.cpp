@@ -48,7 +48,7 @@ std::optional<std::uint32_t> client_table::overflow_lane(const client_id& client
     return known->second.entries < slowed_max ? std::optional{known->second.lane} : std::nullopt;
   auto shortest = first_overflow_lane;
   for (auto lane = shortest + 1; lane < first_overflow_lane + overflow_lanes; ++lane)
-    if (room.apart().present_in(lane) < room.apart().present_in(shortest))
+    if (room.apart().waiting_in(lane) < room.apart().waiting_in(shortest))
       shortest = lane;
   return shortest;
 }
@@ -58,7 +58,7 @@ std::uint64_t client_table::excess_on_lists(const ticket_book& book, ticket_numb
   if (!allowed || !row || row.has(client_row::user))
     return 0;
   auto excess = excess_in(listed_, row.client(), allowed, slowed_max);
-  return excess > 0 && row.has(client_row::has_listed) ? excess - 1 : excess;
+  return excess > 0 && row.has(client_row::listed) ? excess - 1 : excess;
 }
 
 // ---- entries --------------------------------------------------------------------------------------------------------
@@ -93,11 +93,10 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to)
   auto row = book.client_of(from);
   if (!row)
     return;
-  set_row(book, to, row);
-  if (held_by(from) == 0) // otherwise the id of a waiting list's offer names it
-    set_row(book, from, {});
-  else
-    end(book, from);
+  // Waiting lists and their offers go on naming the former number.
+  constexpr auto moving = client_row::user | client_row::live | client_row::slowed;
+  set_row(book, to, {row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)});
+  end(book, from);
 }
 
 void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
@@ -109,7 +108,8 @@ void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
   else
     state_.held.erase(stock.entry);
   row.set(client_row::has_held);
-  row.set(client_row::has_bought, stock.has_bought);
+  if (stock.has_bought) // it stays after a refund, so that adding and dropping courses slows nobody
+    row.set(client_row::has_bought);
   set_row(book, stock.entry, row);
 }
 
@@ -119,7 +119,7 @@ std::uint32_t client_table::held_by(ticket_number t) const {
 }
 
 void client_table::set_row(ticket_book& book, ticket_number t, client_row row) {
-  if (t <= state_.forgotten && !row.has(client_row::live) && held_by(t) == 0)
+  if (t <= state_.forgotten && !row.has(client_row::live) && !row.has(client_row::listed) && held_by(t) == 0)
     row = {};
   auto before = book.client_of(t);
   if (before == row)
@@ -140,7 +140,12 @@ void client_table::recount(const client_row& before, const client_row& after) {
       is_counted ? counts.add(client) : counts.remove(client);
   };
   follow(counted_, counts_against_allowance(before), counts_against_allowance(after));
-  follow(listed_, before.has(client_row::has_listed), after.has(client_row::has_listed));
+  follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
+  auto total = [&](std::uint32_t sum, client_row::flag flag) {
+    return sum + (after.has(flag) ? 1 : 0) - (before.has(flag) ? 1 : 0);
+  };
+  buyers_ = total(buyers_, client_row::has_bought);
+  listed_total_ = total(listed_total_, client_row::listed);
   if (before.has(client_row::slowed) == after.has(client_row::slowed))
     return;
   if (after.has(client_row::slowed))
@@ -173,13 +178,13 @@ void client_table::set_blocks(const set_blocked_clients& c) {
   state_.blocks = c.blocks;
   std::ranges::sort(state_.blocks);
   state_.blocks_digest = c.digest;
-  note_unchecked_visit();
+  state_.has_unchecked_visits = !c.blocks.empty();
 }
 
 bool client_table::is_blocked(const client_row& row, wall_time now) const {
   auto has_block = [&](const client_id& client) {
-    return std::ranges::any_of(std::ranges::equal_range(state_.blocks, client, {}, &client_block::client),
-                               [now](const client_block& block) { return now < block.until; });
+    auto later = std::ranges::upper_bound(state_.blocks, client_block{client, now});
+    return later != state_.blocks.end() && later->client == client;
   };
   return row && !row.has(client_row::user) && (has_block(row.client()) || has_block({row.network}));
 }

@@ -33,7 +33,7 @@ public:
   };
 
   struct stored {
-    ticket_number forgotten;  // up to here, an entry loses its client when it ends
+    ticket_number forgotten; // up to here, an entry loses its client once it has ended, holds nothing and is on no list
     ticket_number last_known; // the last entry with a client
     std::map<ticket_number, held_stock> held;
     std::vector<client_block> blocks; // ascending
@@ -57,7 +57,7 @@ public:
   /// The overflow lane for the client's next entry; 0: it is within its allowance. Empty: it has `slowed_max` entries there.
   std::optional<std::uint32_t> overflow_lane(const client_id& client, const allowance& allowed,
                                              const waiting_room& room) const;
-  /// By how many entries the entry's client would exceed its allowance on the waiting lists, with this one.
+  /// By how many entries the entry's client would exceed its allowance on the waiting lists, with this one; up to `slowed_max`.
   std::uint64_t excess_on_lists(const ticket_book& book, ticket_number t, const allowance& allowed) const;
 
   // What happens to entries
@@ -71,6 +71,11 @@ public:
 
   std::uint32_t held_by(ticket_number t) const;
 
+  /// Of all entries whose client is known.
+  std::uint32_t buyers() const { return buyers_; }
+
+  std::uint32_t listed() const { return listed_total_; }
+
   /// Forgets the clients of old entries, a bounded number at a time.
   void forget(ticket_book& book, log_time now);
   std::optional<log_time> next_deadline(const ticket_book& book) const;
@@ -80,9 +85,7 @@ public:
   void set_blocks(const set_blocked_clients& c);
   bool is_blocked(const client_row& row, wall_time now) const;
 
-  /// A visit has begun without a look at the blocks.
-  void note_unchecked_visit() { state_.has_unchecked_visits = !state_.blocks.empty(); }
-
+  /// True once after the blocks have changed.
   bool take_unchecked_visits() { return std::exchange(state_.has_unchecked_visits, false); }
 
   /// The networks with the most entries that count, wait in an overflow lane or are listed; ascending.
@@ -104,6 +107,8 @@ private:
   stored state_;
   client_counts counted_;
   client_counts listed_;
+  std::uint32_t buyers_ = 0;
+  std::uint32_t listed_total_ = 0;
   std::map<std::uint32_t, slowed_network> slowed_;
 };
 

@@ -75,7 +75,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
                  : ctx.is_active(queue_rules_level) ? why_not_rejoin(room_, known, c, lane)
                                                     : std::nullopt)
     return ctx.respond(std::move(*why));
-  auto overflow = live ? 0 : clients_.overflow_lane(c.client, allowance_, room_);
+  auto overflow = live || c.is_through_proxy ? 0 : clients_.overflow_lane(c.client, allowance_, room_);
   if (!overflow || (*overflow > 0 && room_.is_full(true)))
     return ctx.refuse(errc::line_full, "too many people wait from this address or network; try another connection");
   if (*overflow > 0)
@@ -103,7 +103,6 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     if (joined.passed_at_once) {
       ctx.record(users_admitted{{joined.ticket}});
       by_stock_.note_admitted(ctx, joined.ticket);
-      clients_.note_unchecked_visit();
     }
     ctx.mark_board_changed();
   }
@@ -169,11 +168,6 @@ std::vector<ticket_number> event_queue::draw(std::string_view seed, ticket_numbe
   return order;
 }
 
-milliseconds event_queue::list_delay(const std::string& user) const {
-  auto t = book().find(user);
-  return allowance_.interval * static_cast<std::int64_t>(t ? clients_.excess_on_lists(book(), t, allowance_) : 0);
-}
-
 std::optional<ticket_number> event_queue::entry_of(const std::string& user, ticket_number t,
                                                    const queue_conditions& sale) const {
   if (!book().contains(t) || book().user_of(t) != user)
@@ -217,7 +211,7 @@ void event_queue::end_blocked_visits(event_context& ctx, event_waitlists& waitli
     return;
   std::vector<ticket_number> blocked;
   for (const auto& [t, v] : room_.visits())
-    if (clients_.is_blocked(book().client_of(t), ctx.now().wall))
+    if (is_blocked(t, ctx.now().wall))
       blocked.push_back(t);
   for (auto t : blocked)
     evict(ctx, t, {}, waitlists);
@@ -227,10 +221,10 @@ std::vector<ticket_number> event_queue::promote(event_context& ctx, const queue_
                                                 event_waitlists& waitlists) {
   std::vector<ticket_number> blocked;
   auto loses_turn = [&](ticket_number t) {
-    bool is_blocked = clients_.is_blocked(book().client_of(t), ctx.now().wall);
-    if (is_blocked)
+    bool loses = is_blocked(t, ctx.now().wall);
+    if (loses)
       blocked.push_back(t);
-    return is_blocked;
+    return loses;
   };
   auto admitted = room_.promote(ctx.now().log, people_to_admit(room_, sale, ctx.now().level),
                                 ctx.is_active(queue_rules_level), std::ref(loses_turn));
@@ -372,6 +366,30 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const end
   ctx.respond(done{});
 }
 
+// ---- waiting lists --------------------------------------------------------------------------------------------------
+
+void event_queue::enrol(event_context& ctx, const list_user& t, event_phase phase, const inventory& stock,
+                        event_waitlists& waitlists) {
+  constexpr std::uint64_t excess_max = 500; // so that one client cannot fill the lists
+  auto entry = t.command.hold.queue_entry();
+  bool is_own = book().contains(entry) && book().user_of(entry) == t.user;
+  auto excess = is_own ? clients_.excess_on_lists(book(), entry, allowance_) : 0;
+  if (excess > excess_max)
+    return ctx.refuse(errc::waiting_list_full, "too many people from this address or network are on the lists");
+  if (allowance_ && is_own && entry <= clients_.state().forgotten && !book().client_of(entry) &&
+      is_terminal(book().state_of(entry)))
+    return ctx.refuse(errc::ticket_unknown, "the queue entry is too old; join the queue again");
+  auto delay = allowance_.interval * static_cast<std::int64_t>(excess);
+  if (waitlists.enrol(ctx, t, phase, book(), stock, delay) && is_own)
+    clients_.set_flag(room_.book(), entry, client_row::listed, true);
+}
+
+void event_queue::follow_lists(event_waitlists& waitlists) {
+  for (auto t : waitlists.take_unlisted())
+    if (book().contains(t) && !waitlists.lists().is_listed_with(std::string{book().user_of(t)}, t))
+      clients_.set_flag(room_.book(), t, client_row::listed, false);
+}
+
 // ---- timeouts -------------------------------------------------------------------------------------------------------
 
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
@@ -493,6 +511,7 @@ void event_queue::describe(board_update& board, const entry_time& now, const que
   board.servable = servable_entries(room_, sale, now.level);
   board.order_statement = order_statement_;
   board.lane_turns = count.turns;
+  board.overflow_waits_ms = room_.overflow_waits(now.log);
   board.blocks_digest = clients_.state().blocks_digest;
 }
 

@@ -102,11 +102,14 @@ public:
   /// Ends the entry if it is live, and its holds that are not being paid for. `by` is an operator, or empty for a block.
   void evict(event_context& ctx, ticket_number t, const std::string& by, event_waitlists& waitlists);
 
-  /// How long a new entry of the user on a waiting list must wait for offers, because its client is over the allowance.
-  milliseconds list_delay(const std::string& user) const;
+  /// Puts the user on a waiting list, behind everybody else if the client is over its allowance.
+  void enrol(event_context& ctx, const list_user& t, event_phase phase, const inventory& stock,
+             event_waitlists& waitlists);
+  /// Call at the end of a superstep: entries of waiting lists that have ended no longer count.
+  void follow_lists(event_waitlists& waitlists);
 
-  void set_listed(ticket_number t, bool is_listed) {
-    clients_.set_flag(room_.book(), t, client_row::has_listed, is_listed);
+  bool is_blocked(ticket_number t, wall_time now) const {
+    return book().contains(t) && clients_.is_blocked(book().client_of(t), now);
   }
 
   void rename(const alias_table& aliases) { room_.rename(aliases); }

@@ -34,9 +34,11 @@ public:
   /// `away`: says who of them is not present.
   template <class IsAway>
   lanes(std::map<ticket_number, place> saved, IsAway&& away) : all_{std::move(saved)} {
-    for (const auto& [ticket, p] : all_)
+    for (const auto& [ticket, p] : all_) {
+      ++waiting_[p.lane];
       if (!away(ticket))
         present_of(p.lane).insert(ticket);
+    }
   }
 
   /// By lane, that of everybody else first.
@@ -63,7 +65,20 @@ public:
 
   std::size_t present_in(std::uint32_t lane) const { return lane <= present_.size() ? present_[lane - 1].size() : 0; }
 
-  /// Those of them in overflow lanes.
+  /// Including those who are away.
+  std::uint32_t waiting_in(std::uint32_t lane) const {
+    auto found = waiting_.find(lane);
+    return found == waiting_.end() ? 0 : found->second;
+  }
+
+  std::uint32_t waiting_in_overflow() const {
+    std::uint32_t sum = 0;
+    for (auto lane = waiting_.lower_bound(first_overflow_lane); lane != waiting_.end(); ++lane)
+      sum += lane->second;
+    return sum;
+  }
+
+  /// Those who wait in overflow lanes and are not away.
   std::uint32_t slowed() const {
     std::size_t count = 0;
     for (auto lane = first_overflow_lane; lane <= present_.size(); ++lane)
@@ -78,6 +93,7 @@ public:
   void join(ticket_number t, std::uint32_t lane, std::vector<std::uint64_t>& turns, bool others_wait) {
     begin(lane, turns, others_wait);
     all_.emplace(t, place{lane});
+    ++waiting_[lane];
     present_of(lane).insert(t);
     changed_.insert(t);
   }
@@ -99,8 +115,10 @@ public:
 
   void end(ticket_number t) {
     leave(t);
-    if (all_.erase(t) > 0)
+    if (auto ended = all_.extract(t)) {
+      --waiting_[ended.mapped().lane];
       changed_.insert(t);
+    }
   }
 
   /// Lots were drawn.
@@ -111,6 +129,7 @@ public:
     auto place = found->second;
     end(from);
     all_.emplace(to, place);
+    ++waiting_[place.lane];
     if (!is_away)
       present_of(place.lane).insert(to);
     changed_.insert(to);
@@ -193,6 +212,7 @@ private:
 
   std::map<ticket_number, place> all_; // who wait there, also those away
   std::vector<std::set<ticket_number>> present_;
+  std::map<std::uint32_t, std::uint32_t> waiting_; // by lane
   std::vector<std::uint32_t> weights_;
   std::set<ticket_number> changed_; // not replicated
 };

@@ -122,6 +122,8 @@ std::vector<ended_ticket> waiting_room::expire(log_time now) {
   }
   if (!count_.suspended.waiting)
     expire_waiting(now, ended);
+  else if (lanes_.slowed() > 0)
+    move_head(); // or every search for the first one would pass a script's entries again
   return ended;
 }
 
@@ -405,7 +407,7 @@ const visit* waiting_room::visit_of(ticket_number t) const {
 
 bool waiting_room::is_full(bool for_overflow) const {
   return settings_.max_waiting_users != 0 &&
-         count_.waiting - (for_overflow ? 0 : lanes_.slowed()) >= settings_.max_waiting_users;
+         count_.waiting - (for_overflow ? 0 : lanes_.waiting_in_overflow()) >= settings_.max_waiting_users;
 }
 
 std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass) const {
@@ -526,6 +528,14 @@ log_time waiting_room::ripe(ticket_number t) const {
   const auto& admitted = count_.overflow_admitted;
   log_time last{milliseconds{admitted.empty() ? 0 : admitted[lane - first_overflow_lane]}};
   return std::max(from, std::max(book_.joined(t), last) + overflow_interval_);
+}
+
+std::vector<std::uint32_t> waiting_room::overflow_waits(log_time now) const {
+  std::vector<std::uint32_t> waits(lanes_.slowed() > 0 ? overflow_lanes : 0);
+  for (std::uint32_t i = 0; i < waits.size(); ++i)
+    if (auto lane = first_overflow_lane + i; lanes_.present_in(lane) > 0)
+      waits[i] = static_cast<std::uint32_t>((std::max(ripe(lanes_.first_in(lane)), now) - now).count());
+  return waits;
 }
 
 std::optional<ticket_number> waiting_room::first_present() const {

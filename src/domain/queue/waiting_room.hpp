@@ -216,6 +216,9 @@ public:
   /// Overflow lanes go last, and each admits one entry per interval.
   void set_overflow_interval(milliseconds interval) { overflow_interval_ = interval; }
 
+  /// By overflow lane: in how many milliseconds its pace lets the next one in. Empty if nobody is present there.
+  std::vector<std::uint32_t> overflow_waits(log_time now) const;
+
   /// Those who wait, and are neither away nor in an overflow lane.
   std::uint32_t present() const { return count_.waiting - absent_.away() - lanes_.slowed(); }
 

@@ -434,6 +434,9 @@ void event_waitlists::settle_offer(event_context& ctx, const offer_settled& t) {
   moved.parts = t.parts;
   moved.expires = t.expires;
   record_entry(ctx, std::move(moved));
+  if (const auto& e = *lists().find(t.entry);
+      ctx.definition().fair_share && !e.is_slowed() && !lists().has_unslowed(e.list))
+    reconsider_skipped(errc::too_many_requests);
 }
 
 void event_waitlists::end_offer(event_context& ctx, const offer_ended& t, bool is_cancelled) {

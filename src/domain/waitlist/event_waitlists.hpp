@@ -81,6 +81,8 @@ public:
   /// Ends the user's entries that still wait.
   void withdraw(event_context& ctx, const std::string& user, const std::string& by = {});
 
+  std::vector<ticket_number> take_unlisted() { return state_.lists.take_unlisted(); }
+
   void rename(const alias_table& aliases) { state_.lists.rename(aliases); }
 
   waiting_list_reply entries(const ask_waiting_list& q, event_phase phase) const;

@@ -27,6 +27,7 @@ void waiting_lists::lookup::insert(const waiting_entry& e) {
     waiting[e.list].push_back(e.number); // no entry returns to waiting
     by_quantity[{e.list, e.wish.quantity}].insert(e.number);
     ++waiting_count;
+    unslowed[e.list] += e.is_slowed() ? 0 : 1;
     if (e.skipped_for != errc::ok)
       skipped[e.skipped_for].insert(e.number);
     if (!lists.contains(e.list))
@@ -48,6 +49,7 @@ void waiting_lists::lookup::erase(const waiting_entry& e) {
     if (alike->second.empty())
       by_quantity.erase(alike);
     --waiting_count;
+    unslowed[e.list] -= e.is_slowed() ? 0 : 1;
     skipped[e.skipped_for].erase(e.number);
     if (numbers.empty()) {
       waiting.erase(e.list);
@@ -124,6 +126,19 @@ void waiting_lists::set_standing(const buyer_standing& buyer, const screen& why_
     return;
   standings_.insert_or_assign(buyer.user, buyer);
   reconsider(buyer.user, why_refused);
+}
+
+bool waiting_lists::has_unslowed(const list_id& id) const {
+  const auto* p = pool(id);
+  return p != nullptr &&
+         std::ranges::any_of(p->lists, [this](const list_id& list) { return indexed().unslowed[list] > 0; });
+}
+
+bool waiting_lists::is_listed_with(const std::string& user, ticket_number queue_entry) const {
+  return std::ranges::any_of(entries_of(user), [&](entry_number number) {
+    const auto& e = entries_.at(number);
+    return is_live(e.state) && e.hold.queue_entry() == queue_entry;
+  });
 }
 
 void waiting_lists::pause(const std::string& user, wall_time until) {
@@ -248,6 +263,8 @@ const waiting_entry& waiting_lists::end(entry_number number, waiting_state state
 }
 
 void waiting_lists::move(waiting_entry& e, waiting_state state) {
+  if (!is_live(state))
+    unlisted_.push_back(e.hold.queue_entry());
   auto& index = indexed();
   index.erase(e);
   e.state = state;

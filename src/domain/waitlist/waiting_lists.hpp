@@ -13,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace sluice::domain {
@@ -115,6 +116,14 @@ public:
   const stock_pool* pool(const list_id& id) const;
   bool exists(const list_id& list) const;
   bool is_awaited(const stock_pool& pool) const;
+  /// Whether an entry that is not slowed waits for the pool.
+  bool has_unslowed(const list_id& id) const;
+  /// Whether the user has a live entry that came with this queue entry.
+  bool is_listed_with(const std::string& user, ticket_number queue_entry) const;
+
+  /// The queue entries of the entries that have ended since the last call.
+  std::vector<ticket_number> take_unlisted() { return std::exchange(unlisted_, {}); }
+
   /// Whether a buyer could hold so much of the list's stock. `usable`: how much of a pool; empty: all that is available.
   bool is_on_sale(const list_id& list, std::uint32_t quantity,
                   const std::function<std::uint32_t(const stock_pool&)>& usable = {}) const;
@@ -158,6 +167,7 @@ private:
     std::map<std::pair<list_id, std::uint32_t>, std::set<entry_number>> by_quantity; // that wait; never empty
     std::map<errc, std::set<list_id>> transient; // at least the pools that have this reason in their turns
     std::map<std::string, std::vector<entry_number>> by_user;
+    std::map<list_id, std::uint32_t> unslowed; // that wait
     std::set<entry_number> ended;
     std::map<errc, std::set<entry_number>> skipped; // that wait, by why their last turn was refused
     std::set<list_id> lists;                        // that exist
@@ -196,6 +206,7 @@ private:
   log_time next_step_{};
   std::vector<entry_number> to_notify_;      // ascending
   std::map<entry_number, list_id> attempts_; // to their pools; empty between log entries
+  std::vector<ticket_number> unlisted_;      // empty between supersteps
   std::uint32_t level_ = 0;
   mutable std::optional<lookup> lookup_;
 };

@@ -163,7 +163,9 @@ struct waiting_entry {
   errc skipped_for = errc::ok;   // why the last attempt failed
   wall_time paused_until{};      // see `pause_offers`
   bool has_unseen_terms = false; // its area has other times or credits than the user has accepted
-  wall_time slowed_until{};      // it gets no offer before: its client was over the allowance
+  wall_time slowed_until{};      // over its allowance: it gets no offer before then, or while others wait
+
+  bool is_slowed() const { return slowed_until != wall_time{}; }
 
   /// The id of the hold of its latest attempt.
   hold_id offer() const;

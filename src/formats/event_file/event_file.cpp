@@ -4,6 +4,7 @@
 #include "base/core/text/near_word.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
+#include "base/net/client_address.hpp"
 #include "domain/money.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_assets.hpp"
@@ -125,6 +126,11 @@ public:
       for (const auto& item : origins->items)
         add_origin(item.text);
     }
+    for (const auto& text : texts(r, "sharedAddresses"))
+      if (auto range = net::address_range::from(text))
+        d_.shared_addresses.push_back(range->text());
+      else
+        r.fail("sharedAddresses", "must be addresses or networks, such as 203.0.113.7 or 203.0.113.0/24");
     if (const auto* limits = r.take("limits"); limits != nullptr && limits->is == kind::object)
       read_limit(*limits, "/limits/0"); // one alone
     else if (limits != nullptr && limits->is != kind::array && limits->is != kind::null)

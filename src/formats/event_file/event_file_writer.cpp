@@ -96,12 +96,16 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
   }
   if (!d.raffle_value.empty())
     w.field("raffleValue", d.raffle_value);
-  if (!d.origins.empty()) {
-    w.key("origins").begin_array();
-    for (const auto& origin : d.origins)
-      w.string(origin);
+  auto write_texts = [&w](std::string_view name, const std::vector<std::string>& texts) {
+    if (texts.empty())
+      return;
+    w.key(name).begin_array();
+    for (const auto& one : texts)
+      w.string(one);
     w.end_array();
-  }
+  };
+  write_texts("origins", d.origins);
+  write_texts("sharedAddresses", d.shared_addresses);
   if (!d.limits.empty()) {
     w.key("limits").begin_array();
     for (const auto& limit : d.limits) {

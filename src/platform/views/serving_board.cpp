@@ -1,7 +1,5 @@
 #include "platform/views/serving_board.hpp"
 
-#include "domain/definition/fair_share.hpp"
-
 #include <algorithm>
 #include <bit>
 #include <numeric>
@@ -128,6 +126,7 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
   known_ = true;
   version_ = version;
   as_of_ = as_of;
+  applied_at_ = now;
   figures_ = u;
   figures_.gone.clear();
   figures_.away.clear();
@@ -294,17 +293,22 @@ queue_standing serving_board::slowed_standing_at(const queue_place& place, stead
   auto standing = standing_at({0, present_.front()}, now, wall);
   standing.users_ahead = place.present_ahead + place.away_ahead;
   standing.is_slowed = true;
-  auto interval = figures_.admission.mode == domain::admission_mode::off ? milliseconds{} : outline().overflow_interval;
-  auto add_turns = [&](std::uint32_t& seconds, std::uint64_t turns) {
-    constexpr std::uint64_t longest = 604'800;
-    seconds = static_cast<std::uint32_t>(
-        std::min(seconds + turns * static_cast<std::uint64_t>(interval.count()) / 1'000, longest));
+  auto interval = figures_.admission.mode == domain::admission_mode::off ? milliseconds{} : outline().allowed.interval;
+  auto first = interval;
+  if (auto i = place.lane - domain::first_overflow_lane;
+      i < figures_.overflow_waits_ms.size() && waiting_in(place.lane) > 0)
+    first = milliseconds{figures_.overflow_waits_ms[i]} - std::chrono::duration_cast<milliseconds>(now - applied_at_);
+  // The lane's first entry waits for the others and for its pace at the same time.
+  auto add_turns = [&](std::uint32_t& seconds, std::uint32_t turns) {
+    constexpr milliseconds longest = std::chrono::hours{7 * 24};
+    auto wait = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + interval * turns;
+    seconds = static_cast<std::uint32_t>(std::min(wait, longest).count() / 1'000);
   };
   auto& wait = standing.wait;
   add_turns(wait.min_seconds, place.present_ahead);
   add_turns(wait.soonest_seconds, place.present_ahead);
-  add_turns(wait.likely_seconds, place.present_ahead + std::uint64_t{1});
-  add_turns(wait.max_seconds, standing.users_ahead + std::uint64_t{1});
+  add_turns(wait.likely_seconds, place.present_ahead);
+  add_turns(wait.max_seconds, standing.users_ahead);
   return standing;
 }
 

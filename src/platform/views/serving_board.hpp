@@ -102,6 +102,9 @@ public:
   /// Those in overflow lanes who are not away.
   std::uint32_t slowed() const { return slowed_; }
 
+  /// The queue as most buyers are told of it: overflow lanes delay nobody else.
+  std::uint32_t waiting_ahead() const { return figures_.waiting - std::min(figures_.waiting, slowed_); }
+
   /// The lane in which it waits; 0: that of everybody without an access code.
   std::uint32_t lane_of(ticket_number t) const;
 
@@ -173,6 +176,7 @@ private:
   domain::event_phase published_phase_{};
   log_index version_ = 0;
   wall_time as_of_{};
+  steady_time applied_at_{};
   domain::board_update figures_;       // without its lists
   ticket_set gone_;                    // will not be served
   ticket_set away_;                    // in lane 0

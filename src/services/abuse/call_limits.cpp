@@ -97,11 +97,6 @@ bool call_limits::sense(const domain::call_limit& limit, const caller& who, bool
   return (takes ? spent_.take(client, terms, now) : spent_.ask(client, terms, now)).fits;
 }
 
-void call_limits::unsense(const domain::call_limit& limit, const caller& who) {
-  if (auto client = client_of(limit, who, count_for::sense); client != 0)
-    spent_.give_back(client, {limit.most, limit.seconds, limit.method}, clock_.steady().time_since_epoch());
-}
-
 std::uint32_t call_limits::left_of(const domain::call_limit& limit, const caller& who) {
   auto client = client_of(limit, who, count_for::sense);
   auto now = clock_.steady().time_since_epoch();

@@ -54,9 +54,6 @@ public:
   /// Counts for a limit that refuses nobody, or with `takes` false only looks. False: it is used up.
   bool sense(const domain::call_limit& limit, const caller& who, bool takes);
 
-  /// Takes one call back from what `sense` has counted.
-  void unsense(const domain::call_limit& limit, const caller& who);
-
   /// How many more calls `sense` would take.
   std::uint32_t left_of(const domain::call_limit& limit, const caller& who);
 

@@ -1,34 +1,34 @@
 // Tells whether a node's visitors all come through a proxy that it does not trust.
 #pragma once
 
-#include "base/net/client_address.hpp"
+#include "base/core/time/clock_source.hpp"
+#include "base/net/request.hpp"
 
 #include <atomic>
+#include <map>
 #include <mutex>
-#include <set>
-#include <span>
-#include <string_view>
 
 namespace sluice::abuse {
 
-/// A large share of the requests proves nothing, since a script that is first has all of them. The evidence must be something
-/// that a script cannot arrange: that the node has never seen more than a few addresses. Thread-safe.
+/// A large share of the requests proves nothing, since a script that is first has all of them. The evidence must be out of a
+/// script's reach: the address is not on the internet, and the node has seen hardly any others. Thread-safe.
 class proxy_detector {
 public:
   static constexpr std::size_t proxies_max = 8;
+  static constexpr std::chrono::minutes memory{60};
 
-  bool has_seen_many() const { return has_seen_many_; }
+  /// False while enough addresses are known, so that most requests cost nothing.
+  bool needs_addresses(steady_time now) const { return now + memory / 2 >= many_until_.load(); }
 
-  void note(const net::client_address& client);
+  void note(const net::client_address& client, steady_time now);
 
-  /// `client`: the request's address according to the `trusted` proxies.
-  bool is_proxy(const net::client_address& client, const net::client_address& peer, std::string_view forwarded_for,
-                std::span<const net::address_range> trusted) const;
+  /// `client`: the request's address according to the trusted proxies.
+  bool is_proxy(const net::client_address& client, const net::request& r, steady_time now) const;
 
 private:
-  std::atomic<bool> has_seen_many_{false};
+  std::atomic<steady_time> many_until_{steady_time::min()};
   std::mutex lock_;
-  std::set<net::client_address> seen_;
+  std::map<net::client_address, steady_time> seen_;
 };
 
 } // namespace sluice::abuse

@@ -11,7 +11,8 @@ void estimate_watch::look(std::chrono::steady_clock::time_point now, const std::
   std::erase_if(asked_history_, [now](const auto& asked) { return now - asked.second >= std::chrono::seconds{3}; });
   auto [needs_usual_visit, needs_history] = event->with_board([](const views::serving_board& board) {
     const auto& f = board.figures();
-    bool is_full = f.waiting > 0 && f.waiting + f.active > f.admission.max_active_users;
+    auto waiting = f.waiting - std::min(f.waiting, board.slowed());
+    bool is_full = waiting > 0 && waiting + f.active > f.admission.max_active_users;
     return std::pair{is_full && !board.has_measured_visits(), is_full && board.needs_history()};
   });
   if (needs_usual_visit && asked_usual_visit_.try_emplace(event->number(), now).second)

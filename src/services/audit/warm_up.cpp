@@ -160,6 +160,9 @@ result<std::string> warm_up::run(event_number event, const std::string& by) {
       {"stock", board.found.stopped.empty() ? "" : "blocks are stopped by a mismatch"}};
   if (auto warning = domain::script_warning(d); !warning.empty())
     all.push_back({"scripts", std::move(warning), false});
+  else if (d.fair_share && view->clients().is_behind_proxy())
+    all.push_back(
+        {"scripts", "fairShare slows nobody, since the visitors come through a proxy: see --trusted-proxy", false});
   check_nodes(*plan, all);
   if (domain::takes_money(d) && !d.pays_externally())
     all.push_back({"provider", payment_problem(plan->placed())});

@@ -46,6 +46,8 @@ TEST_CASE("allowance: it suits the stock", "[domain][clients]") {
   CHECK(allowance_of(d).interval == 225s);
   CHECK(entries(20'000, 6) == 50);
   CHECK(entries(100'000, 6) == 250);
+  d.areas.push_back({"gone", "Gone", 0, 900'000});
+  d.areas.back().cancelled = true;
   d.party_size = 5;
   CHECK(entries(100'000, 6) == 50);
   d.areas.clear(); // a gate, with 100 visits at once
@@ -141,8 +143,10 @@ TEST_CASE_METHOD(sale, "allowance: a login is slowed only by holds that it does 
   file.limit_per_user = 20;
   apply();
   const client_id ann{5, 0, true};
-  for (int n = 0; n < 10; ++n)
-    pays(holds(joins(ann, "ann").ticket).value());
+  for (int n = 0; n < 10; ++n) { // adds a course, and drops it
+    auto t = joins(ann, "ann").ticket;
+    get<reservation_reply>(session_of(t), cancel_reservation{pays(holds(t).value()), true});
+  }
   for (int n = 0; n < 5; ++n) {
     auto t = joins(ann, "ann").ticket;
     REQUIRE(holds(t));
@@ -181,36 +185,97 @@ TEST_CASE_METHOD(sale, "allowance: turning it off frees the overflow lanes", "[d
   CHECK(state(slowed) == ticket_state::admitted);
 }
 
-TEST_CASE_METHOD(sale, "allowance: a script's entries on a waiting list do not keep offers from a person",
-                 "[domain][clients]") {
-  file.areas.front().capacity = 1; // an address has 3 entries
-  file.areas.front().waiting_list = true;
+TEST_CASE_METHOD(sale, "allowance: a silent script neither fills the queue nor shares its lane", "[domain][clients]") {
+  file.admission.away_after_seconds = 10;
+  file.admission.max_waiting_users = 2;
+  file.admission.max_active_users = 6;
   apply();
-  auto owner = joins({1, 1}).ticket;
-  REQUIRE(holds(owner));
-  auto lists = [&](const client_id& client) {
+  auto first = uses_up(script, 6);
+  get<done>(queue, mark_away{{first, joins(script).ticket}});
+  CHECK(joins({9, 1}).state == ticket_state::waiting);
+  file.admission.max_waiting_users = 0;
+  apply();
+  CHECK(the_event().room().apart().lane_of(uses_up(campus, 6)) != the_event().room().apart().lane_of(first));
+}
+
+namespace {
+
+/// One place, which is held. An address has 3 entries.
+struct full_sale : sale {
+  ticket_number owner;
+
+  full_sale() {
+    file.areas.front().capacity = 1;
+    file.areas.front().waiting_list = true;
+    file.admission.active_ttl_seconds = file.hold_ttl_seconds = 86'400;
+    apply();
+    owner = joins({1, 1}).ticket;
+    REQUIRE(holds(owner));
+  }
+
+  join_waiting_list listing(ticket_number t) { return {{"floor"}, id_for<hold_id>(t)}; }
+
+  waiting_entry lists(const client_id& client) {
     auto t = joins(client).ticket;
-    auto told = get<waiting_list_reply>(session_of(t), join_waiting_list{{"floor"}, id_for<hold_id>(t)});
+    auto told = get<waiting_list_reply>(session_of(t), listing(t));
     leaves(t);
     return told.entries.at(0).entry;
-  };
-  for (int n = 0; n < 3; ++n) {
-    auto entry = lists(script);
-    CHECK(entry.slowed_until == wall_time{});
-    get<done>(queue, leave_waiting_list{entry.user, entry.number});
   }
-  CHECK(lists(script).slowed_until == now.wall + 20min);
+
+  waiting_state list_state(const waiting_entry& e) { return the_event().head().waitlists.lists.find(e.number)->state; }
+
+  void unlists(const waiting_entry& e) {
+    get<done>(queue, leave_waiting_list{e.user, e.number});
+    wait(1s);
+  }
+};
+
+} // namespace
+
+TEST_CASE_METHOD(full_sale, "allowance: the excess on a waiting list gets offers last, however long it has waited",
+                 "[domain][clients]") {
+  std::vector allowed{lists(script), lists(script), lists(script)};
+  auto excess = lists(script);
+  CHECK(excess.slowed_until == now.wall + 20min);
   CHECK(lists(script).slowed_until == now.wall + 40min);
-  auto person = lists(campus).number;
+  for (const auto& entry : allowed)
+    unlists(entry);
+  CHECK(clients(script).clients.at(0).listed == 2);
+  wait(20h);
+  auto person = lists(campus);
   leaves(owner);
   wait(1s);
-  CHECK(the_event().head().waitlists.lists.find(person)->state == waiting_state::offered);
+  CHECK(list_state(person) == waiting_state::offered);
+  unlists(person);
+  CHECK(list_state(excess) == waiting_state::offered);
 
-  CHECK(get<clients_reply>(queue, remove_client{script, {}, "root"}).clients.at(0).listed == 5);
+  CHECK(get<clients_reply>(queue, remove_client{script, {}, "root"}).clients.at(0).listed == 2);
+  CHECK(list_state(excess) == waiting_state::removed);
   CHECK(the_event().head().waitlists.lists.waiting() == 0);
-  get<clients_reply>(queue, remove_client{campus, {}, "root"});
-  CHECK(the_event().head().waitlists.lists.find(person)->state == waiting_state::removed);
   CHECK(stock().available == 1);
+}
+
+TEST_CASE_METHOD(full_sale, "allowance: a waiting list keeps its clients, and takes no forgotten entry",
+                 "[domain][clients]") {
+  auto listed = lists(script);
+  auto saved = joins(script).ticket;
+  leaves(saved);
+  wait(25h);
+  CHECK(refused(session_of(saved), listing(saved)) == errc::ticket_unknown);
+  CHECK(book().client_of(listed.hold.queue_entry()));
+  get<clients_reply>(queue, remove_client{script, {}, "root"});
+  CHECK(list_state(listed) == waiting_state::removed);
+  CHECK_FALSE(book().client_of(listed.hold.queue_entry()));
+}
+
+TEST_CASE_METHOD(full_sale, "blocks: a waiting list passes a blocked address", "[domain][clients]") {
+  auto blocked = lists(script);
+  auto person = lists(campus);
+  get<done>(queue, set_blocked_clients{{{script, now.wall + 1h}}, 1});
+  leaves(owner);
+  wait(1s);
+  CHECK(list_state(blocked) == waiting_state::waiting);
+  CHECK(list_state(person) == waiting_state::offered);
 }
 
 TEST_CASE("client_counts: it agrees with a map", "[domain][clients]") {

@@ -104,9 +104,9 @@ TEST_CASE_METHOD(sale, "blocks: a blocked client holds up nobody, and keeps its 
   holds(inside, 4);
   block(GENERATE(true, false) ? script : client_id{script.network});
   CHECK(state(inside) == ticket_state::active); // nobody waits
-  std::vector<ticket_number> ahead;
-  for (int n = 0; n < 50; ++n)
-    ahead.push_back(joins(script).ticket);
+  std::vector<ticket_number> ahead(50);
+  for (auto& t : ahead)
+    t = joins(script).ticket;
   auto behind = joins(person).ticket;
   auto last = joins(script).ticket;
   CHECK(state(inside) == ticket_state::expired);

@@ -53,7 +53,8 @@ TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever 
   std::string token;
   for (int n = 1; n <= 3; ++n) {
     auto name = std::to_string(n);
-    auto told = join_from("198.51.100." + name + ", " + script, {}, {{"X-Device", "d" + name}, {"User-Agent", name}});
+    auto told = join_from(("198.51.100." + name).append(", ").append(script), {},
+                          {{"X-Device", "d" + name}, {"User-Agent", name}});
     CHECK(told.has("/slowed"));
     CHECK(told.number("/position") == n);
     CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(n * 1'200).margin(5));
@@ -63,7 +64,12 @@ TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever 
   auto person = join_from("198.51.100.1");
   CHECK(person.status == 200);
   CHECK(person.text("/phase") == "OPEN");
-  node.pass(20min, 1min);
+  CHECK(node.get("/api/v1/events/show/status").number("/waitingUsers") == 0);
+  CHECK(node.admin("GET", "/events/show/stats").text("/limitedBy/code") == "FAIR_SHARE");
+  node.pass(15min, 1min);
+  CHECK(node.get("/api/v1/events/show/queue", token).number("/estimatedWaitSeconds/likely") ==
+        Approx(45 * 60).margin(5));
+  node.pass(5min, 1min);
   CHECK(node.get("/api/v1/events/show/queue", token).number("/position") == 2);
 }
 
@@ -81,12 +87,10 @@ TEST_CASE_METHOD(fair_show, "clients: a proxy that is not trusted slows nobody, 
   for (int n = 0; n < 20; ++n)
     CHECK(join_from("198.51.100." + std::to_string(n) + ", 192.168.0.9").status == 200);
   auto report = [&] { return node.admin("GET", "/events/show/clients").body; };
-  CHECK_THAT(report(), Contains(R"("behindUntrustedProxy":true)"));
+  CHECK_THAT(report(), Contains(R"("behindUntrustedProxy":true)") && Contains(R"("dominates":true)"));
 
   for (int n = 0; n < 8; ++n) // a campus with private addresses, on which somebody sends the header
     join_from("192.168." + std::to_string(n + 1) + ".1");
-  for (int n = 0; n < 3; ++n)
-    join_from("198.51.100.1, 192.168.0.9");
   CHECK(join_from("198.51.100.2, 192.168.0.9").has("/slowed"));
   CHECK_THAT(report(), Contains(R"("behindUntrustedProxy":false)"));
 }
@@ -103,11 +107,22 @@ TEST_CASE_METHOD(fair_show, "clients: wrong access codes are limited, and right 
   CHECK(join_from(script, R"(,"accessCode":"RIGHT")").status == 202);
 }
 
+TEST_CASE_METHOD(show, "clients: a shared address is neither slowed nor listed", "[http][clients]") {
+  node.put_event("show", {}, R"("fairShare":true,"sharedAddresses":["198.51.100.0/25"])");
+  for (int n = 0; n < 20; ++n) {
+    CHECK(join_from("198.51.100.9").status == 200);
+    CHECK(join_from("198.51.100.200").has("/slowed") == (n >= 3));
+  }
+  CHECK_FALSE(node.admin("GET", "/events/show/clients").has("/clients/1"));
+}
+
 TEST_CASE_METHOD(show, "clients: people with a login are not judged by their address", "[http][clients]") {
   node.put_event("show", {}, R"("fairShare":true,"identity":"keyed")");
-  for (int n = 0; n < 20; ++n) {
+  for (int n = 0; n < 90; ++n) {
     auto body = R"({"userId":"u)" + std::to_string(n) + "\"}";
-    CHECK(node.post("/api/v1/events/show/queue", body, node.admin_key, {{"X-Forwarded-For", script}}).status == 200);
+    auto token =
+        node.post("/api/v1/events/show/queue", body, node.admin_key, {{"X-Forwarded-For", script}}).text("/token");
+    CHECK(node.post("/api/v1/events/show/queue/admission", "{}", token, {{"X-Forwarded-For", script}}).status == 200);
   }
 }
 
@@ -142,6 +157,8 @@ TEST_CASE_METHOD(show, "clients: staff see a script, preview its removal, and bl
   CHECK(person.state() == "ADMITTED");
   CHECK(join_from(script).problem() == "403 CLIENT_BLOCKED");
   CHECK(join_from("203.0.113.8").status == 200);
+  CHECK(node.admin("DELETE", "/blocklist/" + script).status < 300);
+  CHECK(join_from(script).status < 300);
 }
 
 TEST_CASE_METHOD(show, "clients: staff can end a hold that is not being paid for", "[http][clients]") {

@@ -98,7 +98,7 @@ void print_largest_clients(const json::document& told, const std::string& event)
     auto share = [&](const char* name) {
       auto own = number_in(c, name);
       auto of = std::max(own, total != nullptr ? number_in(*total, name) : 0);
-      return own == 0 ? "0" : grouped(own) + " (" + std::to_string(own * 100 / of) + " %)";
+      return own == 0 ? "0" : grouped(own) + " (" + std::to_string((own * 100 + of / 2) / of) + " %)";
     };
     all.add({printable(text_in(c, "client")), printable(text_in(c, "kind")), share("waiting"),
              grouped(number_in(c, "slowed")), share("visits"), share("held"), share("buyers"),
@@ -110,13 +110,14 @@ void print_largest_clients(const json::document& told, const std::string& event)
     put_line("\nLargest clients of the last day:");
     all.print();
   }
-  if (!dominant.empty())
+  if (flag_in(told, "behindUntrustedProxy"))
+    say("sluicectl: all visitors seem to come from a proxy, so nobody is slowed. Do not remove it: start every node with "
+        "--trusted-proxy and the proxy's address, and let the proxy send X-Forwarded-For");
+  else if (!dominant.empty())
     put_line("\nONE CLIENT HAS A LARGE SHARE. It may be a script, a campus, or a proxy that --trusted-proxy lacks.\n"
+             "If it is a campus or an office: add its address to sharedAddresses in the event file.\n"
              "If it is a script: sluicectl edge remove " +
              printable(event) + " " + dominant + " --block 1d");
-  if (flag_in(told, "behindUntrustedProxy"))
-    say("sluicectl: visitors seem to come through a proxy that is not trusted, so they are not listed and nobody is "
-        "slowed: start every node with --trusted-proxy and the proxy's address");
 }
 
 void add_client_commands(CLI::App& edge, const settings& common, std::function<void()>& run,

@@ -22,7 +22,8 @@ viewer: Get the event file, with every seat listed. Preview the changes that a s
   and role of the caller's key. Exchange a key for a session cookie, or renew the cookie. End the
   session. Check the text of an event or series file, and convert it to JSON. Show each node's log
   level. List erasures of personal data, newest first. Show whether an erasure is finished. List
-  this node's backups. List this node's payment accounts.
+  this node's backups. List this node's payment accounts. List the ten addresses and networks that
+  have most of the sale.
 clerk: All of viewer and door. Put seats on sale. Take seats off sale. A booking with its tickets,
   address and check-ins. Send a confirmed booking's mail again. Attendees of an event. Attendees of
   all dates of a series. Book for a guest or at the box office. Search reservations. Get a
@@ -51,7 +52,9 @@ operator: All of clerk and caller. Create or update an event. Create or update t
   hidden copy of the event. List blocked clients. Temporarily block a client from joining, claiming
   a turn, holding and paying. Unblock a client. Send a test alert to this node's destinations. Test
   a payment account from this node. Write to the holders of bookings. Preview an area's
-  cancellation. Preview an event's cancellation. Add a user to a buyer group, or take that back.
+  cancellation. Preview an event's cancellation. End a client's queue entries, unpaid holds and
+  entries on waiting lists, and list its bookings. End a buyer's hold. Add a user to a buyer group,
+  or take that back.
 admin: All of operator. Delete an event. List admin keys, without their secrets. Create an admin
   key; it is shown only once. Delete an admin key. Create a join token for one new node. Create a
   token with which a node with a new disk replaces the node of that name. Move leaders and replicas

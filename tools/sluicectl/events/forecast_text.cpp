@@ -87,6 +87,9 @@ std::string limiting_factor_text(const json::document& limited_by) {
       {"PROVIDER", "the payment account can serve " + lowered},
       {"ADAPTIVE", "the adaptive rate admits " + lowered},
       {"RATE", "the rate admits " + rate + " users per minute"},
+      {"FAIR_SHARE",
+       figure("slowedUsers") +
+           " entries wait because their address or login is over its allowance; see `sluicectl fairness`"},
       {"DEMAND", "nobody has to wait"},
   };
   auto found = texts.find(text_in(limited_by, "code"));

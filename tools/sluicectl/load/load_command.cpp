@@ -86,7 +86,7 @@ const char* missed_goal_advice(const load_plan& plan) {
 
 void print_verdict(const load_plan& plan, const load_report& report, const load_verdict& v) {
   const std::array limits{"the test: nobody had to wait, so a higher --rate may show more",
-                          "the event: visitors had to wait for its rate or cap, or it admits nobody",
+                          "the event: visitors had to wait for its rate, cap or fairShare, or it admits nobody",
                           "the server: over 1 % of the requests failed, or the 95th percentile exceeded --max-latency",
                           "refused requests: check the paths, the bodies, and the event's state and rate limits",
                           "this machine: it could not send the requests in time, so run the test on several at once",

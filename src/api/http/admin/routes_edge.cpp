@@ -204,6 +204,9 @@ void unblock(bridge& b, const call_ptr& c) {
     return;
   if (!domain::user_of_client(client).empty())
     return unblock_user(b, c, client);
+  if (auto named = b.filter().clients_named(client); named.size() == 1 && !entry_of(b, client))
+    if (auto hashed = views::hashed_client_text(named.front()); entry_of(b, hashed))
+      return lift_block(b, c, hashed); // a removal has blocked it
   auto range = net::address_range::from(client);
   auto bans = b.services().models.bans();
   const auto* wider = range ? bans->find({}, {}, range->first, b.clock().wall()) : nullptr;

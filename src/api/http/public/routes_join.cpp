@@ -257,20 +257,11 @@ void propose_join(bridge& b, const call_ptr& c, const joiner& j, rpc::requester:
         !known || known->user != j.user) // a visitor already in line needs no more memory
       return done(domain::refusal{errc::overloaded, std::string{whose} + " is nearly used up; try again later", {}}, 0);
   bool is_proven = c->plan->definition().identity != domain::identity_mode::trusted;
-  auto client = b.filter().client_of(*c, j.user);
-  domain::join command{j.user, is_proven, j.party, j.access_code, j.groups, j.claims, client};
-  if (j.access_code.empty())
-    return b.partitions().propose(event_of(c), command, std::move(done));
-  if (!b.filter().may_try_code(*c, client, j.user))
-    return done(domain::refusal{errc::too_many_requests, "too many wrong access codes; try again in a minute", {}}, 0);
-  b.partitions().propose(
-      event_of(c), command,
-      [&b, c, client, user = j.user, done = std::move(done)](const domain::reply& reply, log_index version) {
-        if (const auto* why = std::get_if<domain::refusal>(&reply);
-            why == nullptr || why->cause != error_cause::access_code)
-          b.filter().code_was_right(*c, client, user);
-        done(reply, version);
-      });
+  domain::join command{j.user, is_proven, j.party, j.access_code, j.groups, j.claims};
+  b.filter().identify(*c, command);
+  if (!b.filter().may_try_code(*c, command))
+    return done(domain::refusal{errc::too_many_requests, "too many wrong access codes; try again later", {}}, 0);
+  b.partitions().propose(event_of(c), command, std::move(done));
 }
 
 namespace {

@@ -175,16 +175,14 @@ void add_heading(plain_page& page, const domain::event_definition& d, const std:
 
 void tell_of_wait(plain_page& page, const domain::event_definition& d, const views::ticket_view& v, wall_time now) {
   bool opens_later = v.opens_at && *v.opens_at > now;
-  if (v.is_slowed)
-    page.paragraph(
-        d.has_verified_users()
-            ? page.say(
-                  "You have made several holds without booking, so you wait in a slower line. You keep your position.",
-                  "예매하지 않고 여러 번 좌석을 확보하여 더 느린 줄에서 대기합니다. 내 순서는 유지됩니다.")
-            : page.say(
-                  "Many people have joined from your network, so you wait in a slower line. It may be faster to join "
-                  "again from another connection, such as mobile data.",
-                  "같은 네트워크에서 많은 분이 접속하여 더 느린 줄에서 대기합니다. 모바일 데이터 등 다른 연결로 다시 줄을 서면 더 빠를 수 있습니다."));
+  if (v.is_slowed && d.has_verified_users())
+    page.paragraph(page.say("You have made several holds without booking, so you wait in a slower line.",
+                            "예매하지 않고 여러 번 좌석을 확보하여 더 느린 줄에서 대기합니다."));
+  else if (v.is_slowed)
+    page.paragraph(page.say("Many people have joined from your network, so you wait in a slower line. It may be faster "
+                            "to join on a phone with mobile data.",
+                            "같은 네트워크에서 많은 분이 접속하여 더 느린 줄에서 대기합니다. "
+                            "휴대전화의 모바일 데이터로 줄을 서면 더 빠를 수 있습니다."));
   if (v.wait.unknown)
     page.paragraph(explain(page, v, *v.wait.unknown));
   if (opens_later && v.wait.unknown != views::unknown_wait::draw)

@@ -12,8 +12,11 @@ namespace {
 
 limiting_factor limit_of_admission(const sale_state& sale) {
   const auto& a = sale.admission;
-  if (sale.present() == 0 || a.mode == domain::admission_mode::off)
+  if (a.mode == domain::admission_mode::off)
     return limiting_factor::demand;
+  auto idle = sale.slowed > 0 ? limiting_factor::fair_share : limiting_factor::demand;
+  if (sale.present() == 0)
+    return idle;
   // Slots are refilled batch by batch, so a few are free even in a full room.
   auto batch = std::max<std::uint64_t>(std::uint64_t{a.users_per_minute} * a.batch_ms / 60'000, 1);
   if (sale.servable && *sale.servable < std::min<std::uint64_t>(batch, sale.present()))
@@ -22,7 +25,7 @@ limiting_factor limit_of_admission(const sale_state& sale) {
   if (free < sale.present() && (free < batch || free <= a.max_active_users / 50))
     return limiting_factor::cap;
   if (sale.present() < batch)
-    return limiting_factor::demand; // they all enter with the next batch
+    return idle; // they all enter with the next batch
   if (a.users_per_minute >= sale.configured_rate)
     return limiting_factor::rate;
   return sale.provider_rate > 0 && a.users_per_minute >= sale.provider_rate ? limiting_factor::provider
@@ -70,9 +73,9 @@ sale_state sale_state::of(const event_view& event, const plan_view& plan) {
 }
 
 std::string_view word_of(limiting_factor factor) {
-  constexpr std::string_view words[] = {"SUSPENDED", "CLOSED",   "SOLD_OUT",      "PAUSED", "DRAW",
-                                        "NOT_OPEN",  "STOPPED",  "PROVIDER_DOWN", "STOCK",  "CAP",
-                                        "PROVIDER",  "ADAPTIVE", "RATE",          "DEMAND"};
+  constexpr std::string_view words[] = {"SUSPENDED", "CLOSED",   "SOLD_OUT",      "PAUSED",     "DRAW",
+                                        "NOT_OPEN",  "STOPPED",  "PROVIDER_DOWN", "STOCK",      "CAP",
+                                        "PROVIDER",  "ADAPTIVE", "RATE",          "FAIR_SHARE", "DEMAND"};
   return words[static_cast<std::size_t>(factor)];
 }
 
@@ -105,6 +108,9 @@ void write_limiting_factor(json::json_writer& w, const sale_state& sale, limitin
     break;
   case limiting_factor::stock:
     w.field("available", sale.stock.available).field("held", sale.stock.held);
+    break;
+  case limiting_factor::fair_share:
+    w.field("slowedUsers", sale.slowed);
     break;
   case limiting_factor::cap:
     w.field("maxActiveUsers", sale.admission.max_active_users);

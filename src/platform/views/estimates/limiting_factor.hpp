@@ -61,7 +61,8 @@ enum class limiting_factor : std::uint8_t {
   provider, // its rate limit
   adaptive, // the rate, which the adaptive controller has lowered
   rate,
-  demand, // nobody has to wait
+  fair_share, // only overflow lanes wait
+  demand,     // nobody has to wait
 };
 
 std::string_view word_of(limiting_factor factor);

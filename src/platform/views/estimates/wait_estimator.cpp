@@ -1,6 +1,5 @@
 #include "platform/views/estimates/wait_estimator.hpp"
 
-#include "domain/definition/fair_share.hpp"
 #include "domain/definition/lookups.hpp"
 
 #include <algorithm>
@@ -51,13 +50,7 @@ std::string_view word_of(unknown_wait why) {
 }
 
 sale_outline sale_outline::of(const domain::event_definition& d) {
-  return {d.sale_opens_at,
-          d.capacity(),
-          d.raffle,
-          d.gate,
-          domain::lane_weights(d),
-          d.phases,
-          domain::allowance_of(d).interval};
+  return {d.sale_opens_at, d.capacity(), d.raffle, d.gate, domain::lane_weights(d), d.phases, domain::allowance_of(d)};
 }
 
 void sale_outline::enter(std::string_view phase_id) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/time/clock_source.hpp"
+#include "domain/definition/fair_share.hpp"
 #include "domain/publications.hpp"
 #include "platform/views/estimates/vacancy_forecast.hpp"
 #include "platform/views/estimates/visit_model.hpp"
@@ -50,7 +51,7 @@ struct sale_outline {
   domain::gate_mode gate{};
   std::vector<std::uint32_t> lane_weights{1};
   std::vector<domain::sale_phase> phases = {};
-  milliseconds overflow_interval = {};
+  domain::allowance allowed = {};
 
   static sale_outline of(const domain::event_definition& d);
 

@@ -128,7 +128,7 @@ void write_listed_entry(json::json_writer& w, const plan_view& plan, const domai
     w.field("position", listed.position);
   if (listed.position > 0 && e.skipped_for != errc::ok)
     w.field("skippedFor", code_of(e.skipped_for));
-  if (listed.position > 0 && e.slowed_until != wall_time{})
+  if (listed.position > 0 && e.is_slowed())
     w.field("slowedUntil", json::to_text(e.slowed_until));
   if (e.has_unseen_terms && is_live(e.state))
     w.field("termsChanged", true);

@@ -36,7 +36,7 @@ std::string progress_json(const event_view& event) {
   json::json_writer w{text};
   event.with_board([&](const serving_board& board) {
     const auto& figures = board.figures();
-    w.begin_object().field("phase", word_of(figures.phase)).field("waitingUsers", figures.waiting);
+    w.begin_object().field("phase", word_of(figures.phase)).field("waitingUsers", board.waiting_ahead());
     w.field("message", figures.text);
     if (auto opens = board.opens_at())
       w.field("opensAt", json::to_text(*opens));

@@ -74,7 +74,7 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
   v.ticket = ticket;
   v.state = f.phase == domain::event_phase::closed ? domain::ticket_state::expired : domain::ticket_state::waiting;
   v.users_ahead = standing.users_ahead;
-  v.waiting = f.waiting;
+  v.waiting = standing.is_slowed ? f.waiting : board.waiting_ahead();
   v.wait = standing.wait;
   v.version = board.version();
   v.phase = f.phase;
@@ -231,7 +231,9 @@ std::string status_json(const event_view& event, const plan_view& plan) {
     const auto& f = board.figures();
     json::json_writer w{text};
     w.begin_object().field("phase", word_of(f.phase)).field("nowServing", f.now_serving.value);
-    w.field("lastTicket", f.last_ticket.value).field("waitingUsers", f.waiting).field("activeUsers", f.active);
+    w.field("lastTicket", f.last_ticket.value)
+        .field("waitingUsers", board.waiting_ahead())
+        .field("activeUsers", f.active);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     write_wait(w, board.standing_of_newcomer(event.clock().steady(), event.clock().wall()).wait);
     if (board.is_suspended())

@@ -96,9 +96,8 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     }
     const given = entry.give?.items.map((item) => itemText(item, event).what).join('; ');
     const out = askFirst(t`Leave the waiting list`, { question: t`Leave? You lose your position.`, keep: t`Stay`, sure: t`Yes, leave`, act: () => leave(entry), danger: false });
-    const isSlowed = entry.slowedUntil && Date.parse(entry.slowedUntil) > api.now();
-    const delay = isSlowed
-      ? t`Many people have joined from your network, so you get no offer before ${moment(entry.slowedUntil)}.`
+    const delay = entry.slowedUntil
+      ? t`Many people have joined from your network, so others get their offers first, and you get none before ${moment(entry.slowedUntil)}.`
       : entry.skippedFor && t`You were passed over, and keep your position. ${explain({ code: entry.skippedFor }).text}`;
     const skipped = delay && el('p', { class: 'small conflict', text: delay });
     const isPaused = given && entry.termsChanged;

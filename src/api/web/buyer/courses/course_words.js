@@ -3,6 +3,7 @@
 /** @type {import('../ui/wording.js').Words} */
 export const courseWords = {
   // The list of events, and the account
+  'You have made several holds without booking, so you wait in a slower line. Keep this page open: your position is kept.': ['You have held places several times without registering, so you wait in a slower line. Keep this page open: your position is kept.', '신청하지 않고 여러 번 자리를 확보하여 더 느린 줄에서 대기합니다. 순서는 유지되니 이 화면을 열어 두세요.'],
   'All events': ['All registrations', '전체 수강신청 보기'],
   'Events': ['Course registration', '수강신청'],
   'Looking for events…': ['Loading…', '불러오는 중…'],

@@ -310,6 +310,7 @@ export const korean = {
   'You paid {0} for this. If the replacement costs less, the difference is refunded.': '이 항목의 결제 금액은 {0}입니다. 더 저렴한 항목으로 바꾸면 차액이 환불됩니다.',
   'You pay for the new tickets in full. Then your old ones are returned and refunded. Until then, you keep them.': '새 티켓을 전액 결제하면 기존 티켓이 반납되고 환불됩니다. 그때까지 기존 티켓은 그대로 유효합니다.',
   'You were not charged.': '결제된 금액은 없습니다.',
+  'Many people have joined from your network, so others get their offers first, and you get none before {0}.': '같은 네트워크에서 많은 분이 신청하여 다른 대기자가 먼저 안내를 받으며, {0} 이후에 차례가 올 수 있습니다.',
   'You were passed over, and keep your position. {0}': '이번에는 배정되지 않았으며 대기 순번은 유지됩니다. {0}',
   'Your booking has not changed.': '예매 내용은 그대로입니다.',
   'Your booking is being cancelled': '예매를 취소하고 있습니다',

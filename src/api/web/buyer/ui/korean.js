@@ -258,7 +258,6 @@ export const korean = {
   'You are on stand-by: everything may be sold when your turn comes. Whatever is given back goes to this line.': '예비 순번입니다. 차례가 왔을 때 좌석이 없을 수 있습니다. 취소표가 나오면 대기 순서대로 예매할 수 있습니다.',
   'Many people have joined from your network, so you wait in a slower line. It may be faster to leave the line and join again from another connection, such as mobile data.': '같은 네트워크에서 많은 분이 접속하여 더 느린 줄에서 대기합니다. 줄에서 나간 뒤 모바일 데이터 등 다른 연결로 다시 줄을 서면 더 빠를 수 있습니다.',
   'You have made several holds without booking, so you wait in a slower line. Keep this page open: your position is kept.': '예매하지 않고 여러 번 좌석을 확보하여 더 느린 줄에서 대기합니다. 순서는 유지되니 이 화면을 열어 두세요.',
-  'Many people have joined from your network, so you get no offer before {0}.': '같은 네트워크에서 많은 분이 신청하여 {0} 이후에 차례가 올 수 있습니다.',
   'You are online again': '다시 연결되었습니다',
   'You can book right away.': '바로 예매할 수 있습니다.',
   'You can cancel until {0}.': '{0}까지 예매를 취소할 수 있습니다.',

@@ -7,16 +7,18 @@ import { t } from './words.js';
  * @typedef {{waiting: number, slowed: number, visits: number, held: number, buyers: number, onWaitingLists: number}} Usage
  * @typedef {Usage & {client: string, kind: 'ADDRESS' | 'NETWORK', dominates: boolean}} Client
  * @typedef {{reservationId: string, bookingNumber: string, quantity: number, amount: number, currency: string}} Booking
- * @typedef {Usage & {bookings: Booking[], bookingsComplete: boolean}} Removal
+ * @typedef {Usage & {client: string, bookings: Booking[], bookingsComplete: boolean}} Removal
  */
 
 const blockSeconds = 86_400;
 
 const removalFacts = (/** @type {Removal} */ r) =>
   facts([
+    [t`Client`, r.client],
     [t`In the queue`, count(r.waiting)],
     [t`Visits`, count(r.visits)],
     [t`Held`, count(r.held)],
+    [t`Buyers`, count(r.buyers)],
     [t`On waiting lists`, count(r.onWaitingLists)],
   ]);
 
@@ -87,8 +89,8 @@ export function clients(event, sells, signal) {
     const toList = el('a', { href: '#', text: t`Show the largest clients`, on: { click: (/** @type {Event} */ e) => (e.preventDefault(), node.scrollIntoView()) } });
     update(
       warning,
-      dominant && el('p', { class: 'note warn' }, t`One address or network has a large share of this sale. It may be a script, a campus or a proxy.`, ' ', toList),
-      behindUntrustedProxy && note(t`Visitors seem to come through a proxy that is not trusted, so scripts cannot be seen or slowed. Start every node with --trusted-proxy.`, 'warn'),
+      dominant && !behindUntrustedProxy && el('p', { class: 'note warn' }, t`One address or network has a large share of this sale. It may be a script, a campus or a proxy.`, ' ', toList),
+      behindUntrustedProxy && note(t`Visitors seem to come through a proxy that is not trusted, so scripts cannot be told apart or slowed. Do not remove it: start every node with --trusted-proxy, and let the proxy send X-Forwarded-For.`, 'warn'),
     );
     warning.hidden = !dominant && !behindUntrustedProxy;
   }

@@ -38,6 +38,8 @@ export function limitSentence(limit, timeZone) {
       return { text: t`The adaptive rate limits the sale to ${rate} admissions a minute, instead of ${configured}.`, tone: 'warn' };
     case 'RATE':
       return { text: t`The rate of ${rate} a minute limits the sale, with ${waiting} in the queue.` };
+    case 'FAIR_SHARE':
+      return { text: t`Only the slow lanes wait (${count(limit.slowedUsers)}): their address or login is over its allowance.`, tone: 'warn' };
     case 'DEMAND':
       return { text: t`Nothing limits the sale: nobody has to wait.` };
     default:
