@@ -319,6 +319,11 @@ class Walk(Running):
         self.ask("GET", f"{event}/holds", 200, token=admission)
         self.ask("POST", f"{event}/holds/{hold}/extend", 200, {}, admission)
         self.ask("DELETE", f"{event}/holds/{hold}", 204, token=admission)
+        managed = event.replace("/api/", "/admin/")
+        hold = self.ask("POST", f"{event}/holds", 201, wish, admission, **self.once())["holdId"]
+        client = self.ask("GET", managed + "/clients", 200, token=self.stack.key)["clients"][0]["client"]
+        self.ask("POST", managed + "/clients/remove", 200, {"client": client, "dryRun": True}, self.stack.key)
+        self.ask("DELETE", f"{managed}/holds/{hold}", 204, token=self.stack.key)
         for card, status in (("4000000000009995", 200), ("4242424242424242", 201)):
             area = self.ask("POST", f"{event}/holds", 201, {"area": "pit", "quantity": 2}, admission, **self.once())
             paid = self.ask("POST", f"{event}/holds/{area['holdId']}/payment", status, {"method": "card", "card": card},

@@ -7,13 +7,16 @@ namespace sluice::model {
 namespace {
 
 /// A buyer who ends their own visit gives up its holds.
+void end_hold(hold& h) {
+  h.may_return_until = h.reservation.empty() ? h.may_return_until : std::max(h.may_return_until, h.expires);
+  h.expires = 0;
+}
+
 void end_visit(sale& s, const hold& visit, const char* method, const char* path) {
   if (s.api.send({method, "/api/v1/events/" + visit.date + path, {}, visit.token}).is_ok())
     for (auto& h : s.holds)
-      if (h.date == visit.date && h.visit == visit.visit) {
-        h.may_return_until = h.reservation.empty() ? h.may_return_until : std::max(h.may_return_until, h.expires);
-        h.expires = 0;
-      }
+      if (h.date == visit.date && h.visit == visit.visit)
+        end_hold(h);
 }
 
 /// Returns an empty hold of the visit, or nothing if the user cannot enter now.
@@ -211,7 +214,8 @@ void change_hold(sale& s, dice& d) {
   if (h == nullptr)
     return;
   if (d.chance(30)) {
-    if (s.api.send({"DELETE", h->path(), {}, h->token}).is_ok())
+    auto by_staff = request{"DELETE", "/admin/v1/events/" + h->date + "/holds/" + h->id};
+    if (s.api.send(h->visit % 2 == 1 ? by_staff : request{"DELETE", h->path(), {}, h->token}).is_ok())
       h->expires = 0;
   } else if (d.chance(40)) {
     h->expires = std::max(h->expires, s.api.send({"POST", h->path() + "/extend", {}, h->token})["expiresAt"].time());
@@ -230,8 +234,22 @@ void change_hold(sale& s, dice& d) {
   }
 }
 
+/// All of the model's buyers have one address.
+void remove_client(sale& s, const std::string& date) {
+  if (!s.api.send({"POST", "/admin/v1/events/" + date + "/clients/remove", {{"client", R"("127.0.0.1")"}}}).is_ok())
+    return;
+  for (auto& h : s.holds)
+    if (h.date == date)
+      end_hold(h);
+  for (auto& entry : s.on[date].waiting_list)
+    entry.state = "LEFT";
+}
+
 void leave(sale& s, dice& d) {
-  if (auto visit = enter_as_anybody(s, d))
+  auto visit = enter_as_anybody(s, d);
+  if (visit && visit->visit % 4 == 0)
+    remove_client(s, visit->date);
+  else if (visit)
     end_visit(s, *visit, "POST", "/queue/complete");
 }
 

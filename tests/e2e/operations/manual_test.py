@@ -179,7 +179,8 @@ class HowTo(Case):
 
     def apply_concert(self, **settings):
         self.write("concert.json", json.dumps({"include": "tools/demo/concert.yaml", "id": "concert", "name": "Concert",
-                                               "startsAt": "2030-06-21T20:00", "identity": "trusted", "tickets": True, **settings}))
+                                               "startsAt": "2030-06-21T20:00", "identity": "trusted", "tickets": True,
+                                               "sharedAddresses": ["127.0.0.1"], **settings}))
         self.sh("sluicectl event apply -f concert.json")
 
     def book(self, *items, user=None, event="concert", **payment):

@@ -71,15 +71,30 @@ void waiting_list_checker::on(const entry_stamp& at, event_number event, const d
         e.wish.category == f.wish.category)
       return fail(at, event, f.entry, "is the second of " + f.user + " on its list");
   ++run_.counts[deed::listed];
-  l.entries.emplace(f.entry, entry{f.user, f.wish, f.state, at.index});
+  bool is_crowded = has_crowded_client(at, event, f.user);
+  l.entries.emplace(f.entry, entry{f.user, f.wish, f.state, at.index, is_crowded});
   // It may have joined beside free places that are reserved for others.
   l.entries.at(f.entry).was_skipped = std::ranges::any_of(
       lines_.in_force(event, at.index), [](const auto* d) { return domain::has_reserved_places(*d); });
 }
 
+bool waiting_list_checker::has_crowded_client(const entry_stamp& at, event_number event,
+                                              const std::string& user) const {
+  constexpr std::ptrdiff_t household = 3;
+  auto listed_from = [&](const domain::client_id& client) {
+    return std::ranges::count_if(events_.at(event).entries, [&](const auto& numbered) {
+      const auto& e = numbered.second;
+      return (domain::is_live(e.state) || e.moved_at == at.index) && client.covers(asked_.client_of(event, e.user));
+    });
+  };
+  auto address = asked_.client_of(event, user);
+  return listed_from(address) >= household || listed_from({address.network}) >= 3 * household;
+}
+
 void waiting_list_checker::move(const entry_stamp& at, event_number event, entry& e,
                                 const domain::waiting_entry_moved& f) {
   using enum waiting_state;
+  e.moved_at = at.index;
   bool is_of_offer = f.state == accepted || f.state == declined || f.state == expired;
   bool may_follow = e.state == waiting ? !is_of_offer : e.state == offered && (is_of_offer || f.state >= removed);
   if (!may_follow || e.user != f.user || e.wish != f.wish)
@@ -179,7 +194,7 @@ void waiting_list_checker::check_delays(const entry_stamp& at, event_number even
 
 bool waiting_list_checker::may_be_refused(event_number event, const entry& e, const pool& p) const {
   naive_rules rules{*lines_.definition(event), *model_.placed(event)};
-  if (e.wish.reservation || model_.was_in_party(event, e.user))
+  if (e.wish.reservation || model_.was_in_party(event, e.user) || (e.is_crowded && rules.definition().fair_share))
     return true;
   const auto& category = *rules.category_for_sale(p.free.front());
   items took(p.free.begin(), p.free.begin() + e.wish.quantity);

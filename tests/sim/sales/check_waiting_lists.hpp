@@ -48,6 +48,8 @@ private:
     domain::waiting_wish wish;
     domain::waiting_state state{};
     log_index joined_at = 0;
+    bool is_crowded = false; // see `has_crowded_client`
+    log_index moved_at = 0;
     std::optional<hold_id> offer = {};
     std::set<std::string> refused = {}; // pools for whose present stock it has had its turn
     bool was_skipped = false;
@@ -74,6 +76,8 @@ private:
 
   /// Those that a list of the definition waits for. `category` is empty where only the area has a list.
   std::vector<pool> pools(event_number event) const;
+  /// Whether the user's address has a household's entries on the lists already, so that `fairShare` may slow the next.
+  bool has_crowded_client(const entry_stamp& at, event_number event, const std::string& user) const;
   void move(const entry_stamp& at, event_number event, entry& e, const domain::waiting_entry_moved& f);
   void check_offer(const entry_stamp& at, event_number event, const entry& e, const acquisition& a);
   void check_order(const entry_stamp& at, event_number event, const pool& p, const acquisition& a);
