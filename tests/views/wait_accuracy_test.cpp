@@ -138,6 +138,23 @@ TEST_CASE("wait estimates: a sample of the visits is enough in a large room", "[
   CHECK(accuracy::median(all.errors) < 0.25);
 }
 
+TEST_CASE("wait estimates: they are true again 20 seconds after a crowd has left", "[views][wait]") {
+  accuracy soon_after;
+  for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+    auto s = sale_of(seed % 3 == 0 ? kind::full_room : kind::rate, seed);
+    s.patience = seed % 2 == 0 ? 3'000 : 0;
+    s.exodus = 0.3 + 0.1 * static_cast<double>(seed % 5);
+    s.exodus_seconds = 1 + 4 * static_cast<double>(seed % 4);
+    s.exodus_until = 19.5; // people look at 16 s, 32 s, and then every 20 s
+    for (const auto& w : wait_simulation{s, seed}.run())
+      if (w.at >= s.exodus_until + 12 && w.at < s.exodus_until + 40)
+        soon_after.add(w);
+  }
+  INFO(soon_after.line("exodus"));
+  CHECK(soon_after.share(soon_after.inside) >= 0.9);
+  CHECK(soon_after.known() > 0.6);
+}
+
 TEST_CASE("wait estimates: the simulation catches planted bugs", "[views][wait]") {
   auto ignores_cap = [](domain::board_update& u) { u.admission.max_active_users = 1'000'000; };
   CHECK_FALSE(accuracy_of_mix(ignores_cap).meets_target());

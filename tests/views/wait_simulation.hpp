@@ -41,6 +41,9 @@ struct simulated_sale {
   double pause_at = 0;
   double pause_seconds = 0;
   bool raffle = false;
+  double exodus = 0; // the share of the queue that leaves within `exodus_seconds` before `exodus_until`
+  double exodus_seconds = 0;
+  double exodus_until = 0;
   // Behind a gate, the visit's figures are those of the time for which people use the site.
   gate_mode gate = gate_mode::off;
   double tail_index = 0;             // that time has a Pareto tail with this index; 0: it is log-normal
@@ -232,6 +235,8 @@ private:
     p.ticket = std::get<ticket_reply>(*answer).ticket;
     if (sale_.patience > 0)
       after(-sale_.patience * std::log(uniform()), [this, who] { give_up(who); });
+    if (sale_.exodus > 0 && seconds() < sale_.exodus_until && uniform() < sale_.exodus)
+      after(sale_.exodus_until - seconds() - uniform() * sale_.exodus_seconds, [this, who] { give_up(who); });
   }
 
   void give_up(std::uint32_t who) {

@@ -15,6 +15,8 @@ namespace {
 constexpr double longest_wait = 604'800; // after the opening; the search for a time ends there
 constexpr double range_sigmas = 2;       // standard deviations on each side of the likely wait
 
+constexpr double fall_factor = 4; // the fall of the drop-out rate that is tested for
+
 double seconds_of(steady_time t) {
   return std::chrono::duration<double>{t.time_since_epoch()}.count();
 }
@@ -78,7 +80,7 @@ void wait_estimator::restore(const queue_history& history, std::uint32_t away, s
     return;
   visits_.restore(history, settings_.claim_window_seconds, seconds_of(now));
   if (auto waited = static_cast<double>(history.waiting_ms) / 1'000; waited > seen_.drop_outs.exposure)
-    seen_.drop_outs = {static_cast<double>(history.gave_up + away), waited};
+    seen_.drop_outs = {{static_cast<double>(history.gave_up + away), waited}, {}};
   cache_.reset();
 }
 
@@ -88,10 +90,30 @@ void wait_estimator::fading_ratio::pass(double seconds, double memory, double ex
   exposure = exposure * kept + exposure_per_second * memory * (1 - kept);
 }
 
+void wait_estimator::drop_out_rate::add(double people) {
+  events += people;
+  since_fall.events += people;
+  evidence -= std::max(people, 0.0) * std::log(fall_factor);
+  if (evidence <= 0)
+    *this = {{events, exposure}, {}};
+}
+
+void wait_estimator::drop_out_rate::pass(double seconds, double present) {
+  constexpr double memory = 600;
+  constexpr double evidence_needed = 9;
+  constexpr double seconds_needed = 12; // absences are recorded in batches
+  evidence += (1 - 1 / fall_factor) * std::max(events, 0.0) / (exposure + 1) * present * seconds;
+  fall_seconds += seconds;
+  since_fall.pass(seconds, memory, present);
+  fading_ratio::pass(seconds, memory, present);
+  if (evidence >= evidence_needed && fall_seconds >= seconds_needed)
+    *this = {since_fall, {}};
+}
+
 /// Lets time pass in the state of the last update.
 void wait_estimator::pass(crowd& seen, double seconds) const {
   auto present = std::accumulate(present_.begin(), present_.end(), 0.0);
-  seen.drop_outs.pass(seconds, 600, present);
+  seen.drop_outs.pass(seconds, present);
   seen.returns.pass(seconds, 1'800, 0);
   bool lets_in = phase_ == domain::event_phase::queueing || phase_ == domain::event_phase::draining;
   bool is_rate_bound = lets_in && present > 0 && active_ < settings_.max_active_users && servable_ != 1;
@@ -109,7 +131,7 @@ void wait_estimator::count_crowd(const domain::board_update& u, const std::vecto
   auto were_present = std::accumulate(present_.begin(), present_.end(), 0.0);
   auto are_present = std::accumulate(present.begin(), present.end(), 0.0);
   // Whoever comes back from an absence counts as negative.
-  seen_.drop_outs.events += were_present + joined - admitted - are_present;
+  seen_.drop_outs.add(were_present + joined - admitted - are_present);
   seen_.returns.exposure += static_cast<double>(u.away.size());
   if (u.gone.empty()) // otherwise the absences may have expired
     seen_.returns.events += static_cast<double>(u.not_away.size());

@@ -107,6 +107,17 @@ private:
     void pass(double seconds, double memory, double exposure_per_second);
   };
 
+  /// The rate at which people give up. Many can leave at once, as when they first see the wait. A CUSUM test notices that
+  /// the rate has fallen since, and everything before is then forgotten.
+  struct drop_out_rate : fading_ratio {
+    fading_ratio since_fall; // since the rate may have fallen
+    double fall_seconds = 0;
+    double evidence = 0; // of that fall, as a log-likelihood ratio
+
+    void add(double people);
+    void pass(double seconds, double present);
+  };
+
   struct arrivals {
     fading_ratio recent;
     fading_ratio lasting;
@@ -114,7 +125,7 @@ private:
 
   /// What is measured of the crowd.
   struct crowd {
-    fading_ratio drop_outs;  // per person and second of waiting
+    drop_out_rate drop_outs; // per person and second of waiting
     fading_ratio returns;    // per person who went away
     fading_ratio admissions; // per admission that the rate allowed while nothing else held the queue back
     std::vector<arrivals> lanes;
