@@ -182,6 +182,10 @@ constexpr std::uint32_t pending_exchange_level = 8;
 constexpr std::uint32_t ordered_repair_level = 8;
 /// Queue entries know their client; `fairShare`; staff can remove a client's entries, and end a hold.
 constexpr std::uint32_t clients_level = 8;
+/// `awayTtlSeconds` runs from the turn; an ended queue entry keeps the reason; a hidden page's claim costs no visit time.
+constexpr std::uint32_t kept_turn_level = 8;
+/// `admitByStock` sets stock aside for a limited time.
+constexpr std::uint32_t set_aside_level = 8;
 
 /// The level that a program needs to execute this command.
 template <class Command>

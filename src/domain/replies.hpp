@@ -53,11 +53,12 @@ struct ticket_reply {
   wall_time ends{};                     // WAITING: ticket expires; ADMITTED: claim before; ACTIVE: visit expires
   std::vector<std::string> groups = {}; // the buyer groups that this join gave
   std::uint32_t overflow_lane = 0;      // in which it waits; 0: none
+  end_reason reason = end_reason::none;
 
   static constexpr std::uint32_t wire_number = 3;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups)(240, m.overflow_lane);
+    f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups)(240, m.overflow_lane)(241, m.reason);
   }
 
   friend bool operator==(const ticket_reply&, const ticket_reply&) = default;

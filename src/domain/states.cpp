@@ -22,6 +22,11 @@ std::string_view word_of(ticket_state s) {
   return "UNKNOWN";
 }
 
+std::string_view word_of(end_reason r) {
+  constexpr std::string_view words[] = {"", "WAIT_LIMIT", "AWAY", "TURN_MISSED", "VISIT_OVER", "REMOVED"};
+  return is_known(r) ? words[static_cast<std::size_t>(r)] : "UNKNOWN";
+}
+
 std::string_view word_of(event_phase p) {
   switch (p) {
   case event_phase::scheduled:

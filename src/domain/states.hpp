@@ -25,6 +25,13 @@ constexpr bool is_terminal(ticket_state s) {
   return s >= ticket_state::completed;
 }
 
+/// Why a queue entry has ended against its owner's will. Feature level 8.
+enum class end_reason : std::uint8_t { none, wait_limit, away, turn_missed, visit_over, removed };
+
+constexpr bool is_known(end_reason r) {
+  return r <= end_reason::removed;
+}
+
 enum class event_phase : std::uint8_t {
   scheduled = 1,
   prequeue = 2, // not on sale yet, but people can join the line
@@ -58,6 +65,7 @@ enum class reservation_state : std::uint8_t {
 };
 
 std::string_view word_of(ticket_state s);
+std::string_view word_of(end_reason r);
 std::string_view word_of(event_phase p);
 std::string_view word_of(reservation_state s);
 /// A pinned seat shows as HELD.

@@ -148,9 +148,9 @@ auth::claims authenticator::buyer_claims(const views::plan_view& plan, const std
 auth::claims authenticator::admission_claims(const call& c, const domain::visit_reply& visit) const {
   auto now = services_.clock.wall();
   const auto& d = c.plan->definition();
-  auto times = auth::admission_token_times(now, {visit.claimed, visit.expires},
-                                           std::chrono::seconds{d.admission.visit_seconds()},
-                                           d.gate == domain::gate_mode::renewed);
+  auto times = auth::admission_token_times(
+      now, {visit.claimed, visit.expires}, std::chrono::seconds{d.admission.visit_seconds()},
+      d.gate == domain::gate_mode::renewed, std::chrono::seconds{d.admission.claim_window_seconds});
   auto who = claims_for(*c.plan, auth::claims::kind::admission, times, now);
   who.user = c.who.user;
   who.ticket = visit.ticket;

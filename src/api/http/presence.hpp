@@ -1,11 +1,18 @@
 // A sign of life of somebody in a line.
 #pragma once
 
+#include "base/net/request.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/rpc/requester.hpp"
 #include "platform/views/read_models.hpp"
 
 namespace sluice::http {
+
+/// A page that nobody looks at has sent the request, so it is no sign of life.
+inline bool is_background(const net::request& r, const views::read_models& models) {
+  return r.parameter("background") == "true" && models.catalogue()->feature_level >= domain::kept_turn_level;
+}
 
 /// Whoever was away is back by that.
 inline void note_presence(rpc::requester& partitions, views::event_view& event, const auth::claims& who) {

@@ -14,6 +14,7 @@ void answer_ticket(bridge& b, const call_ptr& c, const views::ticket_view& v, un
   r.body.reserve(512);
   json::json_writer w{r.body};
   views::write_entry_fields(w.begin_object(), v, token, receipt);
+  views::write_turn_terms(w, b.services().models, v);
   views::write_far_back(w, b.services().models, *c->event, v);
   w.end_object();
   if (token.empty())
@@ -34,6 +35,7 @@ void ask_leader(bridge& b, const call_ptr& c, std::function<bool(const views::ti
 
 void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chrono::steady_clock::time_point until) {
   struct state {
+    bool is_background = false;
     std::uint64_t seen = 0;
     lasting_presence presence;
     std::chrono::steady_clock::time_point ask_again{};
@@ -42,6 +44,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
   };
 
   auto s = std::make_shared<state>();
+  s->is_background = is_background(c->req, b.services().models);
   auto finish = [&b, c, s](const views::ticket_view& v) {
     s->over = true;
     answer_ticket(b, c, v, 200, {});
@@ -49,7 +52,8 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
   b.polls().add([&b, c, s, known = std::move(known), until, finish](std::chrono::steady_clock::time_point now) {
     if (s->over || !c->reply.alive() || !b.is_current(c))
       return true;
-    s->presence.note(b.partitions(), *c->event, c->who, now);
+    if (!s->is_background)
+      s->presence.note(b.partitions(), *c->event, c->who, now);
     bool time_is_up = now >= until;
     auto changes = c->event->board_changes();
     if (s->asking || (changes == s->seen && !time_is_up))

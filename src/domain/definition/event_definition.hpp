@@ -63,6 +63,11 @@ struct admission_settings {
     return max_visit_seconds == 0 ? active_ttl_seconds : std::min(active_ttl_seconds, max_visit_seconds);
   }
 
+  std::uint32_t away_seconds() const { return away_ttl_seconds == 0 ? 1'800 : away_ttl_seconds; }
+
+  /// How long the turn of somebody who is away is kept.
+  std::uint32_t kept_away_seconds() const { return std::max(away_seconds(), claim_window_seconds); }
+
   /// As far as `adaptive` may go.
   std::uint32_t slowest() const {
     auto least = slowest_per_minute == 0 ? users_per_minute / 10 : slowest_per_minute;
@@ -93,7 +98,8 @@ inline constexpr setting<admission_settings> admission_table[] = {
         "users and admits them first when they return; 0 disables this")
         .since(admission_control_level),
     number<&admission_settings::away_ttl_seconds>(
-        9, "awayTtlSeconds", 0, 604'800, "how long the queue entry of a user who is away is kept; 0 means 30 minutes")
+        9, "awayTtlSeconds", 0, 604'800,
+        "how long a user who is away keeps the turn, at least `claimWindowSeconds`; 0 means 30 minutes")
         .since(admission_control_level),
     flag<&admission_settings::admit_by_stock>(10, "admitByStock",
                                               "whether to admit only as many users as the remaining seats can serve")

@@ -146,11 +146,14 @@ struct leave {
 struct claim_turn {
   std::string user;
   ticket_number ticket;
-  admission_id id; // random, from the bridge; the first claim's is kept
+  admission_id id;            // random, from the bridge; the first claim's is kept
+  bool is_background = false; // nobody looks at the page, so the rest of the claim window is added to the visit
 
   static constexpr std::uint32_t wire_number = 7;
 
-  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.ticket)(3, m.id); }
+  static void fields(auto& m, auto& f) { f(1, m.user)(2, m.ticket)(3, m.id)(4, m.is_background); }
+
+  std::uint32_t level() const { return is_background ? kept_turn_level : 1; }
 };
 
 /// Command of the holder of a queue token.

@@ -4,10 +4,16 @@ namespace sluice::domain {
 
 absences::absences(std::map<ticket_number, absence> saved) : all_{std::move(saved)} {
   for (const auto& [ticket, a] : all_)
-    if (a.is_back)
-      back_.insert(ticket);
-    else
-      deadlines_.emplace(a.until, ticket);
+    index(ticket, a);
+}
+
+void absences::index(ticket_number t, const absence& a) {
+  if (a.is_back)
+    back_.insert(t);
+  else if (a.ahead_in)
+    ahead_.emplace(*a.ahead_in, t);
+  else
+    deadlines_.emplace(a.until, t);
 }
 
 bool absences::is_away(ticket_number t) const {
@@ -15,10 +21,10 @@ bool absences::is_away(ticket_number t) const {
   return found != all_.end() && !found->second.is_back;
 }
 
-void absences::leave(ticket_number t, log_time until) {
+void absences::leave(ticket_number t, const absence& away) {
   end(t);
-  all_.emplace(t, absence{until, false});
-  deadlines_.emplace(until, t);
+  all_.emplace(t, away);
+  index(t, away);
   changed_.insert(t);
 }
 
@@ -38,6 +44,7 @@ void absences::end(ticket_number t) {
     back_.erase(t);
   } else {
     deadlines_.erase({found->second.until, t});
+    ahead_.erase({found->second.ahead_in.value_or(0), t});
     changed_.insert(t);
   }
   all_.erase(found);
@@ -54,6 +61,18 @@ std::optional<std::pair<log_time, ticket_number>> absences::next_lapse() const {
   if (deadlines_.empty())
     return std::nullopt;
   return *deadlines_.begin();
+}
+
+std::optional<ticket_number> absences::first_ahead(std::uint32_t lane) const {
+  auto first = ahead_.lower_bound({lane, {}});
+  return first != ahead_.end() && first->first == lane ? std::optional{first->second} : std::nullopt;
+}
+
+std::optional<ticket_number> absences::first_ahead() const {
+  std::optional<ticket_number> first;
+  for (auto in_lane = ahead_.begin(); in_lane != ahead_.end(); in_lane = ahead_.lower_bound({in_lane->first + 1, {}}))
+    first = std::min(first.value_or(in_lane->second), in_lane->second);
+  return first;
 }
 
 } // namespace sluice::domain

@@ -129,7 +129,7 @@ reply event_queue::ask(const entry_time& now, const queue_conditions& sale, cons
 }
 
 void event_queue::on(event_context& ctx, const mark_away& c) {
-  if (auto away = room_.mark_away(c.tickets, ctx.now().log); !away.empty()) {
+  if (auto away = room_.mark_away(c.tickets, ctx.now().log, ctx.is_active(kept_turn_level)); !away.empty()) {
     ctx.record(presence_changed{std::move(away), {}});
     ctx.mark_board_changed();
   }
@@ -185,6 +185,7 @@ ticket_reply event_queue::reply_for(ticket_number t, const entry_time& now, cons
     result.ends = now.wall + (*deadline - now.log);
   if (auto lane = room_.apart().lane_of(t); is_overflow_lane(lane))
     result.overflow_lane = lane;
+  result.reason = book().reason_of(t);
   return result;
 }
 
@@ -229,7 +230,7 @@ std::vector<ticket_number> event_queue::promote(event_context& ctx, const queue_
   auto admitted = room_.promote(ctx.now().log, people_to_admit(room_, sale, ctx.now().level),
                                 ctx.is_active(queue_rules_level), std::ref(loses_turn));
   for (auto t : blocked)
-    report_end(ctx, {t, ticket_state::expired}, waitlists);
+    report_end(ctx, {t, ticket_state::expired, false, end_reason::removed}, waitlists);
   for (auto t : admitted)
     clients_.set_flag(room_.book(), t, client_row::slowed, false);
   return admitted;
@@ -318,7 +319,7 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const cla
   bool first = current == ticket_state::admitted;
   if (room_.count().suspended.visits && (first || room_.visit_of(*t)->deadline <= ctx.now().log))
     return ctx.refuse(errc::event_not_open, "the sale was postponed; the turn is kept, claim it when the sale opens");
-  const auto& v = room_.claim(*t, ctx.now(), c.id);
+  const auto& v = room_.claim(*t, ctx.now(), c.id, c.is_background);
   if (first) {
     auto members = v.frees_party ? room_.together().members_of(*t) : std::vector<std::string>{};
     for (const auto& member : members)
@@ -335,13 +336,17 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const cla
 void event_queue::open_session(event_context& ctx, const queue_conditions& sale, ticket_number t, const visit& v,
                                std::vector<std::string> members) const {
   const auto& d = ctx.definition();
+  std::optional<log_time> set_aside_until;
+  if (d.admission.admit_by_stock && ctx.is_active(set_aside_level))
+    set_aside_until = std::max(v.deadline - std::chrono::seconds{d.admission.visit_seconds()}, ctx.now().log) +
+                      std::chrono::seconds{d.hold_ttl_seconds};
   ctx.send_to_session(
       std::string{book().user_of(t)},
       open_visit{t, v.id, v.deadline,
                  visit_terms{d.limit_per_user, std::chrono::seconds{d.hold_ttl_seconds}, d.hold_extensions_max,
                              std::chrono::seconds{d.payment_window_seconds}, d.keep_active_after_booking, d.currency,
                              d.admission.admit_by_stock, room_.together().others_with(t), sale.routes_holds},
-                 std::move(members)});
+                 std::move(members), set_aside_until});
 }
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const renew_visits& c) {
@@ -425,6 +430,8 @@ void event_queue::restart_visits(event_context& ctx, const queue_conditions& sal
   for (auto t : room_.restart_visits(ctx.now())) {
     const auto& v = *room_.visit_of(t);
     if (v.claimed) {
+      if (ctx.is_active(set_aside_level))
+        note_stock_changed(ctx); // its session sets stock aside again
       renewed.tickets.push_back(t);
       if (ctx.definition().sells())
         open_session(ctx, sale, t, v);
@@ -477,13 +484,16 @@ void event_queue::withdraw(event_context& ctx, const std::string& user, event_wa
 
 void event_queue::evict(event_context& ctx, ticket_number t, const std::string& by, event_waitlists& waitlists) {
   if (!is_terminal(book().state_of(t)))
-    report_end(ctx, room_.end(t, by.empty() ? ticket_state::expired : ticket_state::left), waitlists);
+    report_end(ctx, room_.end(t, by.empty() ? ticket_state::expired : ticket_state::left, end_reason::removed),
+               waitlists);
   if (clients_.held_by(t) > 0)
     ctx.send_to_session(std::string{book().user_of(t)}, end_holds{t, by});
 }
 
 void event_queue::report_end(event_context& ctx, const ended_ticket& ended, event_waitlists& waitlists) {
   clients_.end(room_.book(), ended.ticket);
+  if (ended.reason != end_reason::none && ctx.is_active(kept_turn_level))
+    room_.book().set_reason(ended.ticket, ended.reason);
   ctx.mark_board_changed();
   ctx.record(ticket_ended{ended.ticket, ended.state});
   if (!ended.was_active)

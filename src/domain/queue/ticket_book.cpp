@@ -72,6 +72,17 @@ void ticket_book::set_state(ticket_number t, ticket_state s) {
   writable(chunk_of(t)).states[row_of(t)] = s;
 }
 
+end_reason ticket_book::reason_of(ticket_number t) const {
+  const auto& reasons = chunks_[chunk_of(t)]->reasons;
+  return row_of(t) < reasons.size() ? static_cast<end_reason>(reasons[row_of(t)]) : end_reason::none;
+}
+
+void ticket_book::set_reason(ticket_number t, end_reason reason) {
+  auto& reasons = writable(chunk_of(t)).reasons;
+  reasons.resize(std::max<std::size_t>(reasons.size(), row_of(t) + 1));
+  reasons[row_of(t)] = static_cast<char>(reason);
+}
+
 void ticket_book::set_client(ticket_number t, const client_row& client) {
   auto& chunk = writable(chunk_of(t));
   auto& rows = chunk.clients;

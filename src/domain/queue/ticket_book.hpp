@@ -28,6 +28,7 @@ struct ticket_chunk {
   std::vector<std::uint32_t> user_ends;   // where each user's bytes end in `users`
   std::string users;
   std::string clients = {}; // a `client_row` each, up to the last one that is known
+  std::string reasons = {}; // an `end_reason` each, up to the last one that has one
 
   client_row client_at(std::uint32_t row) const {
     auto at = std::size_t{row} * client_row::bytes;
@@ -42,7 +43,7 @@ struct ticket_chunk {
 
   static void fields(auto& m, auto& f) {
     f(1, m.first_joined).bytes(2, m.states)(3, m.joined_ms)(4, m.user_ends).bytes(5, m.users)(6, m.joined_high);
-    f.bytes(7, m.clients);
+    f.bytes(7, m.clients).bytes(8, m.reasons);
   }
 
   friend bool operator==(const ticket_chunk&, const ticket_chunk&) = default;
@@ -67,6 +68,8 @@ public:
   std::string_view user_of(ticket_number t) const;
   log_time joined(ticket_number t) const;
   void set_state(ticket_number t, ticket_state s);
+  end_reason reason_of(ticket_number t) const;
+  void set_reason(ticket_number t, end_reason reason);
 
   client_row client_of(ticket_number t) const { return chunks_[chunk_of(t)]->client_at(row_of(t)); }
 

@@ -29,10 +29,11 @@ std::vector<ticket_number> waiting_room::configure(log_time now, const admission
   flow_.configure(now, rate(), settings.batch_ms);
   count_.flow = flow_.saved();
   std::vector<ticket_number> back;
+  auto first_away = [this] { return absent_.next_lapse() ? absent_.next_lapse()->second : absent_.first_ahead(); };
   if (settings.away_after_seconds == 0)
-    while (auto away = absent_.next_lapse()) {
-      back.push_back(away->second);
-      come_back(away->second);
+    while (auto away = first_away()) {
+      back.push_back(*away);
+      come_back(*away);
     }
   return back;
 }
@@ -118,7 +119,9 @@ std::vector<ended_ticket> waiting_room::expire(log_time now) {
   std::vector<ended_ticket> ended;
   while (!count_.suspended.visits && !deadlines_.empty() && deadlines_.begin()->first <= now) {
     auto t = deadlines_.begin()->second;
-    ended.push_back(end(t, visits_.at(t).is_ending ? ticket_state::completed : ticket_state::expired));
+    const auto& v = visits_.at(t);
+    auto reason = v.claimed ? end_reason::visit_over : end_reason::turn_missed;
+    ended.push_back(v.is_ending ? end(t, ticket_state::completed) : end(t, ticket_state::expired, reason));
   }
   if (!count_.suspended.waiting)
     expire_waiting(now, ended);
@@ -135,14 +138,16 @@ void waiting_room::expire_waiting(log_time now, std::vector<ended_ticket>& ended
     // Tickets joined in number order, so the first is the oldest.
     if (!absent_.back().empty() && waiting_deadline(*absent_.back().begin()) <= now)
       return *absent_.back().begin();
-    if (auto first = lanes_.oldest(); first && waiting_deadline(*first) <= now)
-      return first;
+    for (auto first : {lanes_.oldest(), absent_.first_ahead()})
+      if (first && waiting_deadline(*first) <= now)
+        return first;
     move_head();
     return count_.head <= book_.last() && waiting_deadline(count_.head) <= now ? std::optional{count_.head}
                                                                                : std::nullopt;
   };
   for (auto due = next(); due && lapsed < lapses_max; due = next(), ++lapsed)
-    ended.push_back(end(*due, ticket_state::expired));
+    ended.push_back(
+        end(*due, ticket_state::expired, waiting_deadline(*due) <= now ? end_reason::wait_limit : end_reason::away));
 }
 
 std::vector<ended_ticket> waiting_room::expire_all() {
@@ -239,18 +244,18 @@ std::vector<ticket_number> waiting_room::draw(std::string_view seed, ticket_numb
   auto order = lots(seed, entrants, ticket_state::waiting);
   auto before = book_.last();
   for (auto t : order) {
-    auto until = absent_.is_away(t) ? std::optional{absent_.all().at(t).until} : std::nullopt;
+    auto away = absent_.is_away(t) ? std::optional{absent_.all().at(t)} : std::nullopt;
     bool is_kept_apart = absent_.all().contains(t) || parties_.others_with(t) > 0 || lanes_.has(t);
     absent_.end(t);
     book_.set_state(t, ticket_state::drawn);
     auto anew = book_.append(std::string{book_.user_of(t)}, now); // a copy: the book moves its texts
-    if (until)
-      absent_.leave(anew, *until);
+    if (away)
+      absent_.leave(anew, *away);
     if (lanes_.has(t))
       gone_.push_back(anew);
     if (is_kept_apart) {
       parties_.move(t, anew);
-      lanes_.move(t, anew, until.has_value());
+      lanes_.move(t, anew, away.has_value());
       changed_visits_.insert(ticket_book::chunk_of(t));
       changed_visits_.insert(ticket_book::chunk_of(anew));
     }
@@ -261,19 +266,31 @@ std::vector<ticket_number> waiting_room::draw(std::string_view seed, ticket_numb
   return order;
 }
 
-std::vector<ticket_number> waiting_room::mark_away(const std::vector<ticket_number>& tickets, log_time now) {
+std::vector<ticket_number> waiting_room::mark_away(const std::vector<ticket_number>& tickets, log_time now,
+                                                   bool awaits_turn) {
   std::vector<ticket_number> away;
   if (settings_.away_after_seconds == 0)
     return away;
   for (auto t : tickets) {
     if (!book_.contains(t) || book_.state_of(t) != ticket_state::waiting || absent_.is_away(t))
       continue;
-    absent_.leave(t, std::min(now + away_ttl(), waiting_deadline(t)));
+    if (!awaits_turn)
+      absent_.leave(t, {std::min(now + away_ttl(), waiting_deadline(t))});
+    else if (lanes_.has(t) || t > count_.now_serving)
+      absent_.leave(t, {.ahead_in = lanes_.lane_of(t)});
+    else
+      pass(t, now);
     lanes_.leave(t);
     changed_visits_.insert(ticket_book::chunk_of(t));
     away.push_back(t);
   }
   return away;
+}
+
+void waiting_room::pass(ticket_number t, log_time now) {
+  std::chrono::seconds kept{settings_.kept_away_seconds()};
+  absent_.leave(t, {std::min(now + kept, waiting_deadline(t))});
+  changed_visits_.insert(ticket_book::chunk_of(t));
 }
 
 bool waiting_room::come_back(ticket_number t) {
@@ -293,14 +310,15 @@ bool waiting_room::come_back(ticket_number t) {
   return true;
 }
 
-const visit& waiting_room::claim(ticket_number t, entry_time now, const admission_id& id) {
+const visit& waiting_room::claim(ticket_number t, entry_time now, const admission_id& id, bool is_background) {
   auto& v = visits_.at(t);
   if (v.claimed)
     return v;
-  auto ttl = std::chrono::seconds{settings_.visit_seconds()};
+  auto delay = is_background ? std::max(v.deadline, now.log) - now.log : milliseconds{};
+  auto ttl = delay + std::chrono::seconds{settings_.visit_seconds()};
   deadlines_.erase({v.deadline, t});
   bool frees_party = now.level >= queue_rules_level && parties_.others_with(t) > 0;
-  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party, limit_of(v, now.log)};
+  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party, limit_of(v, now.log + delay)};
   deadlines_.emplace(v.deadline, t);
   book_.set_state(t, ticket_state::active);
   changed_visits_.insert(ticket_book::chunk_of(t));
@@ -359,7 +377,7 @@ void waiting_room::move_deadline(ticket_number t, visit& v, entry_time now, log_
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
 
-ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
+ended_ticket waiting_room::end(ticket_number t, ticket_state state, end_reason reason) {
   auto before = book_.state_of(t);
   SLUICE_ASSERT(!is_terminal(before) && is_terminal(state), "a ticket ends once");
   bool frees_party = before != ticket_state::active || visits_.at(t).frees_party;
@@ -378,7 +396,7 @@ ended_ticket waiting_room::end(ticket_number t, ticket_state state) {
   if (frees_party && parties_.others_with(t) > 0)
     dissolve_party(t);
   book_.set_state(t, state);
-  return {t, state, before == ticket_state::active};
+  return {t, state, before == ticket_state::active, reason};
 }
 
 void waiting_room::note_holding(ticket_number t, bool holds) {
@@ -419,10 +437,9 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass)
       keep_earliest(next, away_deadline(away->first));
     if (!absent_.back().empty())
       keep_earliest(next, waiting_deadline(*absent_.back().begin()));
-    if (auto first = lanes_.oldest())
-      keep_earliest(next, waiting_deadline(*first));
-    if (auto first = first_present())
-      keep_earliest(next, waiting_deadline(*first));
+    for (auto first : {lanes_.oldest(), absent_.first_ahead(), first_present()})
+      if (first)
+        keep_earliest(next, waiting_deadline(*first));
   }
   auto passes = next_in_line();
   if (may_pass && passes && (active() < cap() || is_free_for_all())) {
@@ -439,7 +456,7 @@ std::optional<log_time> waiting_room::deadline_of(ticket_number t, log_time resu
   if (book_.state_of(t) != ticket_state::waiting)
     return std::nullopt;
   milliseconds ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
-  bool is_away = absent_.is_away(t);
+  bool is_away = absent_.is_away(t) && !absent_.all().at(t).ahead_in;
   auto deadline = is_away ? away_deadline(absent_.all().at(t).until) : waiting_deadline(t);
   if (!count_.suspended.waiting)
     return deadline;
@@ -447,8 +464,7 @@ std::optional<log_time> waiting_room::deadline_of(ticket_number t, log_time resu
 }
 
 milliseconds waiting_room::away_ttl() const {
-  constexpr std::uint32_t usual_ttl = 1'800;
-  return std::chrono::seconds{settings_.away_ttl_seconds == 0 ? usual_ttl : settings_.away_ttl_seconds};
+  return std::chrono::seconds{settings_.away_seconds()};
 }
 
 // Both keep the order of the deadlines, so a restart touches no ticket.
@@ -576,7 +592,10 @@ void waiting_room::admit(ticket_number t, log_time now) {
   seekers_ += people_of(t);
   ++count_.admitted_total;
   turnover_.admitted.push_back(t);
-  if (auto lane = lanes_.lane_of(t); is_overflow_lane(lane)) {
+  auto lane = lanes_.lane_of(t);
+  for (auto away = absent_.first_ahead(lane); away && *away < t; away = absent_.first_ahead(lane))
+    pass(*away, now);
+  if (is_overflow_lane(lane)) {
     count_.overflow_admitted.resize(overflow_lanes);
     count_.overflow_admitted[lane - first_overflow_lane] = now.time_since_epoch().count();
   } else if (lanes_.is_used()) {

@@ -52,6 +52,7 @@ struct ended_ticket {
   ticket_number ticket;
   ticket_state state{};
   bool was_active = false; // a session knows of it
+  end_reason reason = end_reason::none;
 };
 
 /// FIFO: tickets are let through in number order, past those that ended or are away. Whoever comes back goes first. Lanes are lines of
@@ -171,12 +172,15 @@ public:
   std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now);
 
   /// Those of them who wait are silent. Who they are.
-  std::vector<ticket_number> mark_away(const std::vector<ticket_number>& tickets, log_time now);
+  /// With `awaits_turn`, the timeout of each begins only when a later ticket of its lane is admitted.
+  std::vector<ticket_number> mark_away(const std::vector<ticket_number>& tickets, log_time now,
+                                       bool awaits_turn = false);
   /// The ticket's owner was heard of. True: it was away.
   bool come_back(ticket_number t);
 
   /// An ADMITTED ticket becomes ACTIVE. A repeated claim changes nothing.
-  const visit& claim(ticket_number t, entry_time now, const admission_id& id);
+  /// With `is_background`, the visit ends as if it was claimed at the last moment.
+  const visit& claim(ticket_number t, entry_time now, const admission_id& id, bool is_background = false);
   /// A visit that began lasts as long as one that begins now, up to its limit. False: there is none, or it lasts no longer.
   bool renew(ticket_number t, entry_time now);
   /// A visit that began completes within `grace`. False: there is none, or it is ending already.
@@ -184,7 +188,7 @@ public:
   void note_holding(ticket_number t, bool holds);
   void note_served(ticket_number t, std::uint32_t served);
   /// A live ticket ends.
-  ended_ticket end(ticket_number t, ticket_state state);
+  ended_ticket end(ticket_number t, ticket_state state, end_reason reason = end_reason::none);
 
   const visit* visit_of(ticket_number t) const;
 
@@ -292,6 +296,8 @@ private:
   bool restart(ticket_number t, visit& v, entry_time now);
   void move_deadline(ticket_number t, visit& v, entry_time now, log_time deadline);
   void admit(ticket_number t, log_time now);
+  /// Starts the timeout of a ticket that is away.
+  void pass(ticket_number t, log_time now);
   void expire_waiting(log_time now, std::vector<ended_ticket>& ended);
   void drop_visit(ticket_number t);
 

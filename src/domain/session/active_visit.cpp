@@ -2,6 +2,7 @@
 
 #include "domain/session/session_context.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
@@ -15,12 +16,15 @@ constexpr std::uint64_t not_counted = std::uint64_t{1} << 40;
 
 void active_visit::open(const open_visit& t, std::uint32_t level) {
   if (admission_ && admission_->id == t.id) {
+    if (t.expires >= admission_->expires) // otherwise the site has ended the visit
+      admission_->set_aside_until = std::max(admission_->set_aside_until, t.set_aside_until);
     admission_->expires = t.expires;
     if (level >= queue_rules_level && t.terms.tells_holds)
       admission_->terms.tells_holds = true;
     return;
   }
   admission_ = open_admission{t.ticket, t.id, t.expires, t.terms, false, false};
+  admission_->set_aside_until = t.set_aside_until;
   for (const auto& member : t.members)
     admission_->members.push_back({member, not_counted});
 }
@@ -38,6 +42,17 @@ void active_visit::on(const member_counted& t) {
   for (auto& member : admission_->members)
     if (member.user == t.user)
       member.seats = t.seats;
+}
+
+void active_visit::note_sold_out(log_time now) {
+  constexpr std::chrono::seconds time_to_choose{30};
+  if (admission_ && admission_->set_aside_until)
+    admission_->set_aside_until = std::min(*admission_->set_aside_until, now + time_to_choose);
+}
+
+std::optional<log_time> active_visit::next_deadline() const {
+  bool seeks = admission_ && admission_->terms.tells_holds && admission_->told_served <= admission_->terms.others;
+  return seeks ? admission_->set_aside_until : std::nullopt;
 }
 
 void active_visit::report_holding(const session_context& ctx, bool is_holding) {

@@ -22,9 +22,11 @@ struct open_admission {
   // The rest since feature level 5.
   std::optional<std::uint32_t> told_served = std::nullopt; // likewise
   std::vector<user_seats> members = {}; // of the party, with what was charged to each elsewhere when the visit began
+  std::optional<log_time> set_aside_until = std::nullopt; // see stock_demand.hpp; feature level 8
 
   static void fields(auto& m, auto& f) {
     f(1, m.ticket)(2, m.id)(3, m.expires)(4, m.terms)(5, m.booked)(6, m.told_holding)(7, m.told_served)(8, m.members);
+    f(9, m.set_aside_until);
   }
 
   friend bool operator==(const open_admission&, const open_admission&) = default;
@@ -47,6 +49,11 @@ public:
   /// False: the open visit, if any, belongs to another queue entry.
   bool close(ticket_number entry);
   void on(const member_counted& t);
+
+  /// What the visitor wanted is sold out. Stock stays set aside just long enough to choose something else.
+  void note_sold_out(log_time now);
+  /// When the stock that is set aside becomes free for others.
+  std::optional<log_time> next_deadline() const;
 
   // These need an open visit.
   void mark_booked() { admission_->booked = true; }

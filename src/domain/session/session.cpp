@@ -2,6 +2,7 @@
 #include "domain/session/session.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "base/core/time/earliest.hpp"
 #include "domain/box_office/receivables.hpp"
 #include "domain/exchange/item_exchanger.hpp"
 #include "domain/idempotency/request_keys.hpp"
@@ -253,6 +254,8 @@ private:
       return;
     switch (settled->spec.purpose) {
     case hold_purpose::hold:
+      if (const auto* refused = std::get_if<refusal>(&settled->outcome); refused != nullptr && is_sold_out(*refused))
+        state_.visit.note_sold_out(ctx_.now.log);
       return remember(holds().settle(std::move(*settled)));
     case hold_purpose::exchange:
       return remember(requests_.exchanges.settle(for_exchanges(), std::move(*settled)));
@@ -375,9 +378,10 @@ reply session::ask(const entry_time& now, const session_query& question) const {
 }
 
 std::optional<log_time> session::next_deadline(const entry_time&) const {
-  auto refusals = state_.refusals.next_deadline();
-  auto payments = state_.reservations.next_deadline();
-  return refusals && (!payments || *refusals < *payments) ? refusals : payments;
+  auto next = state_.refusals.next_deadline();
+  keep_earliest(next, state_.reservations.next_deadline());
+  keep_earliest(next, state_.visit.next_deadline());
+  return next;
 }
 
 } // namespace sluice::domain

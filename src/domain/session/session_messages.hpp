@@ -64,7 +64,8 @@ struct open_visit {
   admission_id id;
   log_time expires{};
   visit_terms terms;
-  std::vector<std::string> members = {}; // of the party, when the visit begins; feature level 5
+  std::vector<std::string> members = {};                  // of the party, when the visit begins; feature level 5
+  std::optional<log_time> set_aside_until = std::nullopt; // see stock_demand.hpp
 };
 
 /// Tell of the event: the visit ended. No new holds.

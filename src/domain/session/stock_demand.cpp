@@ -7,6 +7,11 @@
 
 namespace sluice::domain {
 
+bool is_sold_out(const refusal& refused) {
+  return (refused.why == errc::seat_not_available && refused.seats.empty()) || refused.why == errc::not_enough_seats ||
+         refused.why == errc::ticket_type_sold_out;
+}
+
 void report_demand(const session_context& ctx, const buyer_view& buyer, const purchase_limit& limit,
                    active_visit& current) {
   if (!current || !current->terms.tells_holds)
@@ -26,7 +31,8 @@ void report_demand(const session_context& ctx, const buyer_view& buyer, const pu
   if (ctx.now.level < queue_rules_level)
     return current.report_holding(ctx, holds);
   auto served = 1 + current->terms.others;
-  if (!holds && !(current->booked && has_paid)) {
+  bool is_over = current->set_aside_until && *current->set_aside_until <= ctx.now.log;
+  if (!holds && !is_over && !(current->booked && has_paid)) {
     auto had = limit.seats_of_party(ctx, buyer);
     served = static_cast<std::uint32_t>(std::count_if(had.begin(), had.end(), [](auto seats) { return seats > 0; }));
   }

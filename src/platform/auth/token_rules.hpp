@@ -29,13 +29,15 @@ constexpr token_times queue_token_times(wall_time now, std::chrono::seconds wait
 /// For a visit that the log says is live. The token has the visit's times, so that a repeated claim gives the same
 /// token. If this clock contradicts them, it is valid from now, for the length of a visit. `ttl` and `is_renewed` are
 /// the event's present settings.
-inline token_times admission_token_times(wall_time now, const token_times& visit, milliseconds ttl, bool is_renewed) {
+inline token_times admission_token_times(wall_time now, const token_times& visit, milliseconds ttl, bool is_renewed,
+                                         milliseconds claim_window = {}) {
   // A visit keeps its length when the setting changes. Only a renewal across a jump of the clock makes it implausible.
   auto length = visit.expires - visit.issued;
   if (is_renewed || length <= milliseconds{0} || length > ttl + std::chrono::hours{1})
     length = ttl;
+  // A claim in the background adds up to the claim window.
   bool fits = visit.issued <= now + clock_grace && now < visit.expires + clock_grace &&
-              visit.expires <= now + length + clock_grace;
+              visit.expires <= now + std::max(length, ttl + claim_window) + clock_grace;
   return fits ? visit : token_times{now, now + length};
 }
 

@@ -251,8 +251,13 @@ std::optional<queue_standing> serving_board::standing_of(ticket_number t, steady
 }
 
 queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const {
-  auto standing = standing_at(place_in(lane, t), now, wall);
+  using enum domain::event_phase;
+  auto place = place_in(lane, t);
+  auto standing = standing_at(place, now, wall);
   standing.is_away = away_in(lane).contains(t);
+  bool admits = figures_.phase == open || figures_.phase == queueing || figures_.phase == draining;
+  standing.is_due = standing.is_away && admits && place.present_ahead == 0 && !standing.is_standby &&
+                    (!standing.is_slowed || standing.wait.soonest_seconds == 0);
   const auto& raffle = figures_.raffle;
   if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || t <= raffle.entrants)) {
     standing.in_draw = true;

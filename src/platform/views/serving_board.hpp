@@ -51,6 +51,7 @@ struct queue_standing {
   std::optional<bool> in_draw; // empty: the event has no raffle
   wait_estimate wait;
   bool is_slowed = false; // in an overflow lane
+  bool is_due = false;    // it is away, and would otherwise be admitted next
 };
 
 /// Not thread-safe: event_view guards it with its lock.

@@ -8,6 +8,8 @@ namespace sluice::admission {
 
 namespace {
 
+using span = std::pair<ticket_number, ticket_number>;
+
 constexpr std::chrono::seconds near{120};
 constexpr std::size_t tickets_a_command = 10'000;
 
@@ -26,12 +28,14 @@ void presence_watch::step(time_point now, const std::vector<std::shared_ptr<view
     auto exempt = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
     exempt.may_lack_requests |= lacks_node;
     if (auto due = are_visitors_reconnecting ? std::nullopt : due_soon(*event))
-      poll_.ask(event->number(), due->first, due->second, others,
-                [this, event, exempt](const silences& heard) { mark_silent(*event, heard, exempt); });
+      poll_.ask(event->number(), due->first, due->second, others, [this, event, exempt](const silences& heard) {
+        if (auto silent = find_silent(*event, heard, exempt); !silent.tickets.empty())
+          commands_.propose(event->number(), silent);
+      });
   }
 }
 
-std::optional<presence_watch::span> presence_watch::due_soon(const views::event_view& event) {
+std::optional<span> due_soon(const views::event_view& event) {
   auto due = event.with_board([](const views::serving_board& board) -> std::optional<span> {
     const auto& f = board.figures();
     using enum domain::event_phase;
@@ -55,8 +59,8 @@ std::optional<presence_watch::span> presence_watch::due_soon(const views::event_
   return is_early ? std::nullopt : due;
 }
 
-void presence_watch::mark_silent(const views::event_view& event, const silences& heard,
-                                 const heartbeat_exemption& exempt) {
+domain::mark_away find_silent(const views::event_view& event, const silences& heard,
+                              const heartbeat_exemption& exempt) {
   domain::mark_away silent;
   auto setting = event.with_board([](const auto& board) { return board.figures().admission.away_after_seconds; });
   for (auto t = heard.first; t <= heard.last && silent.tickets.size() < tickets_a_command; ++t.value) {
@@ -74,8 +78,7 @@ void presence_watch::mark_silent(const views::event_view& event, const silences&
     if (std::uint64_t{silence} * 1000 >= std::uint64_t{3} * views::poll_after_ms(*v))
       silent.tickets.push_back(t);
   }
-  if (!silent.tickets.empty())
-    commands_.propose(event.number(), silent);
+  return silent;
 }
 
 } // namespace sluice::admission

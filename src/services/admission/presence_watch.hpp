@@ -14,6 +14,11 @@
 
 namespace sluice::admission {
 
+/// The first and the last of the entries whose turn comes within minutes.
+std::optional<std::pair<ticket_number, ticket_number>> due_soon(const views::event_view& event);
+/// Those of them who have been silent for too long.
+domain::mark_away find_silent(const views::event_view& event, const silences& heard, const heartbeat_exemption& exempt);
+
 /// Asks all nodes when they last saw each visitor, since a visitor may use any of them. It asks only about entries whose
 /// turn is near, so the length of the queue does not matter.
 class presence_watch {
@@ -25,12 +30,6 @@ public:
             const std::vector<node_id>& others);
 
 private:
-  using span = std::pair<ticket_number, ticket_number>; // first and last
-
-  /// The entries whose turn comes within minutes.
-  static std::optional<span> due_soon(const views::event_view& event);
-  void mark_silent(const views::event_view& event, const silences& heard, const heartbeat_exemption& exempt);
-
   rpc::event_port& commands_;
   silence_poll& poll_;
   reconnect_grace grace_;

@@ -154,6 +154,8 @@ void history::invoked(const entity_ref& to, const test::any_message& m) {
       },
       [&](const domain::claim_turn& c) {
         claims_.insert({event, c.ticket, c.user});
+        if (c.is_background)
+          hidden_pages_.insert({event, c.user});
       },
       [&](const domain::complete_visit& c) {
         completes_.insert({event, c.ticket, c.user});

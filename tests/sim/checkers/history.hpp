@@ -103,6 +103,11 @@ public:
     return claims_.contains({event, t, user});
   }
 
+  /// A user's claims are all alike.
+  bool claims_in_background(event_number event, const std::string& user) const {
+    return hidden_pages_.contains({event, user});
+  }
+
   bool released(const hold_id& id, const std::string& user) const {
     return releases_.contains({id, user}) || removed(id.event(), user);
   }
@@ -193,6 +198,7 @@ private:
   std::set<std::tuple<event_number, domain::entry_number, std::string>> unlistings_;
   std::set<std::tuple<event_number, bool, std::string>> off_sale_;
   std::set<event_number> write_offs_;
+  std::set<std::pair<event_number, std::string>> hidden_pages_;
   std::map<std::pair<event_number, std::string>, domain::client_id> clients_;
   std::set<std::pair<event_number, domain::client_id>> removals_;
 };

@@ -198,7 +198,7 @@ void user_client::claim() {
   call(
       event(),
       [this, name = name_, t = some_ticket()] {
-        return domain::claim_turn{name, t, fresh_admission()};
+        return domain::claim_turn{name, t, fresh_admission(), has_clients(run_) && mix(hash_of(name) + 1) % 3 == 0};
       },
       [this](const outcome& o) {
         if (const auto* visit = o.as<domain::visit_reply>()) {

@@ -215,6 +215,24 @@ void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) 
     page.paragraph(page.say("Join this line on the organiser's own website.", "주최자의 웹사이트에서 줄을 서세요."));
 }
 
+std::string_view explain_end(const plain_page& page, domain::end_reason reason) {
+  switch (reason) {
+  case domain::end_reason::wait_limit:
+    return page.say("The longest waiting time ended before your turn came.",
+                    "차례가 오기 전에 최대 대기 시간이 지났습니다.");
+  case domain::end_reason::away:
+    return page.say("You were away when your turn came, and did not return in time.",
+                    "차례가 왔을 때 자리를 비우셨고, 정해진 시간 안에 돌아오지 않으셨습니다.");
+  case domain::end_reason::turn_missed:
+    return page.say("You did not enter in time.", "제때 입장하지 않아 차례가 지났습니다.");
+  case domain::end_reason::visit_over:
+    return page.say("The time for your visit has ended.", "이용 시간이 지났습니다.");
+  default:
+    return page.say("Staff have removed everybody at your network address from the line.",
+                    "운영자가 같은 네트워크 주소의 접속을 모두 대기열에서 제외했습니다.");
+  }
+}
+
 void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   plain_page page{c};
   const auto& d = c->plan->definition();
@@ -250,10 +268,16 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
     return page.answer(b, page.say("It is your turn", "내 차례입니다"), 15);
   }
   if (domain::is_terminal(v.state)) {
+    if (v.reason != domain::end_reason::none)
+      page.paragraph(explain_end(page, v.reason));
     offer_to_join(page, c, page.say("Join again", "다시 줄 서기"));
     return page.answer(b, page.say("Your position in this line has ended", "이 줄에서의 순서가 끝났습니다"));
   }
   tell_of_wait(page, d, v, b.clock().wall());
+  page.add("<dl class=\"facts\">");
+  page.fact(page.say("Time to enter at your turn", "차례가 된 뒤 입장 가능 시간"),
+            std::to_string(v.claim_window_seconds).append(page.say(" seconds", "초")));
+  page.add("</dl>");
   page.paragraph(
       page.say("This page refreshes itself. Leave it open.", "이 화면은 자동으로 새로 고쳐집니다. 열어 두세요."));
   constexpr std::uint32_t shortest = 3;

@@ -211,13 +211,14 @@ void push_stream::disconnect() {
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
 ticket_stream::ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer} {
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer}, is_background_{is_background(
+                                                                                           c->req, models())} {
   who_.ticket = event_->current(who_.ticket);
 }
 
 void ticket_stream::prepare(board_batch& batch, steady_time now) {
   // Whoever reads is there: a client that takes nothing any more loses its connection, see push_hub.
-  if (presence_.is_due(now))
+  if (!is_background_ && presence_.is_due(now))
     batch.note_presence(*event_, who_);
   read_at_ = event_->board_changes();
   // The wait also changes while the queue stands still.
@@ -318,6 +319,7 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   json.reserve(320);
   json::json_writer w{json};
   views::write_entry_fields(w.begin_object(), v);
+  views::write_turn_terms(w, models(), v);
   // The queue may have grown or slowed down. Checked rarely, since it takes locks and a client would change back and forth.
   if (is_at_back_ && now - far_back_checked_ >= std::chrono::seconds{20}) {
     far_back_checked_ = now;

@@ -150,12 +150,13 @@ private:
     std::optional<bool> in_draw;
     bool is_away = false;
     bool is_standby = false;
+    bool is_due = false;
 
     bool operator==(const circumstances&) const = default;
   };
 
   static circumstances circumstances_of(const views::ticket_view& v) {
-    return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby};
+    return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby, v.is_due};
   }
 
   void read_board(const views::serving_board& board, steady_time now, wall_time wall) override;
@@ -174,6 +175,7 @@ private:
 
   auth::claims who_;
   net::client_address peer_;
+  bool is_background_;
   std::string known_;
   std::string text_;
   domain::ticket_state state_{};

@@ -29,6 +29,14 @@ void write_far_back(json::json_writer& w, const read_models& models, const event
   w.field("delayMaxMs", terms->delay_max.count()).field("asOf", json::to_text(event.clock().wall())).end_object();
 }
 
+void write_turn_terms(json::json_writer& w, const read_models& models, const ticket_view& v) {
+  if (v.state != domain::ticket_state::waiting)
+    return;
+  w.field("claimWindowSeconds", v.claim_window_seconds);
+  if (v.kept_away_seconds > 0 && models.catalogue()->feature_level >= domain::kept_turn_level)
+    w.field("keptAwaySeconds", v.kept_away_seconds);
+}
+
 std::string progress_json(const event_view& event) {
   auto now = event.clock().steady();
   auto wall = event.clock().wall();

@@ -14,4 +14,7 @@ void write_far_back(json::json_writer& w, const read_models& models, const event
 /// The same for every visitor.
 std::string progress_json(const event_view& event);
 
+/// The members that say how long the turn of a waiting entry will be kept.
+void write_turn_terms(json::json_writer& w, const read_models& models, const ticket_view& v);
+
 } // namespace sluice::views

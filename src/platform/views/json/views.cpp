@@ -82,6 +82,9 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
   v.is_away = standing.is_away;
   v.is_standby = standing.is_standby;
   v.is_slowed = standing.is_slowed;
+  v.is_due = standing.is_due;
+  v.claim_window_seconds = f.admission.claim_window_seconds;
+  v.kept_away_seconds = f.admission.away_after_seconds > 0 ? f.admission.kept_away_seconds() : 0;
   v.in_draw = standing.in_draw;
   v.opens_at = board.opens_at();
   return v;
@@ -140,6 +143,7 @@ ticket_view combine(const event_view& event, const domain::ticket_reply& reply, 
   });
   v.state = reply.state;
   v.ends = reply.ends;
+  v.reason = reply.reason;
   if (v.state == domain::ticket_state::waiting && v.phase == domain::event_phase::closed)
     v.state = domain::ticket_state::expired;
   // The board can overtake the reply, whose state may have ended by the board's version.
@@ -168,7 +172,7 @@ std::string etag_of(const ticket_view& v) {
     tag += std::to_string(part);
   }
   if (v.is_away || v.is_standby)
-    tag += v.is_away ? 'a' : 's';
+    tag += v.is_due ? 'd' : v.is_away ? 'a' : 's';
   if (v.wait.unknown)
     tag += 'u' + std::to_string(static_cast<unsigned>(*v.wait.unknown));
   if (v.opens_at)
@@ -187,6 +191,10 @@ void write_entry_fields(json::json_writer& w, const ticket_view& v, std::string_
     w.field("inDraw", *v.in_draw);
   if (waits && v.is_slowed)
     w.field("slowed", true);
+  if (waits && v.is_due)
+    w.field("due", true);
+  if (v.reason != domain::end_reason::none)
+    w.field("endReason", word_of(v.reason));
   if (v.opens_at)
     w.field("opensAt", json::to_text(*v.opens_at));
   w.field("pollAfterMs", poll_after_ms(v)).field("phase", word_of(v.phase));
@@ -433,7 +441,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   if (counts_devices || d.effective_challenge() != domain::challenge_policy::never)
     w.field("looksForRobots", true);
   if (d.gate != domain::gate_mode::off)
-    w.field("gate", true);
+    w.field("gate", true).field("gateFailsOpen", d.gate_when_down == domain::gate_failure::open);
   write_organiser(w, d);
   write_sale_settings(w, d);
   w.key("categories").begin_array();

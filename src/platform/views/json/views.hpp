@@ -28,6 +28,10 @@ struct ticket_view {
   log_index joined_in = 0;           // beside a receipt: the log entry of the join that is answered
   std::optional<std::vector<std::string>> groups = std::nullopt; // that a join gave, where the event has buyer groups
   bool is_slowed = false;                                        // its client is over the allowance
+  bool is_due = false;
+  domain::end_reason reason{};
+  std::uint32_t claim_window_seconds = 0;
+  std::uint32_t kept_away_seconds = 0; // from its turn; 0: nobody counts as away
 };
 
 /// For callers that look up many places within one `event_view::with_board`.

@@ -97,6 +97,9 @@ public:
     log_index joined_at = 0, admitted_at = 0;
     std::uint32_t found_waiting = 0; // tickets that waited, and were not away, when it joined
     std::uint32_t claim_level = 0;   // the feature level of its claim
+    bool awaits_turn = false;        // it is away, and nobody behind it has been admitted yet
+    milliseconds background_time{};  // that a claim in the background may have added to its visit
+    log_time set_aside_until{};      // `admitByStock` keeps stock for its visit at least so long
 
     /// The user, then the party.
     std::vector<std::string> people() const;
@@ -264,6 +267,8 @@ private:
   static std::uint64_t weight_of(const line& l, std::uint32_t lane);
   static bool has_lanes(const line& l);
   static void begin_lane(line& l, std::uint32_t lane);
+  /// Starts the timeout of a ticket that is away.
+  static void pass(const entry_stamp& at, const line& l, ticket& k);
   void check_order(const entry_stamp& at, event_number event, line& l, ticket_number t);
 
   // check_line_phases.cpp

@@ -80,6 +80,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
     if (k == nullptr || k->state != ticket_state::waiting)
       return fail(at, event, "ticket " + std::to_string(t.value) + " was let through, but does not wait");
     check_order(at, event, *l, t);
+    for (std::uint32_t before = 1; l->away > 0 && before < t.value; ++before)
+      if (auto& other = *l->at({before}); other.is_away && other.awaits_turn && other.lane == k->lane)
+        pass(at, *l, other);
     const auto& a = l->definition->admission;
     if (a.admit_by_stock && !l->is_free && at.level < queue_rules_level)
       check_stock_at_level_4(at, event, *l, t);
@@ -113,6 +116,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
     ++run_.counts[deed::went_away];
     k->deadline = std::min(at.log + std::chrono::seconds{a.away_ttl_seconds}, earliest_expiry(*l, *k));
     k->is_away = true;
+    k->awaits_turn = at.level >= domain::kept_turn_level;
+    if (k->awaits_turn && k->lane == 0 && t < l->now_serving)
+      pass(at, *l, *k);
     l->first.erase(t);
     ++l->away;
   }
@@ -129,6 +135,13 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
     if (was_passed)
       l->first.insert(t);
   }
+}
+
+void line_checker::pass(const entry_stamp& at, const line& l, ticket& k) {
+  const auto& a = l.definition->admission;
+  std::chrono::seconds kept{std::max(a.away_ttl_seconds, a.claim_window_seconds)};
+  k.deadline = std::min(at.log + kept, earliest_expiry(l, k));
+  k.awaits_turn = false;
 }
 
 ticket_number line_checker::first_in(const line& l, std::uint32_t lane) {

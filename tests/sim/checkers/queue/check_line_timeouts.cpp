@@ -84,7 +84,7 @@ void line_checker::check_expiry(const entry_stamp& at, event_number event, line&
 
 log_time line_checker::waiting_deadline(const line& l, const ticket& k, std::optional<log_time> restarted) {
   const auto& a = l.definition->admission;
-  if (!k.is_away)
+  if (!k.is_away || k.awaits_turn)
     return std::max(k.since, restarted.value_or(k.since)) + std::chrono::seconds{a.waiting_ttl_seconds};
   std::chrono::seconds timeout{std::min(a.away_ttl_seconds, a.waiting_ttl_seconds)};
   return restarted ? std::max(k.deadline, *restarted + timeout) : k.deadline;
@@ -100,7 +100,8 @@ log_time line_checker::latest_expiry(const line& l, const ticket& k) {
   if (k.state == ticket_state::admitted)
     return std::max(k.deadline, l.claim_grace);
   bool may_have_restarted = l.visits.last_possible >= k.since;
-  return std::max({k.deadline, may_have_restarted ? k.unlimited_deadline : log_time{}, l.visit_grace});
+  return std::max(
+      {k.deadline + k.background_time, may_have_restarted ? k.unlimited_deadline : log_time{}, l.visit_grace});
 }
 
 void line_checker::extend(ticket& k, const domain::admission_settings& a, log_time now) {
@@ -136,10 +137,14 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   if (at.log >= latest_expiry(*l, *k))
     return fail(at, event, "ticket " + std::to_string(f.ticket.value) + " was claimed after its window");
   const auto& d = *l->definition;
+  bool is_background = asked_.claims_in_background(event, k->user);
+  auto begins = is_background ? std::max(k->deadline, at.log) : at.log;
+  k->background_time = is_background ? latest_expiry(*l, *k) - begins : milliseconds{};
   k->state = ticket_state::active;
   k->since = at.log;
   k->deadline = at.log;
-  extend(*k, d.admission, at.log);
+  extend(*k, d.admission, begins);
+  k->set_aside_until = at.log + std::chrono::seconds{std::min(d.hold_ttl_seconds, 30U)};
   k->claimed_at = at.index;
   k->claim_level = at.level;
   l->last_visit[k->user] = f.ticket;
