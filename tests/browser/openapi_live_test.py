@@ -476,6 +476,7 @@ class Walk(Running):
         token, admission = self.stack.enter("gala", "ada")
         hold = self.stack.hold("gala", admission, {"seats": ["A-1-1"]})[1]["holdId"]
         booked = self.send_example(f"/api/v1/events/gala/holds/{hold}/book", 200, key, amount=8900, email="ada@example.org")["reservationId"]
+        self.assertEqual(self.ask("GET", f"/api/v1/events/gala/orders/{booked}", 200, token=key)["state"], "CONFIRMED")
         self.ask("GET", f"/api/v1/events/gala/orders/{booked}/tickets", 200, token=key)
         self.send_example(f"/api/v1/reservations/{booked}/mail", 204, token)
         self.send_example(f"/admin/v1/reservations/{booked}/mail", 204, key)

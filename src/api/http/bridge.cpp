@@ -362,8 +362,8 @@ void bridge::fail(const call_ptr& c, const error& why) {
   fail(c, why.code, why.detail, cause_member(why.cause));
 }
 
-void bridge::fail(const call_ptr& c, const domain::refusal& why) {
-  auto extra = cause_member(received_cause(why.cause, why.detail));
+void bridge::fail(const call_ptr& c, const domain::refusal& why, std::string_view more) {
+  auto extra = cause_member(received_cause(why.cause, why.detail)).append(more);
   if (!why.seats.empty() && c->plan) {
     extra += ",\"seats\":";
     json::json_writer w{extra};

@@ -111,7 +111,7 @@ public:
   void answer_json(const call_ptr& c, unsigned status, std::string body);
   void fail(const call_ptr& c, errc why, std::string_view detail = {}, std::string_view extra = {});
   void fail(const call_ptr& c, const error& why);
-  void fail(const call_ptr& c, const domain::refusal& why);
+  void fail(const call_ptr& c, const domain::refusal& why, std::string_view more = {});
   /// Answers with the refusal, or with `token_expired` if an expired token is why the visitor is not admitted. For
   /// routes that accept expired tokens, so that a repeated request gets its first answer.
   void fail_with_token(const call_ptr& c, const domain::refusal& why);

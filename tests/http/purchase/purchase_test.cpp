@@ -108,6 +108,15 @@ TEST_CASE("purchase: after a declined card, the hold can be paid again", "[http]
   CHECK(s.node.get(paid, s.ann.token).text("/state") == "CONFIRMED");
 }
 
+TEST_CASE("purchase: a refusal by the limit names the buyer's unpaid hold", "[http][purchase]") {
+  sale s{R"(,"limitPerUser":1)"};
+  auto hold = s.ann.hold({"B-1-2"});
+  for (const auto& refused : {s.buy(paid_seat), s.ann.try_hold({"B-1-3"})}) {
+    CHECK(refused.text("/code") == "LIMIT_PER_USER");
+    CHECK(hold.ends_with(refused.text("/holdIds/0")));
+  }
+}
+
 TEST_CASE("purchase: a refusal leaves nothing held, and is the same when repeated", "[http][purchase]") {
   auto [more, body, problem] = GENERATE(table<std::string, std::string, std::string>({
       {"", R"({"seats":["B-1-1"]})", "422 METHOD_NOT_ACCEPTED"},

@@ -4,10 +4,10 @@
 namespace sluice::ctl {
 
 constexpr const char* role_help = R"(What each role may do and read:
-caller: Join the queue, for any user. An order's tickets. Exchange items of the shop's order. Begin
-  the shop's checkout. End the shop's checkout without a payment. Book a hold. Send an order again
-  after a restore. Record the shop's refund. Get a user's token without joining the queue, for any
-  user.
+caller: Join the queue, for any user. An order's tickets. Get a reservation without its buyer's
+  token. Exchange items of the shop's order. Begin the shop's checkout. End the shop's checkout
+  without a payment. Book a hold. Send an order again after a restore. Record the shop's refund. Get
+  a user's token without joining the queue, for any user.
 door: The events that have tickets. An event and its number of check-ins. Check a ticket in. Undo a
   check-in.
 viewer: Get the event file, with every seat listed. Preview the changes that a series file would

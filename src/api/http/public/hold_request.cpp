@@ -2,6 +2,7 @@
 
 #include "api/http/public/payment_calls.hpp"
 #include "api/http/routes.hpp"
+#include "base/core/text/text_id.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
 #include <utility>
@@ -25,6 +26,25 @@ std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, c
   auto event = c->event->number();
   auto id = make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket);
   return domain::request_hold{std::move(once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)};
+}
+
+void refuse_hold(bridge& b, const call_ptr& c, const domain::refusal& why) {
+  if (why.why != errc::limit_per_user)
+    return b.fail_with_token(c, why);
+  b.partitions().ask(session_of(c), domain::ask_reservations{}, [&b, c, why](const domain::reply& reply, log_index) {
+    const auto* own = std::get_if<domain::reservations_reply>(&reply);
+    if (own == nullptr || own->holds.empty())
+      return b.fail(c, why);
+    std::string ids = ",\"holdIds\":";
+    json::json_writer w{ids};
+    w.begin_array();
+    for (const auto& hold : own->holds)
+      w.string(to_text(hold.hold));
+    w.end_array();
+    auto named = why;
+    named.detail += "; unpaid holds count too, so pay or release those in holdIds";
+    b.fail(c, named, ids);
+  });
 }
 
 } // namespace sluice::http::routes

@@ -15,4 +15,7 @@ std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, c
                                                  std::vector<json::document_error> mistakes = {},
                                                  const std::string& payment_key = {});
 
+/// Answers with the refusal of a hold. Where the buyer's unpaid holds may be the cause, it names them.
+void refuse_hold(bridge& b, const call_ptr& c, const domain::refusal& why);
+
 } // namespace sluice::http::routes

@@ -72,6 +72,17 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   propose_for_hold(b, c, command);
 }
 
+void show_order(bridge& b, const call_ptr& c) {
+  auto id = reservation_id_from(c->parameters[1]);
+  if (!id || id->event() != c->event->number())
+    return b.fail(c, errc::reservation_unknown, "the event has no such reservation");
+  with_owner(b, c, *id, errc::reservation_unknown, [&b, c, id = *id](const shop_session& session) {
+    b.partitions().ask(
+        session, domain::ask_reservation{id},
+        [&b, c, user = session.user](const domain::reply& reply, log_index) { answer_shop(b, c, user, reply); });
+  });
+}
+
 void refund_for_shop(bridge& b, const call_ptr& c) {
   auto id = reservation_id_from(c->parameters[1]);
   if (!id || id->event() != c->event->number())
@@ -134,6 +145,7 @@ std::vector<route> checkout_routes() {
       {delete_, "/api/v1/events/{event}/holds/{hold}/checkout", kind::none, shop, end_shop_checkout, an_event},
       {post, "/api/v1/events/{event}/holds/{hold}/book", kind::json, shop, book_for_shop, an_event},
       {post, "/api/v1/events/{event}/orders", kind::json, shop, resend_order, an_event},
+      {get, "/api/v1/events/{event}/orders/{reservation}", kind::none, shop, show_order, an_event},
       {post, "/api/v1/events/{event}/orders/{reservation}/refunds", kind::json, shop, refund_for_shop, an_event},
       {post, "/api/v1/events/{event}/orders/{reservation}/exchange", kind::json, shop, exchange_for_shop, an_event},
   };

@@ -33,7 +33,7 @@ void answer_hold(bridge& b, const call_ptr& c, const domain::reply& reply, unsig
 void propose_hold(bridge& b, const call_ptr& c, const domain::request_hold& command) {
   b.propose_once(c, command, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail_with_token(c, *why);
+      return refuse_hold(b, c, *why);
     answer_hold(b, c, reply, 201);
   });
 }

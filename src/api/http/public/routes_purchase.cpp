@@ -102,7 +102,7 @@ void purchase(bridge& b, const call_ptr& c) {
   auto payment = std::make_shared<prepared_payment>(std::move(*prepared));
   b.propose_once(c, *command, [&b, c, payment](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
-      return b.fail_with_token(c, *why);
+      return refuse_hold(b, c, *why);
     if (const auto* r = std::get_if<domain::reservation_reply>(&reply)) // a retry after the cluster's keys changed
       return answer_purchase(b, c, *r, {});
     pay_new_hold(b, c, std::get<domain::hold_reply>(reply), std::move(*payment));
