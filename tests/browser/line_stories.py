@@ -152,9 +152,25 @@ class Line(PageTest):
         self.at_step("seats")
         self.assertGreaterEqual(from_now(0), opens)
 
+    def test_a_hidden_page_keeps_its_turn_like_a_locked_phone(self):
+        inside, = self.crowd(0)
+        self.change(admission={**SMALL["admission"], "awayAfterSeconds": 1, "claimWindowSeconds": 30, "waitingTtlSeconds": 3600})
+        self.join()
+        self.browser.wait_text("you have 30 seconds to enter. If you have been away for a while by then, your turn is kept for 30 minutes. "
+                               "If your turn has not come by")
+        self.look("16-deadlines")
+        show = """Object.defineProperty(document, 'visibilityState', { value: arguments[0], configurable: true });
+                  document.dispatchEvent(new Event('visibilitychange'))"""
+        self.browser.run(show, "hidden")
+        self.browser.wait(lambda: "It is your turn" in self.browser.run("return document.title"), "the call", seconds=120)
+        self.stack.complete(self.event, inside)
+        self.assertEqual(self.stack.admin("GET", f"/events/{self.event}/stats")["awayUsers"], 1)
+        self.browser.run(show, "visible")
+        self.at_step("seats")
+
     def test_a_missed_turn_is_explained(self):
         inside, = self.crowd(0)
-        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5})
+        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5, "claimWindowSeconds": 3})
         # A hidden page takes its turn, and the visit ends before anybody looks.
         handle = self.browser.before_each_page(
             "Object.defineProperty(document, 'visibilityState', { get: () => window.seen ? 'visible' : 'hidden' });")
@@ -164,7 +180,7 @@ class Line(PageTest):
             self.place(1)
             self.browser.run(NOTE_HEADINGS)
             self.stack.complete(self.event, inside)
-            self.browser.wait_text("Your turn has passed")
+            self.browser.wait_text("the time for your visit has ended")
             self.assertIn("It is your turn", self.browser.run("return window.titles")["It is your turn"])
             self.change(admission=SMALL["admission"])
             self.look("16-missed")
@@ -193,7 +209,7 @@ class Line(PageTest):
     def test_a_hidden_tab_keeps_its_turn_without_timers(self):
         token = self.wait_in_a_hidden_tab()
         self.browser.wait(lambda: self.state_of(token) == "ACTIVE", "the claim")
-        self.browser.wait(lambda: re.search(r"\b(9|10):\d\d", self.browser.text(".turn")), "the countdown of the visit")
+        self.browser.wait(lambda: re.search(r"\b1[12]:\d\d", self.browser.text(".turn")), "the countdown of the claim window and the visit")
         self.assertIn("It is your turn", self.browser.title())
         self.assertEqual(self.browser.run("return navigator.locks.query().then(({held}) => held.map(({name}) => name))"), ["sluice.waiting"])
         self.look("17-turn-claimed")
@@ -210,7 +226,7 @@ class Line(PageTest):
         self.stack.complete(self.event, inside)
         self.browser.wait(lambda: re.search(r"\b0:0\d", self.browser.text(".turn")), "the countdown of the hold")
         holds = f"{self.stack.url}/api/v1/events/{self.event}/holds"
-        self.browser.wait(lambda: re.search(r"\b9:\d\d", self.browser.text(".turn")), "the countdown of the visit")
+        self.browser.wait(lambda: re.search(r"\b11:\d\d", self.browser.text(".turn")), "the countdown of the claim window and the visit")
         self.browser.wait(lambda: not http("GET", holds, token=joined["token"])[1]["holds"], "the end of the hold")
         self.browser.run("window.show()")
         self.at_step("seats")
@@ -311,7 +327,7 @@ class Line(PageTest):
         shows("turn", "입장 마감까지")
         self.stack.complete(self.event, self.journey()["token"])
         shows("ended", "다시 줄 서기")
-        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5})
+        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 3, "activeTtlSeconds": 5})
         join_again()
         shows("missed", "차례가 지났습니다")
         self.stack.act(self.event, "pause")

@@ -122,6 +122,21 @@ class PackedClient(ClusterCase):
         self.assertEqual(charges, {result["booking"]["reservationId"]: 1 for result in results.values() if "booking" in result})
         self.assertEqual(self.assert_adds_up(leader, "show")["confirmed"], 11)
 
+    def test_the_manuals_purchase_goes_on_after_a_declined_card_and_ends_at_a_sell_out(self):
+        self.cluster.put_event(definition("last", rows=1, seats=1, identity="keyed", limitPerUser=1, admission={"admitByStock": True}))
+        cards = [self.provider.client().post("/v1/tokens", {"card": card}).json["token"] for card in (DECLINED, APPROVED, APPROVED)]
+        self.run_script(f"const [declined, good, another] = {json.dumps(cards)};" + """
+            import { buy } from './buy.mjs';
+            const first = { id: '1', event: 'last', userId: 'ann', seats: ['A-1-1'], cardToken: declined };
+            const attempt = (changes) => buy({ ...first, ...changes }, () => {});
+            assert.ok((await buy(first, () => {})).failure);
+            const late = attempt({ userId: 'bob', admissionToken: null });
+            const { booking } = await attempt({ id: '2', cardToken: good });
+            assert.equal((await attempt({ id: '2', cardToken: good })).booking.reservationId, booking.reservationId);
+            assert.ok((await attempt({ id: '3', cardToken: another })).failure);
+            assert.equal((await late).failure, 'SOLD_OUT');
+        """)
+
     def test_an_anonymous_buyer_solves_a_challenge_and_books_in_steps(self):
         self.cluster.put_event(definition("free", price=0, identity="anonymous", challenge="at-join"))
         self.run_script("""

@@ -9,6 +9,7 @@
 // which the turn then opens as well; by default the folder of this script, if that is a /line/.
 // A changed attribute takes effect at once.
 import { newKey, Sluice } from '../connection/client.js';
+import { isWaiting, showsWaitLimit } from '../connection/deadlines.js';
 import { shownMinutes } from '../connection/ticket.js';
 import { pathOf, Transport } from '../connection/transport.js';
 import { ask } from './client/widget.js';
@@ -30,6 +31,15 @@ const texts = {
     stayHere: 'Keep this page open and do not reload it: this browser cannot store your position.',
     turn: 'It is your turn',
     over: 'Your position in this line has ended.',
+    toEnter: (time) => `When it is your turn, you have ${time} to enter.`,
+    keptAway: (time) => `If you have been away for a while by then, your turn is kept for ${time}.`,
+    limit: (time) => `If your turn has not come by ${time}, you lose your position.`,
+    duration: (seconds) => (seconds < 120 ? `${seconds} seconds` : `${Math.floor(seconds / 60)} minutes`),
+    WAIT_LIMIT: 'The longest waiting time ended before your turn came.',
+    AWAY: 'You were away when your turn came, and did not return in time.',
+    TURN_MISSED: 'You did not enter in time.',
+    VISIT_OVER: 'The time for your visit has ended.',
+    REMOVED: 'Staff have removed everybody at your network address from the line.',
     shut: 'Nobody can join at the moment.',
     away: 'There is no connection. Trying again…',
     busy: 'Many people are here at once. Trying again…',
@@ -52,6 +62,15 @@ const texts = {
     stayHere: '이 페이지를 닫거나 새로 고치지 마세요. 이 브라우저에는 순서를 저장할 수 없습니다.',
     turn: '내 차례입니다',
     over: '대기가 종료되었습니다.',
+    toEnter: (time) => `차례가 되면 ${time} 안에 입장해야 합니다.`,
+    keptAway: (time) => `그 전부터 자리를 비운 경우에는 차례가 ${time} 동안 유지됩니다.`,
+    limit: (time) => `${time}까지 차례가 오지 않으면 순서가 사라집니다.`,
+    duration: (seconds) => (seconds < 120 ? `${seconds}초` : `${Math.floor(seconds / 60)}분`),
+    WAIT_LIMIT: '차례가 오기 전에 최대 대기 시간이 지났습니다.',
+    AWAY: '차례가 왔을 때 자리를 비우셨고, 정해진 시간 안에 돌아오지 않으셨습니다.',
+    TURN_MISSED: '제때 입장하지 않아 차례가 지났습니다.',
+    VISIT_OVER: '이용 시간이 지났습니다.',
+    REMOVED: '운영자가 같은 네트워크 주소의 접속을 모두 대기열에서 제외했습니다.',
     shut: '지금은 줄을 설 수 없습니다.',
     away: '연결이 끊겼습니다. 다시 시도하고 있습니다…',
     busy: '지금 접속한 사람이 많습니다. 다시 시도하고 있습니다…',
@@ -215,41 +234,46 @@ class SluiceLine extends HTMLElement {
     if (signal.aborted) return;
     if (!entry) return this.offer('shut');
     kept.set(this.key, entry.token);
+    kept.set(`${this.key}.limit`, entry.expiresAt ?? '');
     this.wait(entry.token);
   }
 
   async wait(token) {
     const { signal } = this.running;
     try {
-      const { admissionToken, expiresAt } = await this.sluice.waitForTurn(this.eventId, token, { signal, onProgress: (entry) => this.showEntry(entry) });
+      const { admissionToken, expiresAt } = await this.sluice.waitForTurn(this.eventId, token, { signal, needsUser: true, onProgress: (entry) => this.showEntry(entry) });
       await this.openGate(token, signal);
       if (signal.aborted) return;
       this.show((t) => [[t.turn, 'place']]);
       this.dispatchEvent(new CustomEvent('turn', { bubbles: true, detail: { admissionToken, expiresAt } }));
     } catch (error) {
-      if (!signal.aborted) this.end(error.problem?.entry?.phase);
+      if (!signal.aborted) this.end(error.problem?.entry);
     }
   }
 
-  showEntry({ state, phase, position, inDraw, slowed, message, estimatedWaitSeconds: wait }) {
+  showEntry(entry) {
+    const { state, phase, position, inDraw, slowed, message, estimatedWaitSeconds: wait, claimWindowSeconds: toEnter, keptAwaySeconds: keptAway } = entry;
+    const waitLimit = Date.parse(this.hasAttribute('token') ? '' : kept.get(`${this.key}.limit`));
     const halt = { SCHEDULED: 'early', PREQUEUE: 'early', PAUSED: 'paused' }[phase];
-    const isWaiting = ['WAITING', 'AWAY', 'STANDBY'].includes(state);
-    if (!isWaiting && halt !== 'early') return; // a turn waits while the sale is postponed
-    const hasPosition = isWaiting && !(inDraw ?? phase === 'PREQUEUE'); // places may still be drawn
+    if (!isWaiting(entry) && halt !== 'early') return; // a turn waits while the sale is postponed
+    const hasPosition = isWaiting(entry) && !(inDraw ?? phase === 'PREQUEUE'); // places may still be drawn
     this.show((t) => [
       [hasPosition ? t.place(position) : t.joined, 'place'],
       [t[halt] ?? (state === 'STANDBY' || phase === 'SOLD_OUT' ? t.standby : wait.unknown ? t.unknown : t.wait(shownMinutes(wait))), ''],
       [slowed && t.slowed, 'small'],
       [message, 'message'],
+      [toEnter && t.toEnter(t.duration(toEnter)) + (keptAway > toEnter ? ` ${t.keptAway(t.duration(keptAway))}` : ''), 'small'],
+      [showsWaitLimit(entry, { now: Date.now(), waitLimit }) && t.limit(new Date(waitLimit).toLocaleString(t === texts.ko ? 'ko' : 'en', { dateStyle: 'medium', timeStyle: 'short' })), 'small'],
       [this.hasAttribute('token') || kept.isStored(this.key) ? t.stay : t.stayHere, 'small'],
     ]);
   }
 
-  end(phase) {
+  end(entry) {
+    const why = entry?.endReason in texts.en ? entry.endReason : 'over';
     kept.set(this.key, '');
-    if (phase === 'CLOSED') return this.show((t) => [[t.closed, '']]);
-    if (this.hasAttribute('token')) return this.show((t) => [[t.over, '']]); // the site's server joins for people
-    this.offer('over');
+    if (entry?.phase === 'CLOSED') return this.show((t) => [[t.closed, '']]);
+    if (this.hasAttribute('token')) return this.show((t) => [[t[why], '']]); // the site's server joins for people
+    this.offer(why);
   }
 
   /// Claimed again through a gate, the turn gives the cookie that opens the site. The turn counts even if that fails.

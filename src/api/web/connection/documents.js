@@ -24,6 +24,12 @@
  * @property {'SCHEDULED' | 'PREQUEUE' | 'OPEN' | 'QUEUEING' | 'PAUSED' | 'DRAINING' | 'SOLD_OUT' | 'CLOSED'} phase
  * @property {boolean} [inDraw]
  * @property {boolean} [slowed] it waits in an overflow lane
+ * @property {number} [claimWindowSeconds] how long the turn can be claimed
+ * @property {number} [keptAwaySeconds] how long the turn is kept for somebody who is away by then
+ * @property {boolean} [due] it is AWAY, and would otherwise be admitted next
+ * @property {string} [claimBefore]
+ * @property {string} [expiresAt] while it waits, only in the answer to a join or a claim
+ * @property {'WAIT_LIMIT' | 'AWAY' | 'TURN_MISSED' | 'VISIT_OVER' | 'REMOVED'} [endReason]
  * @property {string} [opensAt]
  * @property {string} [message] the operator's, as plain text
  */

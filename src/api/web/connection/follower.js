@@ -27,6 +27,8 @@ const restFor = 4_000;
  * @property {() => number} [mayWaitMs] how long the page can do without news at present
  * @property {() => number | undefined} [restFor] after news: the time until the next `ask`, if no stream is needed until then
  * @property {(lateMs: number) => void} [onRested] that time has passed, and the browser ran the timer so much later
+ * @property {() => boolean} [isBackground] nobody attends to the page, so its stream is no sign of life
+ * @property {() => boolean} [showsPresence] that matters at present, so the stream is replaced when the page is hidden
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -53,12 +55,14 @@ export function follow(platform, subject) {
     share.claim();
     asking();
   });
+  const stopHiding = platform.onHide?.(() => subject.showsPresence?.() && asking());
 
   function stop() {
     if (isStopped) return;
     isStopped = true;
     state.abort();
     stopWaking();
+    stopHiding?.();
     allowSleep?.();
     share.close();
   }
@@ -160,7 +164,7 @@ export function follow(platform, subject) {
     // stream, too, and the page that goes must not ask again.
     const spread = () => Math.min(Math.max(reconnectWithin, subject.mayWaitMs?.() ?? 0), reconnectWithinMax);
     const onError = () => lose(500 + (isFirst ? 0 : platform.random() * spread()));
-    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true`;
+    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true${subject.isBackground?.() ? '&background=true' : ''}`;
     const close = platform.openStream(url, [...subject.events, 'ping'], hear, onError);
     signal.onabort = () => (stopWatchdog(), close());
   }

@@ -20,10 +20,11 @@ export function shownMinutes({ min, max, likely = (min + max) / 2 }) {
  * @param {string} url of the event's queue
  * @param {string} token
  * @param {(url: string, options: import('./request.js').Options) => Promise<import('./request.js').Answer>} get
- * @param {{onTicket: (ticket: any) => void, onNotice?: (message: string) => void, joined?: any}} page `joined`: the answer to a join that was just made
+ * @param {{onTicket: (ticket: any) => void, onNotice?: (message: string) => void, joined?: any, isUnattended?: () => boolean}} page
+ *   `joined`: the answer to a join that was just made. `isUnattended`: a turn would not be used now, so the queue may skip the entry
  * @returns {import('./follower.js').Subject<import('./request.js').Answer>}
  */
-export function ticketSubject(platform, url, token, get, { onTicket, onNotice, joined }) {
+export function ticketSubject(platform, url, token, get, { onTicket, onNotice, joined, isUnattended = () => false }) {
   /** @type {string | null} */
   let etag = null; // of the last answer; the follower asks without a wait before its first long poll
   let unchangedFor = 0; // the long polls since that answer
@@ -57,13 +58,19 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     show(ticket);
   }
 
+  /** @param {number} [waitMs] */
+  function entryUrl(waitMs) {
+    const query = [waitMs && `waitMs=${waitMs}`, isUnattended() && 'background=true'].filter(Boolean).join('&');
+    return query ? `${url}?${query}` : url;
+  }
+
   /** @param {FarBack} entry @param {import('./request.js').Options} how */
   function pollProgress(entry, how) {
     return get(url.replace(/queue$/, 'progress'), { ...how, expect: 'lanes' }).catch(async (error) => {
       if (how.signal?.aborted) throw error;
       entry.checkAge(platform.now());
       if (!error.permanent && !entry.beginsRead(platform.now(), platform.isHidden())) throw error;
-      const answer = await get(url, { ...how, token, expect: 'state' });
+      const answer = await get(entryUrl(), { ...how, token, expect: 'state' });
       if (!hasSeenProgress) blockedUntil = platform.now() + blockedFor;
       return answer;
     });
@@ -75,6 +82,8 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     pollEvery: 250,
     mayWaitMs: () => mayWaitMs,
     staysAwake: true,
+    isBackground: isUnattended,
+    showsPresence: () => Boolean(shown?.keptAwaySeconds) && !far && isUnattended(),
     restFor: () => far?.restFor(platform.now(), platform.isHidden()),
     onRested: (lateMs) => (isThrottled = lateMs > timerDelayMax),
     ask({ waitMs, ...how }) {
@@ -82,7 +91,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
       if (far && !isThrottled && !far.beginsRead(platform.now(), platform.isHidden())) return pollProgress(far, how);
       const waits = waitMs > 0 && unchangedFor < estimateFreshFor;
       unchangedFor += waitMs;
-      return get(waits ? `${url}?waitMs=${waitMs}` : url, { ...how, token, etag: waits ? etag : null, expect: 'state' });
+      return get(entryUrl(waits ? waitMs : 0), { ...how, token, etag: waits ? etag : null, expect: 'state' });
     },
     onAnswer({ status, body, ...answer }) {
       if (status !== 200) return;

@@ -9,13 +9,14 @@ import { publicError } from './transport.js';
 /**
  * @typedef {import('./documents.js').QueueEntry} QueueEntry
  * @typedef {import('./transport.js').Transport} Transport
- * @typedef {{signal?: AbortSignal, onProgress?: (entry: QueueEntry) => void}} WaitOptions
+ * @typedef {{signal?: AbortSignal, onProgress?: (entry: QueueEntry) => void, needsUser?: boolean, endsAtSellOut?: boolean}} WaitOptions
+ *   `endsAtSellOut`: do not wait for returns. `needsUser`: a hidden page cannot use the turn, so it counts as away where the event keeps the turns of people who are away
  */
 
 const claimEvery = 4_000;
 
 /** @type {(transport: Transport, queue: string, token: string, options: WaitOptions) => Promise<void>} */
-function untilAdmitted(transport, queue, token, { signal, onProgress }) {
+function untilAdmitted(transport, queue, token, { signal, onProgress, needsUser = false, endsAtSellOut = false }) {
   const following = new AbortController();
   /** @type {Promise<void>} */
   const admitted = new Promise((resolve, reject) => {
@@ -31,12 +32,14 @@ function untilAdmitted(transport, queue, token, { signal, onProgress }) {
         return reject(error);
       }
       if (['ADMITTED', 'ACTIVE'].includes(entry.state)) resolve();
+      else if (endsAtSellOut && entry.phase === 'SOLD_OUT') reject(new Refusal({ status: 409, code: 'SOLD_OUT', detail: 'the event is sold out', entry }));
       if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(entry.state))
         reject(new Refusal({ status: 410, code: 'QUEUE_ENTRY_ENDED', detail: `the queue entry has ended as ${entry.state}`, entry }));
     }
 
-    const subject = ticketSubject(transport.platform, queue, token, (path, options) => transport.request('GET', path, options), { onTicket });
     const { platform, urls, settings } = transport;
+    const page = { onTicket, isUnattended: () => needsUser && platform.isHidden() };
+    const subject = ticketSubject(platform, queue, token, (path, options) => transport.request('GET', path, options), page);
     whileShown(following.signal, () =>
       follow(
         { ...platform, openStream: (path, ...rest) => platform.openStream(urls[transport.current] + path, ...rest) },
@@ -59,7 +62,8 @@ export async function waitForTurn(transport, queue, token, options) {
   for (;;) {
     await untilAdmitted(transport, queue, token, options);
     try {
-      const claim = await transport.call('POST', `${queue}/admission`, { signal, token, expect: 'state', hedge: true, retryFor: Infinity });
+      const path = `${queue}/admission${transport.platform.isHidden() ? '?background=true' : ''}`;
+      const claim = await transport.call('POST', path, { signal, token, expect: 'state', hedge: true, retryFor: Infinity });
       if (claim.admissionToken) return claim;
     } catch (error) {
       if (!(error instanceof Refusal && error.code === 'EVENT_NOT_OPEN')) throw error; // a postponed sale keeps the turn

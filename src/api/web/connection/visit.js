@@ -29,6 +29,19 @@ const throwUnknown = (error, key) => {
   throw error instanceof Refusal ? new OutcomeUnknown(error, key) : error instanceof OutcomeUnknown ? Object.assign(error, { key }) : error;
 };
 
+const blockedByHold = ['LIMIT_PER_USER', 'SEAT_NOT_AVAILABLE'];
+
+/** @type {(places: Selection | Reservation) => import('./documents.js').WantedItem[]} */
+const itemsOf = ({ items, seats = [], area, quantity }) => items ?? (area ? [{ area, quantity }] : seats.map((seat) => ({ seat: typeof seat === 'string' ? seat : seat.id })));
+
+/** @type {(reservation: Reservation, selection: Selection) => boolean} */
+function hasSelection(reservation, selection) {
+  const hasTypes = itemsOf(selection).some((item) => item.ticketType);
+  /** @param {Selection | Reservation} places */
+  const text = (places) => JSON.stringify(itemsOf(places).map((item) => [item.seat, item.area, item.quantity ?? 1, hasTypes && item.ticketType]).sort());
+  return !selection.best && text(reservation) === text(selection);
+}
+
 export class Visit {
   /** @param {import('./transport.js').Transport} transport @param {string} event @param {string} token */
   constructor(transport, event, token) {
@@ -42,12 +55,26 @@ export class Visit {
 
   /**
    * Holds and pays in one call. Resolves when the payment is decided: only the state CONFIRMED is a booking.
+   * After a failed payment of the same selection, it pays that one's hold, which would otherwise be in the way.
    * @param {Selection} selection @param {Payment} payment @param {PaymentOptions} options
    * @returns {Promise<Reservation>}
    */
   async purchase(selection, payment, options = {}) {
     options = paymentOptions(payment, options);
-    return this.settle(await this.begin(this.path('reservations'), { ...selection, payment }, options), options);
+    const begun = await this.begin(this.path('reservations'), { ...selection, payment }, options).catch(async (error) => {
+      if (!(error instanceof Refusal && blockedByHold.includes(error.code))) throw error;
+      const all = await this.reservations(options).catch((failure) => throwUnknown(failure, options.key));
+      const holds = new Set(all.filter((one) => one.state === 'FAILED' && hasSelection(one, selection)).map((one) => one.holdId));
+      for (const holdId of holds) {
+        const key = `${options.key?.slice(0, 100)}.${holdId.slice(-27)}`; // a repeat of the call finds this payment again
+        const paid = await this.begin(this.path('holds', holdId, 'payment'), payment, { ...options, key }).catch((failure) => {
+          if (!(failure instanceof Refusal)) throwUnknown(failure, options.key);
+        });
+        if (paid) return paid;
+      }
+      throw error;
+    });
+    return this.settle(begun, options);
   }
 
   /**

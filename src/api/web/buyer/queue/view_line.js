@@ -1,15 +1,18 @@
 // The position in line, until it is one's turn.
+import { claimDue, isWaiting } from '../../connection/deadlines.js';
 import { shownMinutes } from '../../connection/ticket.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
 import { busy, button, el, every, say, setText } from '../ui/dom.js';
 import { caller } from './calling.js';
 import { count, priceRange, t, timeOfDay, wait } from '../ui/format.js';
+import { claimsOf } from '../client/claims.js';
 import { suspendHealthChecks } from '../client/health.js';
 import { handOver } from './hand_over.js';
 import { hasCourses, hasWaitingLists, isFree, isOffSale, pricesIn } from '../items.js';
 import { askFirst, eventHead, opensLate, operatorMessage, problemBox, timer } from '../ui/parts.js';
 import { checkEndOfPhase, isBeforeOpening, notePhase } from './phases.js';
+import { deadlinesText, endWords } from './place_words.js';
 import { coursesLink, hasSelectionToSubmit, preparation, savedCourses, submitsAtTurn, waitingListLink } from './preparation.js';
 import { endsVisit, explain, phase } from '../ui/problems.js';
 import { preloadPurchase } from '../purchase_loader.js';
@@ -22,17 +25,7 @@ const speakEvery = 15_000;
 const stockEvery = 10_000;
 const passingFor = 3_000;
 const welcomeFor = 30_000;
-// A hidden page claims this long before the claim window ends, since its timers may run only once a minute. It does not claim
-// earlier, since that would start the visit's time.
-const hiddenClaimMargin = 120_000;
-const ends = () => ({
-  EXPIRED: [
-    t`Your turn has passed`,
-    t`You did not enter in time. You can join again at the end of the line.`,
-  ],
-  LEFT: [t`You left the line`, t`You can join again at the end of the line.`],
-  COMPLETED: [t`Your visit is complete`, t`Your bookings are kept. To book more, join the line again.`],
-});
+const tokenOutlastsWait = 86_400_000; // as in `queue_token_times`
 
 /// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock, unless the day would be in doubt.
 function turnAt(estimate) {
@@ -106,6 +99,7 @@ export async function mount(root, context) {
   const behind = el('dd', { text: '…' });
   const why = el('p', { class: 'why', hidden: true });
   const advice = el('p', { class: 'muted small' });
+  const deadlines = el('p', { class: 'muted small deadlines' });
   const opens = timer(t`The sale opens in`, signal);
   opens.node.hidden = true;
   const calls = caller(event, signal);
@@ -142,6 +136,7 @@ export async function mount(root, context) {
     event.categories.length && !hasCourses(event) ? leftNow(event, known?.availability, signal) : null,
     own.user ? el('p', { class: 'small', text: t`In line as ${own.user}` }) : null,
     advice,
+    deadlines,
     event.receipts
       ? el('p', { class: 'small' }, el('a', { href: `#/order/${encodeURIComponent(id)}`, target: '_blank', rel: 'noopener', text: t`Check the order of this line` }))
       : null,
@@ -175,7 +170,9 @@ export async function mount(root, context) {
   const following = new AbortController();
   signal.addEventListener('abort', () => following.abort());
 
-  async function end(state, phaseWord, problem) {
+  const waitLimit = () => store.journey(id).waitLimit ?? claimsOf(own.token).exp * 1000 - tokenOutlastsWait;
+
+  async function end({ state, endReason, phase: phaseWord }, problem) {
     following.abort();
     const withPhase = state === 'EXPIRED' && event.saleWindow?.phases && (await checkEndOfPhase(event, signal));
     if (signal.aborted) return;
@@ -187,7 +184,7 @@ export async function mount(root, context) {
         ? [t`The sale has ended`, t`Nobody else is let in.`]
         : withPhase
           ? [t`This phase has ended`, explain({ code: withPhase }).next]
-          : (ends()[state] ?? ends().EXPIRED);
+          : endWords({ state, endReason });
     waiting.hidden = turn.hidden = true;
     prepare?.remove();
     saved.remove();
@@ -218,7 +215,8 @@ export async function mount(root, context) {
     isStale = false;
     toSite.hidden = true;
     note.show(v.message);
-    if (ends()[v.state]) return end(v.state, v.phase);
+    if (['EXPIRED', 'LEFT', 'COMPLETED'].includes(v.state)) return end(v);
+    if (isWaiting(v) && v.expiresAt) store.update(id, { waitLimit: Date.parse(v.expiresAt) });
     notePhase(event);
     // A little after the position shows, and not for everybody at once. A download that fails is repeated at the turn.
     if (sells && !preloading) preloading = setTimeout(() => preloadPurchase().catch(() => {}), 1_000 + Math.random() * 2_000);
@@ -259,7 +257,9 @@ export async function mount(root, context) {
     if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;
     setText(why, reason);
-    title(lots ? t`In line` : t`${count(v.position)} in line`);
+    setText(deadlines, deadlinesText(v, { now: api.now(), waitLimit: waitLimit() }));
+    title(v.due ? t`It is your turn` : lots ? t`In line` : t`${count(v.position)} in line`);
+    if (v.due && !isInView()) calls.call();
     if (!isPassing && api.now() - spoke > speakEvery) {
       spoke = api.now();
       if (lots) say(t`You take part in the draw for positions.`);
@@ -272,7 +272,7 @@ export async function mount(root, context) {
     if (waiting.hidden || isStale) return;
     const reason = t`Reconnecting. You keep your position in line.`;
     isStale = true;
-    toSite.hidden = event.categories.length > 0 || !event.gate || !store.isPlaceStored(id);
+    toSite.hidden = event.categories.length > 0 || !event.gate || event.gateFailsOpen === false || !store.isPlaceStored(id);
     for (const figure of [place, ahead, estimate, behind]) setText(figure, '…');
     why.hidden = false;
     setText(why, reason);
@@ -306,9 +306,7 @@ export async function mount(root, context) {
   const goesOn = () => isInView() || hasSelectionToSubmit(id);
 
   function claimIfDue() {
-    if (turn.hidden) return;
-    const isFarOff = Date.parse(seen.claimBefore) - api.now() > hiddenClaimMargin;
-    if (goesOn() || (seen.state === 'ADMITTED' && postponed.hidden && !isFarOff)) claim();
+    if (!following.signal.aborted && claimDue(seen, { isAttended: goesOn(), now: api.now(), waitLimit: waitLimit() })) claim();
   }
 
   async function claim({ isPressed = false } = {}) {
@@ -316,7 +314,7 @@ export async function mount(root, context) {
     claiming = true;
     busy(enter, true);
     try {
-      const { status, body } = await api.claim(id, own.token, { signal });
+      const { status, body } = await api.claim(id, own.token, { signal, isBackground: !isPressed && !goesOn() });
       if (status === 200 && !isPressed && !goesOn()) {
         // The turn is safe. The page stays, with its title, sound and notice, and claims again when it comes into view.
         claimed = body;
@@ -334,7 +332,7 @@ export async function mount(root, context) {
       show(body);
     } catch (problem) {
       if (signal.aborted) return;
-      if (endsVisit(problem)) return end('EXPIRED', seen.phase);
+      if (endsVisit(problem)) return end(await endedEntry());
       api.checkIfClosed(id, signal, problem.code);
       if (problem.code === 'EVENT_NOT_OPEN') return; // postponed, as the next update shows
       box.show(problem);
@@ -342,6 +340,12 @@ export async function mount(root, context) {
       claiming = false;
       busy(enter, false);
     }
+  }
+
+  /** A refused claim does not say why the entry has ended. */
+  async function endedEntry() {
+    const entry = await api.entry(id, own.token, { signal, tries: 1 }).catch(() => null);
+    return entry && endWords(entry) ? entry : { state: 'EXPIRED', phase: seen.phase };
   }
 
   function adviseOnReload() {
@@ -373,9 +377,9 @@ export async function mount(root, context) {
   suspendHealthChecks(following.signal);
   follow(
     {
-      ...queueEntry(id, own.token, { onTicket: show, onNotice: note.show, joined: known?.ticket }),
+      ...queueEntry(id, own.token, { onTicket: show, onNotice: note.show, joined: known?.ticket, isUnattended: () => !goesOn() }),
       onConnection: (isConnected) => isConnected || showStale(),
-      onEnd: (problem) => (endsVisit(problem) ? end('EXPIRED', null, problem) : box.show(problem)),
+      onEnd: (problem) => (endsVisit(problem) ? end({ state: 'EXPIRED' }, problem) : box.show(problem)),
     },
     following.signal,
   );
