@@ -75,6 +75,10 @@ if(NOT SLUICE_PURE_ONLY)
 
   set(unit_checks basic full)
   sluice_fixture(test_node support/test_node.cpp SPEED test HEADERS none LINKS sluice_http)
+  sluice_program(virtual-node SOURCES visitors/virtual_node.cpp LINKS sluice_services sluice_test_node)
+  target_include_directories(virtual-node PRIVATE "${PROJECT_SOURCE_DIR}/tests")
+  sluice_check(visitors_tests COMMAND node "${PROJECT_SOURCE_DIR}/tests/visitors/run.mjs" $<TARGET_FILE:virtual-node>
+    NEEDS virtual-node TIMEOUT 300 LABELS http browser CHECKS basic full)
   # These two run neither CAF nor RocksDB, so ThreadSanitizer can check them.
   sluice_test(net_tests MODULE cluster gate json net payments LINKS sluice_gate sluice_request_services)
   sluice_test(http_tests MODULE console http LINKS sluice_test_node)

@@ -93,7 +93,8 @@ private:
   }
 
   /// Enumerators, and numbers that name an element of a list of two.
-  inline static const std::map<std::string, std::uint32_t> numbers{{"decision", 2},
+  inline static const std::map<std::string, std::uint32_t> numbers{{"sluice.proto.TicketReply.reason", 3},
+                                                                   {"decision", 2},
                                                                    {"sluice.proto.RefusalReply.cause", 2},
                                                                    {"action", 2},
                                                                    {"call", 3},

@@ -141,6 +141,14 @@ pending_request::~pending_request() {
   ::close(socket_);
 }
 
+std::optional<std::string> pending_request::take_bytes() {
+  std::array<char, 4096> buffer{};
+  ssize_t size = 0;
+  while ((size = ::recv(socket_, buffer.data(), buffer.size(), MSG_DONTWAIT)) > 0)
+    received_.append(buffer.data(), static_cast<std::size_t>(size));
+  return size == 0 && received_.empty() ? std::nullopt : std::optional{std::exchange(received_, {})};
+}
+
 std::optional<http_response> pending_request::response() {
   std::array<char, 4096> buffer{};
   for (ssize_t size = 0; (size = ::recv(socket_, buffer.data(), buffer.size(), MSG_DONTWAIT)) > 0;)

@@ -56,6 +56,8 @@ public:
 
   /// Empty while the node has sent nothing. For a stream, the body is everything sent so far.
   std::optional<http_response> response();
+  /// Instead, for streams that last: what has arrived since the last call. Empty once the node has disconnected.
+  std::optional<std::string> take_bytes();
 
 private:
   int socket_;

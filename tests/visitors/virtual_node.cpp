@@ -1,0 +1,143 @@
+// The in-process node for the visitors' test, which sends one JSON command a line and reads one line back. See README.md.
+#include "api/http/bridge.hpp"
+#include "base/json/document.hpp"
+#include "formats/codec/fact.hpp"
+#include "services/admission/presence_watch.hpp"
+#include "support/machine_host.hpp"
+#include "support/test_node.hpp"
+
+#include <fstream>
+#include <iostream>
+#include <map>
+
+namespace {
+
+using namespace sluice;
+using namespace std::chrono_literals;
+
+class virtual_node {
+public:
+  virtual_node(std::uint32_t level, const std::string& event_file) : node_{level} {
+    node_.machines().feed = [this](log_index, event_number, const std::string& fact) { note(fact); };
+    node_.admin("PUT", "/events/show", event_file);
+    event_ = node_.services().models.find(event_number{1});
+  }
+
+  void execute(const json::document& command) {
+    auto text = [&](std::string_view name) { return command.find(name)->text; };
+    auto number = [&](std::string_view name) { return command.find(name)->integer; };
+    auto what = text("do");
+    if (what == "open") {
+      test::header_fields fields;
+      for (const auto& field : command.find("headers")->fields)
+        fields.emplace_back(field.name, field.value.text);
+      connections_[number("id")] = node_.begin(text("method"), text("path"), text("body"), {}, fields);
+    } else if (what == "close") {
+      connections_.erase(number("id"));
+    } else if (what == "crowd") {
+      add_crowd(number("people"));
+    } else if (what == "pass") {
+      pass(milliseconds{number("ms")});
+    }
+    receive();
+  }
+
+  std::string take_news() { return "[" + std::to_string(node_.now()) + std::exchange(news_, {}) + "]"; }
+
+private:
+  /// They are always present, and never claim their turn.
+  void add_crowd(std::int64_t people) {
+    for (; people > 0; --people) {
+      auto user = "crowd" + std::to_string(++crowd_size_);
+      node_.machines().execute(entity_ref::of_event(event_->number()), codec::encode(domain::join{user, true}));
+    }
+  }
+
+  /// Stops early when there is news.
+  void pass(milliseconds time) {
+    while (time > 0ms && news_.empty()) {
+      auto step = std::min<milliseconds>(time, 1s);
+      node_.pass(step, step);
+      time -= step;
+      if (auto now = event_->clock().steady(); now - watched_ >= 2s) {
+        watched_ = now;
+        watch_presence();
+      }
+      receive();
+    }
+  }
+
+  /// What `presence_watch` does on a node, without asking others.
+  void watch_presence() {
+    if (event_->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
+      return;
+    auto exempt = event_->with_board([this](const auto& board) { return front_.update(watched_, board); });
+    auto due = admission::due_soon(*event_);
+    if (!due)
+      return;
+    for (auto t : visitors_)
+      if (t >= due->first && t <= due->second)
+        if (auto silent = admission::find_silent(*event_, {t, t, event_->silence(t, t)}, exempt);
+            !silent.tickets.empty())
+          node_.machines().execute(entity_ref::of_event(event_->number()), codec::encode(silent));
+  }
+
+  void receive() {
+    std::erase_if(connections_, [this](const auto& connection) {
+      auto bytes = connection.second->take_bytes();
+      if (!bytes || !bytes->empty())
+        tell(bytes ? "bytes" : "closed", connection.first, bytes.value_or(""));
+      return !bytes;
+    });
+  }
+
+  /// The test judges by the feed, and not by what pages are told.
+  void note(const std::string& encoded) {
+    auto fact = codec::decode_fact(encoded).value();
+    if (const auto* joined = std::get_if<domain::user_joined>(&fact);
+        joined != nullptr && !joined->user.starts_with("crowd"))
+      visitors_.push_back(joined->ticket);
+    auto tell_of = [this](std::string_view what, ticket_number t) {
+      if (!visitors_.empty() && t >= visitors_.front() && t.value <= visitors_.back().value + 1)
+        tell(what, t.value, {});
+    };
+    if (const auto* admitted = std::get_if<domain::users_admitted>(&fact))
+      for (auto t : admitted->tickets)
+        tell_of("admitted", t);
+    if (const auto* claimed = std::get_if<domain::turn_claimed>(&fact))
+      tell_of("claimed", claimed->ticket);
+    if (const auto* ended = std::get_if<domain::ticket_ended>(&fact))
+      tell_of("ended", ended->ticket);
+  }
+
+  void tell(std::string_view what, std::int64_t subject, std::string_view text) {
+    std::string item;
+    json::json_writer{item}.begin_object().field("what", what).field("id", subject).field("text", text).end_object();
+    news_ += ',' + item;
+  }
+
+  test::test_node node_;
+  std::shared_ptr<views::event_view> event_;
+  std::map<std::int64_t, std::unique_ptr<test::pending_request>> connections_;
+  std::vector<ticket_number> visitors_;
+  std::uint64_t crowd_size_ = 0;
+  admission::front_history front_;
+  steady_time watched_{};
+  std::string news_;
+};
+
+} // namespace
+
+int main() {
+  std::ios::sync_with_stdio(false);
+  std::ofstream answers{"/dev/fd/3"}; // the log has standard output
+  std::optional<virtual_node> node;
+  for (std::string line; std::getline(std::cin, line);) {
+    auto command = json::parse_json(line);
+    if (const auto* level = command->find("level"))
+      node.emplace(static_cast<std::uint32_t>(level->integer), command->find("event")->text);
+    else
+      node.value().execute(*command);
+    answers << node.value().take_news() << '\n' << std::flush;
+  }
+}
