@@ -137,6 +137,19 @@ class PackedClient(ClusterCase):
             assert.equal((await late).failure, 'SOLD_OUT');
         """)
 
+    def test_a_repeated_purchase_does_not_pay_the_hold_of_a_later_order(self):
+        self.cluster.put_event(definition("twice", area=9, identity="keyed", limitPerUser=1, keepActiveAfterBooking=True))
+        self.run_script(f"const [declined, good] = {json.dumps([DECLINED, APPROVED])};" + """
+            const visit = await enter('twice', { userId: 'ann' });
+            const buy = (key, card) => visit.purchase({ area: 'floor', quantity: 1 }, { method: 'card', card }, { key });
+            await buy('a', declined);
+            const { reservationId, state } = await buy('b', good);
+            assert.equal(state, 'CONFIRMED');
+            await visit.call('DELETE', `api/v1/reservations/${reservationId}`, {});
+            assert.equal((await buy('c', declined)).state, 'FAILED');
+            assert.equal((await buy('b', good)).reservationId, reservationId);
+        """)
+
     def test_an_anonymous_buyer_solves_a_challenge_and_books_in_steps(self):
         self.cluster.put_event(definition("free", price=0, identity="anonymous", challenge="at-join"))
         self.run_script("""

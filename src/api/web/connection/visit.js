@@ -36,9 +36,8 @@ const itemsOf = ({ items, seats = [], area, quantity }) => items ?? (area ? [{ a
 
 /** @type {(reservation: Reservation, selection: Selection) => boolean} */
 function hasSelection(reservation, selection) {
-  const hasTypes = itemsOf(selection).some((item) => item.ticketType);
   /** @param {Selection | Reservation} places */
-  const text = (places) => JSON.stringify(itemsOf(places).map((item) => [item.seat, item.area, item.quantity ?? 1, hasTypes && item.ticketType]).sort());
+  const text = (places) => JSON.stringify(itemsOf(places).map((item) => [item.seat, item.area, item.quantity ?? 1, item.ticketType]).sort());
   return !selection.best && text(reservation) === text(selection);
 }
 
@@ -62,17 +61,8 @@ export class Visit {
   async purchase(selection, payment, options = {}) {
     options = paymentOptions(payment, options);
     const begun = await this.begin(this.path('reservations'), { ...selection, payment }, options).catch(async (error) => {
-      if (!(error instanceof Refusal && blockedByHold.includes(error.code))) throw error;
-      const all = await this.reservations(options).catch((failure) => throwUnknown(failure, options.key));
-      const holds = new Set(all.filter((one) => one.state === 'FAILED' && hasSelection(one, selection)).map((one) => one.holdId));
-      for (const holdId of holds) {
-        const key = `${options.key?.slice(0, 100)}.${holdId.slice(-27)}`; // a repeat of the call finds this payment again
-        const paid = await this.begin(this.path('holds', holdId, 'payment'), payment, { ...options, key }).catch((failure) => {
-          if (!(failure instanceof Refusal)) throwUnknown(failure, options.key);
-        });
-        if (paid) return paid;
-      }
-      throw error;
+      const mayBeOwn = error instanceof Refusal && blockedByHold.includes(error.code);
+      return (mayBeOwn && (await this.payFailedHold(selection, payment, options))) || Promise.reject(error);
     });
     return this.settle(begun, options);
   }
@@ -135,6 +125,23 @@ export class Visit {
    */
   async complete({ signal } = {}) {
     await this.call('POST', this.path('queue', 'complete'), { signal });
+  }
+
+  /**
+   * One key serves for whichever hold, so that a repeat of the purchase finds its payment, and never pays a second hold.
+   * @private @param {Selection} selection @param {Payment} payment @param {PaymentOptions} options
+   * @returns {Promise<Reservation | undefined>} nothing if there is no such hold
+   */
+  async payFailedHold(selection, payment, options) {
+    const key = `${options.key}.held`;
+    if (key.length > 128) return;
+    const all = await this.reservations(options).catch((failure) => throwUnknown(failure, options.key));
+    for (const holdId of new Set(all.filter((one) => one.state === 'FAILED' && hasSelection(one, selection)).map((one) => one.holdId))) {
+      const begun = await this.begin(this.path('holds', holdId, 'payment'), payment, { ...options, key }).catch((failure) => {
+        if (!(failure instanceof Refusal) && failure.code !== 'IDEMPOTENCY_KEY_REUSED') throwUnknown(failure, options.key);
+      });
+      if (begun) return begun;
+    }
   }
 
   /** @private @param {string} path @param {object} body @param {KeyedOptions} options */
