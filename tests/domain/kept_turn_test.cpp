@@ -40,6 +40,16 @@ TEST_CASE_METHOD(sale, "away: the timeout begins when somebody behind in the lan
   CHECK(reason("member") == end_reason::wait_limit);
 }
 
+TEST_CASE_METHOD(sale, "away: they cannot keep a limited queue shut", "[domain][queue]") {
+  file.admission.max_active_users = file.admission.max_waiting_users = 1;
+  file.admission.away_after_seconds = 30;
+  apply();
+  enters("inside");
+  get<done>(queue, mark_away{{joins("gone")}});
+  joins("present");
+  CHECK(refused(queue, join{"late"}) == errc::line_full);
+}
+
 TEST_CASE_METHOD(sale, "admitByStock: a visitor who has gone or was refused does not stop the queue",
                  "[domain][queue]") {
   file.limit_per_user = 1;

@@ -22,10 +22,14 @@ bool absences::is_away(ticket_number t) const {
 }
 
 void absences::leave(ticket_number t, const absence& away) {
+  bool is_news = !is_away(t) || changed_.contains(t);
   end(t);
   all_.emplace(t, away);
   index(t, away);
-  changed_.insert(t);
+  if (is_news)
+    changed_.insert(t);
+  else
+    changed_.erase(t);
 }
 
 void absences::come_back(ticket_number t, bool passed) {

@@ -35,6 +35,7 @@ struct client_row {
     has_held = 8,
     has_bought = 16,
     listed = 32, // has a live entry on a waiting list
+    proxy = 64,  // the address is probably a proxy's, and has no allowance
   };
 
   std::uint32_t network = 0;

@@ -55,7 +55,7 @@ std::optional<std::uint32_t> client_table::overflow_lane(const client_id& client
 
 std::uint64_t client_table::excess_on_lists(const ticket_book& book, ticket_number t, const allowance& allowed) const {
   auto row = book.client_of(t);
-  if (!allowed || !row || row.has(client_row::user))
+  if (!allowed || !row || row.has(client_row::user) || row.has(client_row::proxy))
     return 0;
   auto excess = excess_in(listed_, row.client(), allowed, slowed_max);
   return excess > 0 && row.has(client_row::listed) ? excess - 1 : excess;
@@ -94,7 +94,7 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to)
   if (!row)
     return;
   // Waiting lists and their offers go on naming the former number.
-  constexpr auto moving = client_row::user | client_row::live | client_row::slowed;
+  constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
   set_row(book, to, {row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)});
   end(book, from);
 }

@@ -95,6 +95,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
     clients_.add(room_.book(), joined.ticket, c.client, lane.value_or(0));
+    clients_.set_flag(room_.book(), joined.ticket, client_row::proxy, c.is_through_proxy);
     user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
     if (checked != nullptr && ctx.is_active(access_record_level))
       for (const auto* earlier : {&checked->granted, &checked->joined})
@@ -381,8 +382,8 @@ void event_queue::enrol(event_context& ctx, const list_user& t, event_phase phas
   auto excess = is_own ? clients_.excess_on_lists(book(), entry, allowance_) : 0;
   if (excess > excess_max)
     return ctx.refuse(errc::waiting_list_full, "too many people from this address or network are on the lists");
-  if (allowance_ && is_own && entry <= clients_.state().forgotten && !book().client_of(entry) &&
-      is_terminal(book().state_of(entry)))
+  if (allowance_ && is_own && book().joined(entry) + client_table::memory <= ctx.now().log &&
+      !book().client_of(entry) && is_terminal(book().state_of(entry)))
     return ctx.refuse(errc::ticket_unknown, "the queue entry is too old; join the queue again");
   auto delay = allowance_.interval * static_cast<std::int64_t>(excess);
   if (waitlists.enrol(ctx, t, phase, book(), stock, delay) && is_own)

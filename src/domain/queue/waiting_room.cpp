@@ -424,6 +424,8 @@ const visit* waiting_room::visit_of(ticket_number t) const {
 }
 
 bool waiting_room::is_full(bool for_overflow) const {
+  if (!for_overflow && present() == 0 && absent_.first_ahead())
+    return false; // only a newcomer's admission starts the timeouts of those who are away
   return settings_.max_waiting_users != 0 &&
          count_.waiting - (for_overflow ? 0 : lanes_.waiting_in_overflow()) >= settings_.max_waiting_users;
 }

@@ -435,7 +435,7 @@ void event_waitlists::settle_offer(event_context& ctx, const offer_settled& t) {
   moved.expires = t.expires;
   record_entry(ctx, std::move(moved));
   if (const auto& e = *lists().find(t.entry);
-      ctx.definition().fair_share && !e.is_slowed() && !lists().has_unslowed(e.list))
+      ctx.definition().fair_share && !e.is_slowed() && e.state != waiting_state::waiting)
     reconsider_skipped(errc::too_many_requests);
 }
 
