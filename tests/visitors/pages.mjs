@@ -39,7 +39,7 @@ export function waitingPage(platform, { token, expiresAt }, screen) {
   return () => (closing.abort(), stopTicking(), stops.forEach((stop) => stop()));
 }
 
-/** As buyer/embed.js. */
+/** As buyer/embed.js with `needs-user`. */
 export function embeddedElement(platform, { token }, screen) {
   const closing = new AbortController();
   const sluice = new Sluice('https://tickets.test', { platform, retryForMs: Infinity });

@@ -7,6 +7,7 @@
 // Attributes: `event`; `lang` (en, ko); `user-token`, where the event's identity is "signed"; `token`, a queue token from the site's
 // own server, where it is "keyed". The event's file has to name the site among its `origins`. `gate`: the URL of a gate's /line/,
 // which the turn then opens as well; by default the folder of this script, if that is a /line/.
+// `needs-user`: a hidden page counts as away, and so gets its turn only when somebody looks.
 // A changed attribute takes effect at once.
 import { newKey, Sluice } from '../connection/client.js';
 import { isWaiting, showsWaitLimit } from '../connection/deadlines.js';
@@ -241,7 +242,7 @@ class SluiceLine extends HTMLElement {
   async wait(token) {
     const { signal } = this.running;
     try {
-      const { admissionToken, expiresAt } = await this.sluice.waitForTurn(this.eventId, token, { signal, needsUser: true, onProgress: (entry) => this.showEntry(entry) });
+      const { admissionToken, expiresAt } = await this.sluice.waitForTurn(this.eventId, token, { signal, needsUser: this.hasAttribute('needs-user'), onProgress: (entry) => this.showEntry(entry) });
       await this.openGate(token, signal);
       if (signal.aborted) return;
       this.show((t) => [[t.turn, 'place']]);

@@ -18,7 +18,7 @@ function ring(audio) {
   });
 }
 
-/// `call(until)`: it is their turn, and it waits until then. An earlier time calls again.
+/// `call(until)`: it is their turn, and it waits until then. An earlier time calls again, and so does the first time after a call without one.
 export function caller(event, signal) {
   let audio = null;
   let shown = null;
@@ -56,7 +56,7 @@ export function caller(event, signal) {
     call(until) {
       const isEarlier = new Date(until) < shownUntil;
       if (!wished || (shown && !isEarlier)) return;
-      shownUntil = new Date(until);
+      shownUntil = until ? new Date(until) : Infinity;
       if (audio) ring(audio);
       if (document.visibilityState === 'visible') return;
       const body = until ? t`Enter before ${timeOfDay(until)}.` : '';

@@ -25,6 +25,7 @@ export function deadlinesText(entry, page) {
  */
 export function endWords({ state, endReason }) {
   const again = t`You can join again at the end of the line.`;
+  /** @type {Record<string, string[]>} */
   const words = {
     WAIT_LIMIT: [t`You have lost your position`, `${t`The longest waiting time ended before your turn came.`} ${again}`],
     AWAY: [t`Your turn has passed`, `${t`You were away when your turn came, and did not return in time.`} ${again}`],
@@ -35,5 +36,5 @@ export function endWords({ state, endReason }) {
     LEFT: [t`You left the line`, again],
     COMPLETED: [t`Your visit is complete`, t`Your bookings are kept. To book more, join the line again.`],
   };
-  return words[endReason] ?? words[state];
+  return words[endReason ?? ''] ?? words[state];
 }

@@ -260,6 +260,7 @@ export async function mount(root, context) {
     setText(deadlines, deadlinesText(v, { now: api.now(), waitLimit: waitLimit() }));
     title(v.due ? t`It is your turn` : lots ? t`In line` : t`${count(v.position)} in line`);
     if (v.due && !isInView()) calls.call();
+    if (v.due && submitsAtTurn(id)) syncEvent(event).then(() => goesOn() && claim()); // another device may have saved a selection
     if (!isPassing && api.now() - spoke > speakEvery) {
       spoke = api.now();
       if (lots) say(t`You take part in the draw for positions.`);
