@@ -1,6 +1,7 @@
 """20 000 students register for five of 300 courses each. Then they swap, drop, and move up from waiting lists."""
 import collections
 import csv
+import itertools
 import time
 
 from sales.crowd import Buyer
@@ -48,6 +49,8 @@ class University(Sale):
         self.full = set()
         self.buyers = [Buyer(EVENT, f"s{n}", "SENIOR" if n % 4 == 0 else None) for n in range(self.scaled(STUDENTS))]
         self.listed = []
+        self.wanted_beside = set()  # courses that somebody waits for, and can take without giving one up
+        self.offers = itertools.count(1)
 
     def broken_by(self, student, courses):
         return self.terms.broken_by(collections.Counter(courses), ["seniors"] if student.code else [])
@@ -109,17 +112,19 @@ class University(Sale):
         response = await http.call("POST", student.path + "/waiting-list", student.token, body, (200, 201, "STILL_AVAILABLE", "NOT_ELIGIBLE"))
         if not response.code:
             self.listed.append(student)
+            if not gives_up and not is_careless:
+                self.wanted_beside.add(body["area"])
 
     async def drop(self, http, student):
         wanted_by_others = [course for course in self.courses_of(student) if course in self.awaited]
         if wanted_by_others:
-            body = {"items": items(wanted_by_others[:1])}
+            body = {"items": items([course for course in wanted_by_others if course in self.wanted_beside] or wanted_by_others[:1])}
             student.booking = (await http.call("POST", student.booking_path + "/returns", student.token, body)).json
 
     async def answer_offer(self, http, student):
         """Every third student declines, which passes the place on."""
         entry, = (await http.call("GET", student.path + "/waiting-list", student.token)).json["entries"]
-        if entry["state"] == "OFFERED" and entry["entryId"] % 3 == 0:
+        if entry["state"] == "OFFERED" and next(self.offers) % 3 == 0:
             await http.call("DELETE", f"{student.path}/waiting-list/{entry['entryId']}", student.token)
         elif entry["state"] == "OFFERED":
             second = Buyer(EVENT, student.user)
