@@ -370,7 +370,7 @@ class Embedded(PageTest):
         self.browser.reload()
         self.browser.wait(lambda: "You are number 1 in line" in line(), "the place after a reload")
         self.stack.act(self.event, "pause")
-        self.browser.wait(lambda: "paused" in line() and "minute" not in line(), "no estimate while nobody is let in")
+        self.browser.wait(lambda: "paused" in line() and not re.search("(?i)about|less than", line()), "no estimate while nobody is let in")
         self.stack.act(self.event, "resume")
         self.stack.complete(self.event, inside)
         self.browser.wait_text("Held: 1", "h1")

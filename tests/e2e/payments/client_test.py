@@ -97,6 +97,11 @@ class PackedClient(ClusterCase):
         def start_shop():
             return self.launch("node", "shop.mjs", "orders", cwd=self.shop, env=self.env)
 
+        def charges():
+            return {reference: payment["captures"] for reference, payment in self.provider.payments().items()
+                    if payment["captures"] and reference not in of_other_tests}
+
+        of_other_tests = set(self.provider.payments())
         self.provider.pause()
         shop = start_shop()
         wait_for(lambda: self.cluster.any().verify("show")["held"] == 6, 60, shop.log_text, 0.1)  # six pay, and six wait
@@ -108,7 +113,7 @@ class PackedClient(ClusterCase):
         shop.kill()
         shop = start_shop()
         self.provider.resume()
-        wait_for(lambda: self.provider.totals()["captured"]["count"], 90, "the first charge")
+        wait_for(charges, 90, "the first charge")
         leader = self.cluster.leader_of_event("show")
         leader.kill()
         self.assertEqual(shop.process.wait(150), 0, shop.log_text())
@@ -118,8 +123,7 @@ class PackedClient(ClusterCase):
         self.run_in_shop("node", "shop.mjs", "orders")  # as if the shop had lost its results, after the visits have ended
         self.assertEqual(self.results(), results)
         self.assertEqual([order for order, result in results.items() if "booking" not in result], ["order-12"], results)
-        charges = {reference: payment["captures"] for reference, payment in self.provider.payments().items() if payment["captures"]}
-        self.assertEqual(charges, {result["booking"]["reservationId"]: 1 for result in results.values() if "booking" in result})
+        self.assertEqual(charges(), {result["booking"]["reservationId"]: 1 for result in results.values() if "booking" in result})
         self.assertEqual(self.assert_adds_up(leader, "show")["confirmed"], 11)
 
     def test_the_manuals_purchase_goes_on_after_a_declined_card_and_ends_at_a_sell_out(self):
