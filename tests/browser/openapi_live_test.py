@@ -16,6 +16,7 @@ from stack import CONCERT, COURSE, NEXT_YEAR, Stack, http
 from programs import wait_for
 
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "number": (int, float), "boolean": bool}
+OMITTED = object()
 
 
 class Specification:
@@ -110,6 +111,24 @@ class Specification:
             for inner in value:
                 self.check(schema["items"], inner, where + "[]")
 
+    def properties(self, schema):
+        schema = self.follow(schema)
+        parts = [self.properties(part) for word in ("allOf", "anyOf", "oneOf") for part in schema.get(word, [])]
+        return {name: inner for part in (schema.get("properties", {}), *parts) for name, inner in part.items()}
+
+    def written_by(self, library, schema, value):
+        """`value` with every member that `schema` has, as `library` writes it."""
+        schema = self.follow(schema)
+        if isinstance(value, list):
+            return [self.written_by(library, schema.get("items", {}), item) for item in value]
+        if not isinstance(value, dict):
+            return value
+        known = self.properties(schema)
+        if library.writes_doubles and "quantity" in value and known.keys() & {"seat", "seats"}:
+            value = value | {"quantity": float(value["quantity"])}
+        unset = {name: written for name, inner in known.items() if (written := library.unset(self.follow(inner))) is not OMITTED}
+        return unset | {name: self.written_by(library, known.get(name, {}), inner) for name, inner in value.items()}
+
     def fits(self, schema, value):
         try:
             self.check(schema, value, "")
@@ -120,6 +139,8 @@ class Specification:
 
 class Running(unittest.TestCase):
     """A node of its own for each class."""
+    unset = None  # what the client's JSON library writes for a member that was not set, by its schema
+    writes_doubles = False
 
     @classmethod
     def setUpClass(cls):
@@ -130,6 +151,9 @@ class Running(unittest.TestCase):
         cls.specification = Specification(http("GET", cls.stack.url + "/openapi.json")[1])
 
     def ask(self, method, path, expect, body=None, token=None, **fields):
+        request = self.specification.operation(method, path.split("?")[0]).get("requestBody", {})
+        if self.unset and expect < 300 and (content := request.get("content", {}).get("application/json")):
+            body = self.specification.written_by(self, content["schema"], body)
         status, answer = http(method, self.stack.url + path, body, token, **fields)
         self.assertEqual(status, expect, (method, path, answer))
         self.specification.check_answer(method, path.split("?")[0], status, answer)
@@ -576,6 +600,29 @@ class Walk(Running):
         self.ask("POST", "/admin/v1/events/course/actions/close", 204, {}, self.stack.key)
         self.ask("POST", "/api/v1/events/course/queue", 409, {"userId": "late"})
         self.ask("DELETE", "/admin/v1/events/course", 204, token=self.stack.key)
+
+
+class WalkWithNulls(Walk):
+    """Jackson, Pydantic and Python's dataclasses write null."""
+
+    def unset(self, schema):
+        return None
+
+
+class WalkWithEmptyLists(Walk):
+    """OpenAPI Generator's Java models begin with an empty list unless it is nullable, and Gson sends a response's items back with doubles."""
+    writes_doubles = True
+
+    def unset(self, schema):
+        return [] if schema.get("type") == "array" and not schema.get("x-nullable") else OMITTED
+
+
+class WalkWithZeroValues(Walk):
+    """Go writes nil slices, maps and pointers as null, and free text without `omitempty` as the empty string."""
+
+    def unset(self, schema):
+        is_free_text = schema.get("type") == "string" and not schema.keys() & {"enum", "const", "pattern", "format", "minLength"}
+        return "" if is_free_text else None
 
 
 if __name__ == "__main__":

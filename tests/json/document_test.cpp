@@ -37,6 +37,19 @@ TEST_CASE("document: integers stay integers", "[codec][document]") {
   CHECK(parse_json("-9223372036854775808")->integer == std::numeric_limits<std::int64_t>::min());
 }
 
+TEST_CASE("document: an unknown member without a value is a mistake only in a file", "[codec][document]") {
+  auto d = *parse_json(R"({"a":null,"b":"","c":[],"d":0,"e":false,"f":{}})");
+  auto mistakes = [&d] {
+    std::vector<document_error> errors;
+    object_reader{d, "", errors}.finish();
+    return errors.size();
+  };
+  CHECK(mistakes() == 3);
+  for (auto& field : d.fields)
+    field.value.line = 1;
+  CHECK(mistakes() == 6);
+}
+
 TEST_CASE("document: a reader complains about what is missing, misshapen or not asked for", "[codec][document]") {
   auto d = parse_json(R"({"name":7,"count":"3","big":11,"a/b~c":true})");
   std::vector<document_error> errors;

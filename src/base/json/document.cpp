@@ -16,6 +16,11 @@ const document* document::find(std::string_view name) const {
   return nullptr;
 }
 
+const document* document::find_set(std::string_view name) const {
+  const auto* member = find(name);
+  return member != nullptr && !member->is_unset() ? member : nullptr;
+}
+
 std::string_view name_of(document::kind kind) {
   switch (kind) {
   case document::kind::null:
@@ -63,7 +68,7 @@ const document* object_reader::take(std::string_view name) {
   for (std::size_t i = 0; i < object_.fields.size(); ++i)
     if (object_.fields[i].name == name) {
       used_[i] = true;
-      return &object_.fields[i].value;
+      return object_.fields[i].value.is_unset() ? nullptr : &object_.fields[i].value;
     }
   return nullptr;
 }
@@ -144,9 +149,10 @@ std::string_view object_reader::meant_by(std::string_view unknown) const {
 
 void object_reader::finish() {
   for (std::size_t i = 0; i < used_.size(); ++i) {
-    if (used_[i])
-      continue;
     const auto& field = object_.fields[i];
+    // One class often serves several requests, such as all methods of payment.
+    if (used_[i] || (field.value.is_empty() && field.value.line == 0))
+      continue;
     auto detail = std::string{"is not known here"};
     if (auto meant = meant_by(field.name); !meant.empty()) {
       detail += "; did you mean " + std::string{meant} + "?";

@@ -29,7 +29,18 @@ struct document {
   std::vector<document_field> fields; // object, in file order
   int line = 0;                       // where it stands, from 1; 0: unknown
 
+  /// Null if the member is absent, or unset.
+  const document* find_set(std::string_view name) const;
   const document* find(std::string_view name) const;
+
+  /// Null, as JSON libraries write a member that the program did not set. In a file (see `line`), a name without a value
+  /// is more likely a mistake.
+  bool is_unset() const { return is == kind::null && line == 0; }
+
+  /// Null, "" or [].
+  bool is_empty() const {
+    return is == kind::null || (is == kind::string && text.empty()) || (is == kind::array && items.empty());
+  }
 
   /// The text of a member; empty if it is absent or no string.
   std::string_view text_of(std::string_view name) const {
@@ -62,8 +73,8 @@ struct document_error {
   error_cause cause = error_cause::none;
 };
 
-/// Reads the fields of one object and collects what is wrong with them. Every field must be asked for, or `finish`
-/// complains about it.
+/// Reads the fields of one object and collects what is wrong with them. Every field that has a value must be asked for, or
+/// `finish` complains about it.
 class object_reader {
 public:
   object_reader(const document& object, std::string pointer, std::vector<document_error>& errors);
@@ -90,8 +101,10 @@ public:
 
   /// The field if it is there and of this kind; null (and a mistake if `required` or of another kind) otherwise.
   const document* take(std::string_view name, document::kind kind, bool required = false);
-  /// The field whatever it is.
+  /// The field whatever it is, unless it is unset.
   const document* take(std::string_view name);
+
+  bool has(std::string_view name) const { return object_.find(name) != nullptr; }
 
   void fail(std::string_view name, std::string detail, errc code = errc::bad_value);
   std::string pointer_to(std::string_view name) const;

@@ -625,7 +625,7 @@ private:
       if (auto value = read_setting(r, row))
         row.set(d_, *value);
     // An address is asked for in order to send the booking to it.
-    if (const auto* notices = r.take("notices"); notices == nullptr && d_.contact != domain::contact_policy::off)
+    if (!r.has("notices") && d_.contact != domain::contact_policy::off)
       d_.notices = domain::notice_languages::english;
   }
 

@@ -141,7 +141,7 @@ class Example(ShopCase):
             self.assertEqual((refunded["captured"], refunded["refunded"]), (10000, 5000))
         self.assert_problem(self.call(f"/orders/{refunded['reservation']}/refunds", {"amount": 5001}, key="more"), 409, "REFUND_TOO_LARGE")
 
-        for body in ({}, {"amount": None}, {"allSeats": False}, {"allSeats": True, "amount": None}):
+        for body in ({}, {"amount": None}, {"allSeats": False}):
             self.assertIn(self.call(f"/orders/{refunded['reservation']}/refunds", body, key="unclear").status, (400, 422), body)
 
         undecided = Customer(self.node, "show").enter()

@@ -98,7 +98,8 @@ std::string read_secret(bridge& b, json::object_reader& r, domain::consumer_term
   auto kept = is_reusable ? crypto::unseal(seal_key_of(b), terms.sealed_secret) : std::nullopt;
   auto made = (kept && !rotates) || is_mail ? std::string{} : delivery::new_webhook_secret();
   auto secret = made.empty() ? kept.value_or("") : made;
-  r.read("secret", secret);
+  if (const auto* given = r.take("secret", json::document::kind::string); given && (is_mail || !given->text.empty()))
+    secret = given->text;
   if (is_mail ? !secret.empty() && secret.find(':') == std::string::npos : !delivery::webhook_key(secret))
     r.fail("secret", is_mail ? "must be USER:PASSWORD for the mail server"
                              : "must be whsec_ and 24 to 64 bytes in base64; leave it out to get one");

@@ -108,9 +108,6 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
     r.fail("allSeats", "cannot be combined with seats or an area");
   if (!command.all_seats && !command.amount && parts && parts->empty() && mistakes.empty())
     r.fail("amount", "name seats, an area and a quantity, an amount, or \"allSeats\": true", errc::missing_field);
-  if (const auto* amount = body->find("amount");
-      amount != nullptr && amount->is == json::document::kind::null && mistakes.empty())
-    r.fail("amount", "must be a number of minor units, or left out");
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return;

@@ -48,7 +48,7 @@ result<std::string> visitor_of(bridge& b, const call_ptr& c) {
 /// Who comes along. Only callers who vouch for user ids can name them. False: the call was answered.
 bool read_party(bridge& b, const call_ptr& c, json::object_reader& r, joiner& j) {
   const auto* list = r.take("party", json::document::kind::array);
-  if (list == nullptr)
+  if (list == nullptr || list->items.empty())
     return true;
   using enum domain::identity_mode;
   auto identity = c->plan->definition().identity;

@@ -51,7 +51,7 @@ std::vector<domain::priced_part> read_paid_prices(const views::plan_view& plan, 
                                                   json::object_reader& r, bool has_valid_items) {
   const auto* prices = r.take("prices", json::document::kind::array);
   const auto* listed = body.find("items");
-  if (prices == nullptr || !has_valid_items)
+  if (prices == nullptr || prices->items.empty() || !has_valid_items)
     return {};
   auto is_price = [](const json::document& one) {
     constexpr std::int64_t places_max = 1'000;

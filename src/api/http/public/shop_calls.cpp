@@ -27,14 +27,14 @@ void read_order_id(json::object_reader& r, std::string& order_id) {
 result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view& plan, const json::document& body,
                                                           json::object_reader& r,
                                                           std::vector<json::document_error>& mistakes) {
-  json::document selection;
-  selection.is = body.is;
-  for (const char* name : {"seats", "area", "quantity", "items"})
-    if (const auto* given = r.take(name))
-      selection.fields.push_back({name, *given});
+  auto selection = views::in_request_form(body);
+  constexpr std::string_view names[] = {"seats", "area", "quantity", "items"};
+  for (auto name : names)
+    r.take(name);
+  std::erase_if(selection.fields, [&](const auto& f) { return std::ranges::find(names, f.name) == std::end(names); });
   if (selection.fields.empty())
     return std::vector<domain::wanted_part>{};
-  return views::wanted_parts(plan, views::in_request_form(std::move(selection)), mistakes);
+  return views::wanted_parts(plan, selection, mistakes);
 }
 
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply) {

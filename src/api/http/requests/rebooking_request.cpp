@@ -33,7 +33,7 @@ std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c
     return reject(b, c, {errc::forbidden, "this key is limited to other events than that of the replaced booking"});
   replacement_request request{{*id, event}, plan};
   auto& old = request.old;
-  if (source == domain::refund_source::buyer || given.find("items") != nullptr)
+  if (source == domain::refund_source::buyer || given.find_set("items") != nullptr)
     old.parts = views::read_given_items(*plan, r, "items");
   if (source == domain::refund_source::buyer) {
     r.read("token", request.token, event != c->event->number());

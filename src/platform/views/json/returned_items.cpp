@@ -12,6 +12,36 @@ void erase_members(json::document& object, std::initializer_list<std::string_vie
   std::erase_if(object.fields, [&](const auto& f) { return std::ranges::find(names, f.name) != names.end(); });
 }
 
+/// Gson reads a response's numbers into a map as doubles, and writes them back as 2.0. Amounts stay strict, since 50.0 is
+/// more likely in major units.
+void restore_quantity(json::document& object) {
+  for (auto& [name, value] : object.fields)
+    if (name == "quantity" && value.is == json::document::kind::real && value.text.ends_with(".0"))
+      if (auto whole = json::parse_json(value.text.substr(0, value.text.size() - 2)))
+        value = std::move(*whole);
+}
+
+/// What a program leaves in a member that it does not use.
+bool is_zero(const json::document& value) {
+  return value.is_empty() || (value.is == json::document::kind::integer && value.integer == 0);
+}
+
+/// An empty selection stays if the request has no other, so that it is refused as one.
+void erase_unused_selections(json::document& body) {
+  constexpr std::string_view selections[] = {"seats", "area", "quantity", "items", "best"};
+  auto is_selection = [&](const auto& f) { return std::ranges::find(selections, f.name) != std::end(selections); };
+  bool selects = std::ranges::any_of(body.fields, [&](const auto& f) {
+    return (is_selection(f) && !is_zero(f.value)) ||
+           (f.name == "amount" && f.value.is == json::document::kind::integer) ||
+           (f.name == "allSeats" && f.value.boolean);
+  });
+  bool has_area = !body.text_of("area").empty();
+  std::erase_if(body.fields, [&](const auto& f) {
+    bool is_unused = selects && is_zero(f.value) && !(has_area && f.name == "quantity");
+    return is_selection(f) && (f.value.is == json::document::kind::null || is_unused);
+  });
+}
+
 bool repeats_seats(const json::document& seats, const json::document& items) {
   std::multiset<std::string_view> listed;
   std::multiset<std::string_view> in_items;
@@ -32,25 +62,32 @@ bool repeats_area(const json::document& body, const json::document& items) {
   auto area = body.text_of("area");
   std::uint64_t places = 0;
   for (const auto& item : items.items)
-    places += item.text_of("area") == area && item.find("category") != nullptr ? quantity_in(item) : 0;
+    places += item.text_of("area") == area && item.find_set("category") != nullptr ? quantity_in(item) : 0;
   return !area.empty() && places > 0 && places == quantity_in(body);
 }
 
 } // namespace
 
 json::document without_descriptions(json::document item) {
-  if (item.find("category") != nullptr)
+  restore_quantity(item);
+  if (item.find_set("category") != nullptr)
     erase_members(item, {"price"});
+  if (const auto* quantity = item.find("quantity");
+      quantity != nullptr && is_zero(*quantity) && !item.text_of("seat").empty())
+    erase_members(item, {"quantity"});
   erase_members(item, {"block", "place", "row", "number", "name", "category", "ticketTypeName", "bookingFee"});
   return item;
 }
 
 const json::document& seat_id_in(const json::document& seat) {
   const auto* id = seat.find("id");
-  return id != nullptr && seat.find("row") != nullptr && seat.find("ticketType") == nullptr ? *id : seat;
+  return id != nullptr && seat.find("row") != nullptr && seat.find_set("ticketType") == nullptr ? *id : seat;
 }
 
 json::document in_request_form(json::document body) {
+  restore_quantity(body);
+  for (auto& field : body.fields)
+    std::ranges::for_each(field.value.items, restore_quantity);
   const auto* given_items = body.find("items");
   bool is_area_repeated = given_items != nullptr && repeats_area(body, *given_items);
   for (auto& [name, list] : body.fields)
@@ -59,9 +96,7 @@ json::document in_request_form(json::document body) {
         one = without_descriptions(std::move(one));
       else if (name == "seats")
         one = json::document{seat_id_in(one)};
-  for (const auto* name : {"seats", "area", "quantity", "items"})
-    if (const auto* given = body.find(name); given != nullptr && given->is == json::document::kind::null)
-      erase_members(body, {name});
+  erase_unused_selections(body);
   const auto* seats = body.find("seats");
   const auto* items = body.find("items");
   if (seats != nullptr &&

@@ -138,7 +138,7 @@ result<domain::best_wish> wanted_best(const plan_view& plan, const json::documen
     r.fail("wheelchair", "must not be above the quantity, which includes the wheelchair spaces");
   if (!best.category.empty() && domain::find_by_id(plan.definition().categories, best.category) == nullptr)
     r.fail("category", "is not a category of the event");
-  if (mistakes.empty() && types != nullptr)
+  if (mistakes.empty() && types != nullptr && !types->fields.empty())
     read_best_types(plan.definition(), *types, r, best);
   r.finish();
   if (!mistakes.empty())
