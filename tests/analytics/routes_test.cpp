@@ -97,6 +97,24 @@ TEST_CASE("limiting factor: the tightest limit is named", "[analytics]") {
   CHECK(limit() == limiting_factor::sold_out);
 }
 
+TEST_CASE("limiting factor: a full room names the setting that keeps its places empty", "[analytics]") {
+  views::sale_state sale;
+  sale.active = 90;
+  auto setting = [&sale] { return views::limiting_setting(sale, views::limiting_factor::cap); };
+  CHECK(setting() == "maxActiveUsers");
+  sale.idle = 20;
+  sale.unclaimed = 10;
+  CHECK(setting() == "maxActiveUsers");
+  sale.idle = 40;
+  CHECK(setting() == "activeTtlSeconds");
+  sale.unclaimed = 45;
+  CHECK(setting() == "awayAfterSeconds");
+  sale.admission.away_after_seconds = 30;
+  CHECK(setting() == "claimWindowSeconds");
+  CHECK(views::limiting_setting(sale, views::limiting_factor::rate) == "usersPerMinute");
+  CHECK(views::limiting_setting(sale, views::limiting_factor::paused).empty());
+}
+
 TEST_CASE_METHOD(watched_sale, "timeline and forecast: parameters are checked and passed on", "[analytics]") {
   node.put_event("show");
   const auto& asked = node.fakes().analytics;

@@ -147,7 +147,7 @@ struct restart_accuracy {
   }
 };
 
-/// The settings of docs/how-to/integrate/gate.md. Half of the visitors reach a page that ends their visit.
+/// The settings of docs/how-to/integrate/gate.md. One visitor in ten reaches a page that ends their visit.
 site_usage usage_with(std::uint32_t timeout, double use_median, std::uint32_t cap) {
   simulated_sale s;
   s.gate = gate_mode::renewed;
@@ -160,7 +160,7 @@ site_usage usage_with(std::uint32_t timeout, double use_median, std::uint32_t ca
   s.visit_median = use_median;
   s.visit_sigma = 0.8;
   s.pause_median = 12;
-  s.idlers = 0.5;
+  s.idlers = 0.9;
   s.no_shows = 0.05;
   s.patience = 7'200;
   s.silent = 0.8;
@@ -225,9 +225,11 @@ TEST_CASE("gate crowds: the manual's figures for a restart", "[.restarts]") {
 }
 
 TEST_CASE("gate crowds: the guide's settings keep most places in use", "[views][wait]") {
-  auto usage = usage_with(90, 150, 20);
-  CHECK(usage.used >= 0.7 * usage.places);
+  auto usage = usage_with(60, 60, 20);
+  CHECK(usage.used > 0.5 * usage.places);
   CHECK(usage.cut_off < usage.visits / 10);
+  usage = usage_with(60, 150, 20);
+  CHECK(usage.used >= 0.7 * usage.places);
 }
 
 TEST_CASE("gate crowds: the figures of the manual", "[.crowds]") {

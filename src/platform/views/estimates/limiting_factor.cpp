@@ -60,10 +60,16 @@ sale_state sale_state::of(const domain::event_definition& d, const domain::board
 
 sale_state sale_state::of(const event_view& event, const plan_view& plan) {
   auto stock = stock_of(event, plan);
+  auto visits = event.activity_of_visits();
   return event.with_board([&](const serving_board& board) {
     auto s = of(plan.definition(), board.figures(), board.away(), stock);
     s.is_suspended = board.is_suspended();
     s.slowed = board.slowed();
+    if (visits) {
+      auto inside = std::min(board.inside(), s.active);
+      s.unclaimed = s.active - inside;
+      s.idle = inside - std::min(inside, visits->active);
+    }
     const auto& stopped = board.figures().found.stopped;
     s.is_stopped = !stopped.empty() && std::ranges::all_of(plan.placed().blocks, [&](const auto& block) {
       return block.retired || std::binary_search(stopped.begin(), stopped.end(), block.number);
@@ -99,8 +105,22 @@ limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away
   return limit_of_admission(sale);
 }
 
+std::string_view limiting_setting(const sale_state& sale, limiting_factor factor) {
+  if (factor == limiting_factor::rate)
+    return "usersPerMinute";
+  if (factor != limiting_factor::cap)
+    return {};
+  if (!sale.idle || sale.unclaimed + *sale.idle <= sale.active / 3)
+    return "maxActiveUsers";
+  if (*sale.idle >= sale.unclaimed)
+    return "activeTtlSeconds";
+  return sale.admission.away_after_seconds == 0 ? "awayAfterSeconds" : "claimWindowSeconds";
+}
+
 void write_limiting_factor(json::json_writer& w, const sale_state& sale, limiting_factor factor) {
   w.begin_object().field("code", word_of(factor)).field("waitingUsers", sale.present());
+  if (auto setting = limiting_setting(sale, factor); !setting.empty())
+    w.field("setting", setting);
   switch (factor) {
   case limiting_factor::not_open:
     if (sale.opens_at)
@@ -114,6 +134,8 @@ void write_limiting_factor(json::json_writer& w, const sale_state& sale, limitin
     break;
   case limiting_factor::cap:
     w.field("maxActiveUsers", sale.admission.max_active_users);
+    if (sale.idle)
+      w.field("idleUsers", *sale.idle).field("unclaimedUsers", sale.unclaimed);
     break;
   case limiting_factor::provider:
   case limiting_factor::adaptive:

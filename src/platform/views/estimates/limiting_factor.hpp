@@ -34,6 +34,9 @@ struct sale_state {
   domain::gate_mode gate{};
   bool has_lanes = false;
   std::uint32_t slowed = 0; // of those who wait, in overflow lanes
+  // Behind a gate, of the active users:
+  std::uint32_t unclaimed = 0;       // whose visit has not begun
+  std::optional<std::uint32_t> idle; // whose visit lasts, but who do not use the site; empty: not measured
 
   static sale_state of(const domain::event_definition& d, const domain::board_update& figures, std::uint32_t away,
                        const domain::stock_counts& stock);
@@ -68,6 +71,10 @@ enum class limiting_factor : std::uint8_t {
 std::string_view word_of(limiting_factor factor);
 
 limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away);
+
+/// The admission setting behind `factor`; empty: none is. A full room whose places stand empty is limited by the timeout
+/// that frees them.
+std::string_view limiting_setting(const sale_state& sale, limiting_factor factor);
 
 /// Writes an object with the code, and the figures that explain it.
 void write_limiting_factor(json::json_writer& w, const sale_state& sale, limiting_factor factor);

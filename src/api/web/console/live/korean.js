@@ -15,6 +15,9 @@ export const korean = {
   'Stock limits the sale: the seats that are left ({0}) are set aside for admitted buyers.': '남은 {0}석이 모두 입장한 구매자 몫이어서 재고가 판매를 제한하고 있습니다.',
   'Stock limits the sale: the seats that are left ({0}) are all held.': '남은 {0}석이 모두 확보되어 재고가 판매를 제한하고 있습니다.',
   'The cap of {0} admitted at once limits the sale, with {1} in the queue.': '동시 입장 상한 {0}명이 판매를 제한하고 있으며, {1}명이 대기 중입니다.',
+  'The timeout of visits limits admission: {0} places are held by visitors who do not use the site.':
+    '방문 제한 시간이 입장을 제한하고 있습니다. 사이트를 이용하지 않는 방문자가 {0}자리를 차지하고 있습니다.',
+  'Unused turns limit admission: {0} places wait for people who have not entered.': '쓰이지 않은 차례가 입장을 제한하고 있습니다. 아직 입장하지 않은 사람들 몫으로 {0}자리가 비어 있습니다.',
   'The payment provider limits the sale to {0} admissions a minute, instead of {1}.': '결제 대행사의 한도 때문에 입장 속도가 분당 {1}명에서 {0}명으로 낮아졌습니다.',
   'The adaptive rate limits the sale to {0} admissions a minute, instead of {1}.': '자동 조절로 입장 속도가 분당 {1}명에서 {0}명으로 낮아졌습니다.',
   'The rate of {0} a minute limits the sale, with {1} in the queue.': '분당 {0}명의 입장 속도가 판매를 제한하고 있으며, {1}명이 대기 중입니다.',

@@ -31,6 +31,10 @@ export function limitSentence(limit, timeZone) {
         ? { text: t`Stock limits the sale: the seats that are left (${count(limit.available)}) are set aside for admitted buyers.` }
         : { text: t`Stock limits the sale: the seats that are left (${count(limit.held)}) are all held.` };
     case 'CAP':
+      if (limit.setting === 'activeTtlSeconds')
+        return { text: t`The timeout of visits limits admission: ${count(limit.idleUsers)} places are held by visitors who do not use the site.`, tone: 'warn' };
+      if (['claimWindowSeconds', 'awayAfterSeconds'].includes(limit.setting))
+        return { text: t`Unused turns limit admission: ${count(limit.unclaimedUsers)} places wait for people who have not entered.`, tone: 'warn' };
       return { text: t`The cap of ${count(limit.maxActiveUsers)} admitted at once limits the sale, with ${waiting} in the queue.` };
     case 'PROVIDER':
       return { text: t`The payment provider limits the sale to ${rate} admissions a minute, instead of ${configured}.`, tone: 'warn' };
