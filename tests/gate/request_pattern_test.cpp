@@ -14,6 +14,7 @@ struct probe {
   const char* target = "/";
   const char* address = "203.0.113.1";
   const char* staff = "";
+  const char* cookies = "";
 };
 
 bool selects(std::string_view text, const probe& p) {
@@ -21,8 +22,9 @@ bool selects(std::string_view text, const probe& p) {
   auto e = gate::read_pattern(text, why);
   INFO(why);
   REQUIRE(e);
-  return gate::matches(*e, p.method, p.target, *net::client_address::from(p.address),
-                       [&](const std::string& name) { return std::string{name == "x-staff" ? p.staff : ""}; });
+  return gate::matches(*e, p.method, p.target, *net::client_address::from(p.address), [&](const std::string& name) {
+    return std::string{name == "x-staff" ? p.staff : name == "cookie" ? p.cookies : ""};
+  });
 }
 
 } // namespace
@@ -59,6 +61,16 @@ TEST_CASE("request pattern: one that opens more or less than it seems to is refu
                            "method=post",
                            "method=GET|HEAD",
                            "method=",
+                           "url=/",
+                           "url=/?",
+                           "url=?a=b",
+                           "url=/?wc-api=*",
+                           "url=/?wc-api=wc_*",
+                           "url=/?a=1;b=2",
+                           "url=/a/../?a=b",
+                           "pass=",
+                           "pass=secret",
+                           "pass=a-secret-with;a-semicolon",
                            "query=",
                            "query==x",
                            "query=a=1&b=2",
@@ -79,6 +91,28 @@ TEST_CASE("request pattern: one that opens more or less than it seems to is refu
     if (std::string_view{text}.find("secret") != std::string_view::npos)
       CHECK_THAT(why, !Catch::Contains(text));
   }
+}
+
+TEST_CASE("request pattern: a URL matches with its whole query, and nothing below it", "[gate]") {
+  CHECK(selects("url=/?wc-api=stripe", {.target = "/?wc-api=stripe"}));
+  for (const auto* target :
+       {"/", "/?", "/?wc-api=", "/?wc-api=stripe&wc-api=", "/?wc-api=stripe&add-to-cart=7", "/?p=1&wc-api=stripe",
+        "/cart?wc-api=stripe", "//?wc-api=stripe", "/?wc-api=stripes", "/?wc-api=stripe?a"})
+    CHECK_FALSE(selects("url=/?wc-api=stripe", {.target = target}));
+  const auto* with_order = "url=/?wc-api=pay&order=*";
+  CHECK(selects(with_order, {.target = "/?wc-api=pay&order=7%2F1"}));
+  for (const auto* target :
+       {"/?wc-api=pay", "/?wc-api=pay&orders=7", "/?wc-api=pay&order=7&wc-api=", "/?wc-api=pay&order=7;wc-api="})
+    CHECK_FALSE(selects(with_order, {.target = target}));
+}
+
+TEST_CASE("request pattern: a pass is the whole value of the staff cookie", "[gate]") {
+  const auto* passes = "pass=0123456789abcdefghij pass=ABCDEFGHIJ-0123456789";
+  CHECK(selects(passes, {.cookies = "__Host-sluice_pass=0123456789abcdefghij"}));
+  CHECK(selects(passes, {.cookies = "a=b; __Host-sluice_pass=ABCDEFGHIJ-0123456789; c=d"}));
+  for (const auto* cookies : {"", "__Host-sluice_pass", "__Host-sluice_pass=", "__Host-sluice_pass=0123456789abcdefghi",
+                              "__Host-sluice_pass=0123456789abcdefghijk", "a=__Host-sluice_pass=0123456789abcdefghij"})
+    CHECK_FALSE(selects(passes, {.cookies = cookies}));
 }
 
 TEST_CASE("request pattern: a query condition names a whole parameter", "[gate]") {

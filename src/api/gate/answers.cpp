@@ -1,6 +1,7 @@
 #include "api/gate/answers.hpp"
 
 #include "api/gate/settings.hpp"
+#include "base/core/gate_cookies.hpp"
 #include "base/core/text/percent_encoding.hpp"
 #include "base/json/document.hpp"
 #include "base/net/way_back.hpp"
@@ -73,6 +74,9 @@ constexpr words all_words[] = {
      "Your visit is in use on too many devices at once. Try again in two minutes, or delete this site's cookies to get a "
      "visit of your own.",
      "같은 입장 권한이 너무 많은 기기에서 동시에 사용되고 있습니다. 2분 뒤에 다시 시도하거나, 이 사이트의 쿠키를 삭제하고 새로 입장해 주세요."},
+    {web::status::forbidden, "FORBIDDEN",
+     "This staff link is incomplete, or no longer valid. Ask the site's administrator for a new one.",
+     "직원용 링크가 잘렸거나 더 이상 유효하지 않습니다. 사이트 관리자에게 새 링크를 요청해 주세요."},
     {web::status::too_many_requests, "NOT_ADMITTED", "Visitors have to wait for their turn at the moment.",
      "지금은 차례를 기다린 뒤 입장할 수 있습니다.", way_on::queue},
 };
@@ -200,6 +204,18 @@ web::response<web::string_body> to_waiting_page(const web::request_header<web::f
   web::response<web::string_body> r{web::status::found, 11};
   auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
   r.set(web::field::location, waiting_page_for(event, text_of(h.target())) + fragment);
+  r.set(web::field::cache_control, "no-store");
+  r.set("X-Robots-Tag", "noindex");
+  return r;
+}
+
+web::response<web::string_body> with_staff_pass(std::string_view secret) {
+  constexpr std::chrono::seconds lifetime = std::chrono::days{30};
+  web::response<web::string_body> r{web::status::see_other, 11};
+  r.set(web::field::location, "/");
+  r.set(web::field::set_cookie, std::string{gate_staff_cookie} + '=' + std::string{secret} +
+                                    std::string{gate_cookie_attributes} +
+                                    "; Max-Age=" + std::to_string(lifetime.count()));
   r.set(web::field::cache_control, "no-store");
   r.set("X-Robots-Tag", "noindex");
   return r;

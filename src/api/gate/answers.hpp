@@ -24,7 +24,8 @@ enum class trouble : std::uint8_t {
   ambiguous_path,
   head_too_large,
   blocked,
-  overshared,  // too many clients use one visit
+  overshared, // too many clients use one visit
+  unknown_pass,
   queue_first, // for a page view that no person seems to wait for
 };
 
@@ -39,6 +40,9 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 /// in the query, so the redirect needs no fragment, and the browser keeps the visitor's own (RFC 9110, 10.2.2).
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment);
+
+/// To the site's front page, with the cookie that carries a staff pass.
+web::response<web::string_body> with_staff_pass(std::string_view secret);
 
 /// For /line/readyz, in the shape of a node's response.
 web::response<web::string_body> not_ready(std::string_view reason);

@@ -80,7 +80,7 @@ class Shop(http.server.BaseHTTPRequestHandler):
             return self.send(b"too much", 413, Connection="close")
         got = self.body()
         self.server.seen.append((self.command, self.path, dict(self.headers), got))
-        self.send(hashlib.sha256(got).hexdigest().encode(), 201)
+        self.send(hashlib.sha256(got).hexdigest().encode(), 201, **({"Set_Cookie": "cart=1"} if got == b"add-to-cart" else {}))
 
     def log_message(self, *_):
         pass
@@ -400,6 +400,30 @@ class Deciding(OwnGateCase):
         rules.write_text("/sale=shop\n")
         wait_for(lambda: gate.client().get("/line/readyz").status == 200, 10, "the corrected file is read")
         self.assertEqual(visitor.open("/hooks", "POST", b"a").status, 403)
+
+    def test_a_staff_link_passes_until_it_leaves_the_rules(self):
+        self.node.act("shop", "pause")
+        rules, secret = self.folder / "staff.rules", secrets.token_hex(16)
+        rules.write_text(f"exempt pass={secret}\n")
+        staff = Visitor(self.gate_with("--rules", str(rules)))
+        self.assertEqual([staff.open(path).status for path in ("/", "/line/pass/", f"/line/pass/{secret[:-1]}", "/")], [302, 403, 403, 302])
+        link = staff.open(f"/line/pass/{secret}?utm_source=chat")
+        self.assertEqual((link.status, link.headers["Location"], link.headers["Cache-Control"]), (303, "/", "no-store"))
+        staff.keep(link)
+        page = staff.open("/")
+        self.assertEqual((page.status, page.headers["Cache-Control"]), (200, "private"))
+        self.assertNotIn(secret, str(self.site.seen[-1]))
+        rules.write_text("# nobody\n")
+        wait_for(lambda: staff.open("/").status == 302, 10, "the pass is withdrawn")
+
+    def test_a_callback_gets_no_session(self):
+        self.node.act("shop", "pause")
+        visitor = Visitor(self.gate_with("--exempt", "url=/?wc-api=pay method=POST, header=X-Staff:secret"))
+        callback = visitor.open("/?wc-api=pay", "POST", b"add-to-cart", Cookie="cart=1")
+        self.assertEqual((callback.status, callback.headers["Set-Cookie"], self.site.seen[-1][2].get("Cookie")), (201, None, None))
+        self.assertEqual(callback.body.decode(), hashlib.sha256(b"add-to-cart").hexdigest())
+        self.assertEqual([visitor.open("/?wc-api=pay").status, visitor.open("/?wc-api=pay&wc-api=", "POST", b"a").status], [302, 403])
+        self.assertEqual(visitor.open("/?wc-api=pay", "POST", b"add-to-cart", **{"X-Staff": "secret"}).headers["Set-Cookie"], "cart=1")
 
     def test_a_web_socket_renews_the_visit(self):
         self.put(admission={"activeTtlSeconds": 5, "maxActiveUsers": 2})

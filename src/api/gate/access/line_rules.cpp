@@ -66,7 +66,7 @@ std::string add_pattern(rule_set& all, const pattern_list& list, std::string_vie
   std::string why;
   auto read = read_pattern(text, why);
   if (read && list.patterns == &rule_set::exemptions && !read->parameters.empty())
-    return "any client can add a parameter to any address: exempt by path=, address= or header= instead";
+    return "any client can add a parameter to any address: exempt the whole URL instead, such as url=/?callback=stripe";
   if (read)
     (all.*list.patterns).push_back(std::move(*read));
   return why;

@@ -2,7 +2,9 @@
 
 #include "api/gate/access/request_path.hpp"
 #include "api/gate/access/rule_path.hpp"
+#include "base/core/gate_cookies.hpp"
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/net/request.hpp"
 
@@ -60,12 +62,55 @@ std::string add_parameter(request_pattern& e, std::string_view value) {
   return {};
 }
 
+/// Removes the text up to the next `separator` from `rest`, and returns it.
+std::string_view next_part(std::string_view& rest, char separator) {
+  auto part = rest.substr(0, rest.find(separator));
+  rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+  return part;
+}
+
+std::string add_url(request_pattern& e, std::string_view value) {
+  auto query = value;
+  std::string why;
+  auto path = read_rule_path(next_part(query, '?'), why);
+  if (!path)
+    return why;
+  bool is_specific = *path != "/";
+  while (!query.empty()) {
+    auto parameter = next_part(query, '&');
+    is_specific = is_specific || !parameter.ends_with("=*");
+    if (parameter.find_first_of(";#") != std::string_view::npos ||
+        parameter.find('*') < parameter.size() - (parameter.ends_with("=*") ? 1 : 0))
+      return "'" + std::string{parameter} + "' must be one parameter: NAME=VALUE, or NAME=* for any value";
+  }
+  if (!is_specific)
+    return "'" + std::string{value} +
+           "' matches the home page: give a parameter a value, such as url=/?callback=stripe";
+  e.urls.emplace_back(value);
+  return {};
+}
+
+/// The value is a secret, and stays out of the messages.
+std::string add_pass(request_pattern& e, std::string_view value) {
+  constexpr std::size_t shortest = 20;
+  constexpr std::size_t longest = 200;
+  if (value.size() < shortest || value.size() > longest ||
+      ascii_lower_case(value).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string::npos)
+    return "a pass needs 20 to 200 random letters, digits, - or _; `openssl rand -hex 16` makes one";
+  e.passes.emplace_back(value);
+  return {};
+}
+
 std::string add_condition(request_pattern& e, std::string_view condition) {
   auto equals = std::min(condition.find('='), condition.size());
   auto kind = condition.substr(0, equals);
   auto value = condition.substr(std::min(equals + 1, condition.size()));
   if (kind == "path")
     return add_path(e, value);
+  if (kind == "url")
+    return add_url(e, value);
+  if (kind == "pass")
+    return add_pass(e, value);
   if (kind == "method")
     return add_method(e, value);
   if (kind == "address")
@@ -74,7 +119,7 @@ std::string add_condition(request_pattern& e, std::string_view condition) {
     return add_field(e, value);
   if (kind == "query")
     return add_parameter(e, value);
-  return "each condition must start with path=, method=, address=, header= or query=";
+  return "each condition must start with path=, url=, method=, address=, header=, pass= or query=";
 }
 
 bool has_parameter(std::string_view origin_form, const std::string& wanted) {
@@ -88,7 +133,34 @@ bool has_parameter(std::string_view origin_form, const std::string& wanted) {
   return false;
 }
 
+/// Byte for byte and in order, since servers differ in how they read a repeated or escaped parameter.
+bool is_url(std::string_view origin_form, std::string_view wanted) {
+  if (next_part(origin_form, '?') != next_part(wanted, '?'))
+    return false;
+  while (!origin_form.empty() || !wanted.empty()) {
+    auto given = next_part(origin_form, '&');
+    auto expected = next_part(wanted, '&');
+    bool fits = expected.ends_with("=*") ? given.starts_with(expected.substr(0, expected.size() - 1)) &&
+                                               given.find(';') == std::string_view::npos // some servers split there
+                                         : given == expected;
+    if (!fits)
+      return false;
+  }
+  return true;
+}
+
+bool shows_pass(const request_pattern& e, std::string_view cookies) {
+  while (!cookies.empty())
+    if (auto cookie = trimmed_view(next_part(cookies, ';'), " "); next_part(cookie, '=') == gate_staff_cookie)
+      return accepts_pass(e, cookie);
+  return false;
+}
+
 } // namespace
+
+bool accepts_pass(const request_pattern& e, std::string_view secret) {
+  return std::ranges::any_of(e.passes, [secret](const auto& pass) { return crypto::equal_secrets(secret, pass); });
+}
 
 std::optional<request_pattern> read_pattern(std::string_view text, std::string& why) {
   request_pattern e;
@@ -103,7 +175,8 @@ std::optional<request_pattern> read_pattern(std::string_view text, std::string& 
       return std::nullopt;
   }
   bool has_every_path = e.paths.empty() || std::find(e.paths.begin(), e.paths.end(), "/") != e.paths.end();
-  if (has_every_path && e.methods.empty() && e.addresses.empty() && e.fields.empty() && e.parameters.empty()) {
+  if (has_every_path && e.urls.empty() && e.methods.empty() && e.addresses.empty() && e.fields.empty() &&
+      e.parameters.empty() && e.passes.empty()) {
     why = "this matches every request: add a condition, such as path=/hooks or method=POST";
     return std::nullopt;
   }
@@ -124,7 +197,8 @@ bool matches(const request_pattern& e, std::string_view method, std::string_view
          holds(e.addresses, [&](const auto& range) { return range.has(client); }) &&
          holds(e.fields, [&](const auto& f) { return crypto::equal_secrets(field(f.first), f.second); }) &&
          holds(e.parameters, [&](const auto& wanted) { return has_parameter(origin_form, wanted); }) &&
-         holds(e.paths, has_path);
+         holds(e.urls, [&](const auto& wanted) { return is_url(origin_form, wanted); }) &&
+         (e.passes.empty() || shows_pass(e, field("cookie"))) && holds(e.paths, has_path);
 }
 
 } // namespace sluice::gate

@@ -37,6 +37,8 @@ head exchange::upstream_head() const {
   drop_hop_fields(out);
   if (request_.site == nullptr)
     drop_site_credentials(out);
+  else if (request_.drops_cookies)
+    out.erase(web::field::cookie);
   else if (!thread_.shared.how.forwards_sluice_cookies)
     drop_sluice_cookies(out);
   out.set("X-Forwarded-For", request_.forwarded_for);
@@ -127,6 +129,8 @@ web::response_header<> exchange::client_head() const {
   if (request_.drops_response_body) // browsers ignore both in the response to a preflight
     for (auto name : {web::field::set_cookie, web::field::location})
       out.erase(name);
+  if (request_.drops_cookies)
+    out.erase(web::field::set_cookie);
   if (request_.is_protected && !is_static_file(in_.get(), out))
     make_private(out);
   add_pass(out, request_.pass);

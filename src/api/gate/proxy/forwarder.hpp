@@ -19,6 +19,7 @@ struct upstream_request {
   std::string forwarded_for;
   bool is_from_trusted_proxy = false;
   bool drops_response_body = false; // the client gets only the response's head
+  bool drops_cookies = false;       // in both directions
   bool is_protected = false;        // other clients need a visit for the same URL
   verdict pass;
   std::optional<std::string> body; // if it has been read already

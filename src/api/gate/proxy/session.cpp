@@ -32,7 +32,7 @@ std::string visitor_of(const web::fields& h, const std::string& event, const std
 
 bool matches_head(const request_pattern& pattern, const head& h, const net::client_address& client) {
   return matches(pattern, text_of(h.method_string()), text_of(h.target()), client,
-                 [&h](const std::string& name) { return joined(h, name); });
+                 [&h](const std::string& name) { return joined(h, name, name == "cookie" ? "; " : ", "); });
 }
 
 bool matches_any(const std::vector<request_pattern>& patterns, const head& h, const net::client_address& client) {
@@ -43,8 +43,34 @@ bool matches_any(const std::vector<request_pattern>& patterns, const head& h, co
 bool is_exempt_for_all(const rule_set& rules, const line_rule& rule, const head& h) {
   return (only_fetches(h) && is_always_open(text_of(h.target()), rule.path)) ||
          std::ranges::any_of(rules.exemptions, [&h](const request_pattern& pattern) {
-           return pattern.addresses.empty() && pattern.fields.empty() && matches_head(pattern, h, {});
+           return pattern.addresses.empty() && pattern.fields.empty() && pattern.passes.empty() &&
+                  matches_head(pattern, h, {});
          });
+}
+
+/// Whether only exemptions with `url=` let it pass. Its script may serve the whole site, such as a form in the body.
+bool is_callback(const rule_set& rules, const head& h, const net::client_address& client) {
+  bool has_match = false;
+  for (const auto& pattern : rules.exemptions)
+    if (matches_head(pattern, h, client)) {
+      if (pattern.urls.empty())
+        return false;
+      has_match = true;
+    }
+  return has_match;
+}
+
+/// The SECRET of /line/pass/SECRET.
+std::optional<std::string> pass_in_link(const std::string& target) {
+  auto start = std::string{line_path} + "pass/";
+  if (!target.starts_with(start))
+    return std::nullopt;
+  return target.substr(start.size(), target.find('?') - start.size()); // messengers add tracking parameters
+}
+
+said answer_pass_link(const rule_set& rules, const std::string& secret, const head& h) {
+  bool is_valid = std::ranges::any_of(rules.exemptions, [&](const auto& e) { return accepts_pass(e, secret); });
+  return is_valid ? with_staff_pass(secret) : answer_for(trouble::unknown_pass, h);
 }
 
 class session {
@@ -83,6 +109,8 @@ private:
     e.client = client.text();
     e.forwarded_for = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     e.is_from_trusted_proxy = is_trusted_;
+    if (auto secret = pass_in_link(target))
+      co_return co_await write(answer_pass_link(*rules, *secret, h), in);
     if (target.starts_with(line_path))
       co_return co_await to_node(in, e, *rules);
     auto match = rule_for(rules->rules, target);
@@ -95,6 +123,7 @@ private:
       end_visits_if_asked(*rules, rule, h, client, e, response);
     };
     e.is_protected = rule != nullptr && !rule->event.empty() && !is_exempt_for_all(*rules, *rule, h);
+    e.drops_cookies = rule != nullptr && !rule->event.empty() && is_callback(*rules, h, client);
     if (!e.is_protected || matches_any(rules->exemptions, h, client))
       co_return co_await forward(in, e);
     // Anybody can send a preflight, and many sites answer it with the page itself.
