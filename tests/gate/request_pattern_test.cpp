@@ -65,6 +65,8 @@ TEST_CASE("request pattern: one that opens more or less than it seems to is refu
                            "url=/?",
                            "url=?a=b",
                            "url=/?wc-api=*",
+                           "url=/index.php?wc-api=*",
+                           "url=/결제?a=b",
                            "url=/?wc-api=wc_*",
                            "url=/?a=1;b=2",
                            "url=/a/../?a=b",
@@ -101,8 +103,8 @@ TEST_CASE("request pattern: a URL matches with its whole query, and nothing belo
     CHECK_FALSE(selects("url=/?wc-api=stripe", {.target = target}));
   const auto* with_order = "url=/?wc-api=pay&order=*";
   CHECK(selects(with_order, {.target = "/?wc-api=pay&order=7%2F1"}));
-  for (const auto* target :
-       {"/?wc-api=pay", "/?wc-api=pay&orders=7", "/?wc-api=pay&order=7&wc-api=", "/?wc-api=pay&order=7;wc-api="})
+  for (const auto* target : {"/?wc-api=pay", "/?wc-api=pay&orders=7", "/?wc-api=pay&order=", "/?wc-api=pay&order=7#",
+                             "/?wc-api=pay&order=7&wc-api=", "/?wc-api=pay&order=7;wc-api="})
     CHECK_FALSE(selects(with_order, {.target = target}));
 }
 

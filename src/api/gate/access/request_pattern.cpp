@@ -75,7 +75,9 @@ std::string add_url(request_pattern& e, std::string_view value) {
   auto path = read_rule_path(next_part(query, '?'), why);
   if (!path)
     return why;
-  bool is_specific = *path != "/";
+  if (std::ranges::any_of(value, [](char c) { return static_cast<unsigned char>(c) > 0x7E; }))
+    return "'" + std::string{value} + "' must be percent-encoded, as its sender writes it";
+  bool is_specific = *path != "/" && *path != "/index.php";
   while (!query.empty()) {
     auto parameter = next_part(query, '&');
     is_specific = is_specific || !parameter.ends_with("=*");
@@ -140,8 +142,9 @@ bool is_url(std::string_view origin_form, std::string_view wanted) {
   while (!origin_form.empty() || !wanted.empty()) {
     auto given = next_part(origin_form, '&');
     auto expected = next_part(wanted, '&');
-    bool fits = expected.ends_with("=*") ? given.starts_with(expected.substr(0, expected.size() - 1)) &&
-                                               given.find(';') == std::string_view::npos // some servers split there
+    // Some servers split at ";", and stop at "#".
+    bool is_one_value = given.size() >= expected.size() && given.find_first_of(";#") == std::string_view::npos;
+    bool fits = expected.ends_with("=*") ? is_one_value && given.starts_with(expected.substr(0, expected.size() - 1))
                                          : given == expected;
     if (!fits)
       return false;
