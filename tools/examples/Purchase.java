@@ -1,6 +1,8 @@
 // Buys tickets from a shop's server, for an event with `identity: keyed`. It needs Java 17 and Jackson.
 //
-//     SLUICE_URL=http://127.0.0.1:8080 SLUICE_KEY=... java -cp JACKSON_JARS Purchase.java EVENT USER AREA QUANTITY CARD_TOKEN ORDER_ID
+//     SLUICE_URL=http://127.0.0.1:8080 SLUICE_KEY=... java -cp JACKSON_JARS Purchase.java EVENT USER AREA QUANTITY CARD_TOKEN ATTEMPT_ID
+//
+// Repeat an attempt with the same id. Another card is a new attempt.
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -10,18 +12,23 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 public class Purchase {
   public static void main(String[] args) throws Exception {
+    Path saved = Path.of(URLEncoder.encode(args[5], StandardCharsets.UTF_8) + ".token"); // stands for your database
     try {
-      String admission = enter(args[0], args[1]); // a shop saves this with the order, to repeat `buy` after a crash
+      // After a crash, do not queue again: the order may have taken the last ticket.
+      if (!Files.exists(saved)) Files.writeString(saved, enter(args[0], args[1]));
       var order = new Order(null, args[2], Integer.valueOf(args[3]), new Payment("card", args[4], null));
-      System.out.println("booked " + buy(args[0], admission, order, args[5]));
+      System.out.println("booked " + buy(args[0], Files.readString(saved), order, args[5]));
     } catch (Refusal refusal) {
       System.out.println("refused " + refusal.getMessage());
+      System.exit(2);
     }
   }
 
@@ -53,8 +60,8 @@ public class Purchase {
   }
 
   /** Returns the reservation's id. Repeated with the same arguments within 24 hours, it charges at most once. */
-  static String buy(String event, String admission, Order order, String orderId) throws Exception {
-    JsonNode reservation = call("POST", "/events/" + event + "/reservations", admission, order, orderId);
+  static String buy(String event, String admission, Order order, String attemptId) throws Exception {
+    JsonNode reservation = call("POST", "/events/" + event + "/reservations", admission, order, attemptId);
     String id = reservation.get("reservationId").asText();
     while (reservation.get("paymentPending").asBoolean())
       reservation = call("GET", "/reservations/" + id + "?waitMs=20000", admission, null, null);
@@ -86,7 +93,8 @@ public class Purchase {
         if (status < 300) return JSON.readTree(response.body());
         boolean isProblem = response.headers().firstValue("Content-Type").orElse("").startsWith("application/problem+json");
         JsonNode problem = JSON.readTree(isProblem ? response.body() : "{}");
-        if (problem.path("final").asBoolean()) throw new Refusal(problem.get("code").asText());
+        boolean isRead = path.startsWith("/reservations/"); // a failed read decides no payment
+        if (problem.path("final").asBoolean() && !isRead) throw new Refusal(problem.get("code").asText());
         if (status < 500 && !List.of(408, 409, 429).contains(status)) throw new IllegalStateException(response.body());
         Thread.sleep(1000 * response.headers().firstValueAsLong("Retry-After").orElse(1));
       } catch (IOException unanswered) {

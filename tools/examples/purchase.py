@@ -1,10 +1,13 @@
 """Buys tickets from a shop's server, for an event with `identity: keyed`. It needs only Python's standard library.
 
-    SLUICE_URL=http://127.0.0.1:8080 SLUICE_KEY=... python3 purchase.py EVENT USER AREA QUANTITY CARD_TOKEN ORDER_ID
+    SLUICE_URL=http://127.0.0.1:8080 SLUICE_KEY=... python3 purchase.py EVENT USER AREA QUANTITY CARD_TOKEN ATTEMPT_ID
+
+Repeat an attempt with the same id. Another card is a new attempt.
 """
 import http.client
 import json
 import os
+import pathlib
 import sys
 import time
 import urllib.error
@@ -29,7 +32,7 @@ def call(method: str, path: str, token: str, body: Any = None, key: str = "") ->
                 return json.loads(response.read() or "{}")
         except urllib.error.HTTPError as error:
             problem = json.load(error) if error.headers.get_content_type() == "application/problem+json" else {}
-            if problem.get("final"):
+            if problem.get("final") and not path.startswith("/reservations/"):  # a failed read decides no payment
                 raise Refusal(problem["code"]) from None
             if error.code < 500 and error.code not in (408, 409, 429):
                 raise RuntimeError(problem.get("detail", error.reason)) from None
@@ -53,10 +56,10 @@ def enter(event: str, user: str) -> str:
     return str(claim["admissionToken"])
 
 
-def buy(event: str, admission: str, area: str, quantity: int, card_token: str, order_id: str) -> str:
+def buy(event: str, admission: str, area: str, quantity: int, card_token: str, attempt_id: str) -> str:
     """Returns the reservation's id. Repeated with the same arguments within 24 hours, it charges at most once."""
     body = {"area": area, "quantity": quantity, "payment": {"method": "card", "token": card_token}}
-    reservation = call("POST", f"/events/{event}/reservations", admission, body, order_id)
+    reservation = call("POST", f"/events/{event}/reservations", admission, body, attempt_id)
     while reservation["paymentPending"]:
         reservation = call("GET", f"/reservations/{reservation['reservationId']}?waitMs=20000", admission)
     if reservation["state"] == "FAILED":  # its hold would count toward the user's limit when they try another card
@@ -70,9 +73,12 @@ def buy(event: str, admission: str, area: str, quantity: int, card_token: str, o
 
 
 if __name__ == "__main__":
-    event, user, area, quantity, card_token, order_id = sys.argv[1:]
+    event, user, area, quantity, card_token, attempt_id = sys.argv[1:]
+    saved = pathlib.Path(urllib.parse.quote(attempt_id, safe="") + ".token")  # stands for your database
     try:
-        admission = enter(event, user)  # a shop saves this with the order, to repeat `buy` after a crash
-        print("booked", buy(event, admission, area, int(quantity), card_token, order_id))
+        if not saved.exists():  # after a crash, do not queue again: the order may have taken the last ticket
+            saved.write_text(enter(event, user))
+        print("booked", buy(event, saved.read_text(), area, int(quantity), card_token, attempt_id))
     except Refusal as refusal:
         print("refused", refusal)
+        sys.exit(2)

@@ -20,9 +20,11 @@ class Examples(Case):
         cls.env = {**os.environ, "SLUICE_KEY": key, "SLUICE_URL": f"http://127.0.0.1:{cls.node.port}"}
 
     def sells(self, event, *command):
+        cards, folder = {}, self.make_folder(event)
+
         def start(user, card, order):
-            token = self.provider.client().post("/v1/tokens", {"card": card}).json["token"]
-            process = subprocess.Popen([*command, event, user, "floor", "2", token, order], env=self.env, stdout=subprocess.PIPE, text=True)
+            token = cards.setdefault(order, self.provider.client().post("/v1/tokens", {"card": card}).json["token"])
+            process = subprocess.Popen([*command, event, user, "floor", "2", token, order], env=self.env, cwd=folder, stdout=subprocess.PIPE, text=True)
             self.addCleanup(process.kill)
             return lambda: process.communicate(timeout=90)[0].split()
 
@@ -35,6 +37,7 @@ class Examples(Case):
         first = start("민지", APPROVED, "주문 4")()
         second = waiting()
         self.assertEqual([first[0], second[0], late()], ["booked", "booked", ["refused", "SOLD_OUT"]])
+        self.assertEqual(start("bob", SLOW_BANK, "order-2")(), second)
         payments = self.provider.payments()
         self.assertEqual([payments[booked[1]]["captures"] for booked in (first, second)], [1, 1])
 
