@@ -157,7 +157,7 @@ class Line(PageTest):
         self.change(admission={**SMALL["admission"], "awayAfterSeconds": 1, "claimWindowSeconds": 30, "waitingTtlSeconds": 3600})
         self.join()
         self.browser.wait_text("you have 30 seconds to enter. If you have been away for a while by then, your turn is kept for 30 minutes. "
-                               "If your turn has not come by")
+                               "If you have not entered by")
         self.look("16-deadlines")
         show = """Object.defineProperty(document, 'visibilityState', { value: arguments[0], configurable: true });
                   document.dispatchEvent(new Event('visibilitychange'))"""

@@ -218,8 +218,7 @@ void offer_to_join(plain_page& page, const call_ptr& c, std::string_view label) 
 std::string_view explain_end(const plain_page& page, domain::end_reason reason) {
   switch (reason) {
   case domain::end_reason::wait_limit:
-    return page.say("The longest waiting time ended before your turn came.",
-                    "차례가 오기 전에 최대 대기 시간이 지났습니다.");
+    return page.say("The longest waiting time ended before you entered.", "입장하기 전에 최대 대기 시간이 지났습니다.");
   case domain::end_reason::away:
     return page.say("You were away when your turn came, and did not return in time.",
                     "차례가 왔을 때 자리를 비우셨고, 정해진 시간 안에 돌아오지 않으셨습니다.");

@@ -267,7 +267,7 @@ function tell(text) {
 
 const offline = () =>
   place()[1] === 'event' && store.journey(place()[2]).token && !store.journey(place()[2]).isDirect
-    ? t`You are offline. Your position is kept; this page continues when the connection is back.`
+    ? t`You are offline. Your position is kept, but you could miss your turn. This page continues when the connection is back.`
     : t`You are offline. This page continues when the connection is back.`;
 
 onTrouble((problem) => {

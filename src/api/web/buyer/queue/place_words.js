@@ -13,7 +13,7 @@ export function deadlinesText(entry, page) {
   return [
     toEnter && t`When it is your turn, you have ${spokenTime(toEnter * 1000)} to enter.`,
     kept > toEnter && t`If you have been away for a while by then, your turn is kept for ${spokenTime(kept * 1000)}.`,
-    showsWaitLimit(entry, page) && t`If your turn has not come by ${moment(page.waitLimit)}, you lose your position.`,
+    showsWaitLimit(entry, page) && t`If you have not entered by ${moment(page.waitLimit)}, you lose your position.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -27,7 +27,7 @@ export function endWords({ state, endReason }) {
   const again = t`You can join again at the end of the line.`;
   /** @type {Record<string, string[]>} */
   const words = {
-    WAIT_LIMIT: [t`You have lost your position`, `${t`The longest waiting time ended before your turn came.`} ${again}`],
+    WAIT_LIMIT: [t`You have lost your position`, `${t`The longest waiting time ended before you entered.`} ${again}`],
     AWAY: [t`Your turn has passed`, `${t`You were away when your turn came, and did not return in time.`} ${again}`],
     TURN_MISSED: [t`Your turn has passed`, t`You did not enter in time. You can join again at the end of the line.`],
     VISIT_OVER: [t`Your turn has passed`, `${t`You were let in, and the time for your visit has ended.`} ${again}`],
