@@ -214,6 +214,24 @@ class Examples(Running):
         return answer
 
 
+class NullMembers(Running):
+    def with_one_null(self, value):
+        members = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+        for name, inner in members:
+            for changed in (None, *self.with_one_null(inner)):
+                yield value | {name: changed} if isinstance(value, dict) else [*value[:name], changed, *value[name + 1:]]
+
+    def test_no_null_in_an_operators_request_fails_the_node(self):
+        document = self.specification.document
+        names = {p["name"]: p["example"] for p in document["components"]["parameters"].values() if p["in"] == "path"}
+        for pattern, item in document["paths"].items():
+            for method, operation in item.items():
+                example = operation.get("requestBody", {}).get("content", {}).get("application/json", {}).get("example")
+                for body in self.with_one_null(example if pattern.startswith("/admin/") else None):
+                    path = re.sub(r"{(\w+)}", lambda match: names[match[1]], pattern)
+                    self.assertLess(http(method.upper(), self.stack.url + path, body, self.stack.key, **self.once())[0], 500, (path, body))
+
+
 class Walk(Running):
     def test_every_answer_is_as_described(self):
         self.operators()

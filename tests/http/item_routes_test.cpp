@@ -126,6 +126,17 @@ TEST_CASE("items: an intent takes best seats and items, with the groups of its j
   CHECK(cho.text("/intentConflict/rule/id") == "member");
 }
 
+TEST_CASE("items: an unused intent and a null body count as absent", "[http]") {
+  item_sale s;
+  s.node.pass(200ms);
+  auto joined =
+      s.node.post(s.ann.base + "/queue", R"({"userId":"bob","intent":{"seats":null,"area":"","quantity":0}})");
+  auto claimed = s.node.post(s.ann.base + "/queue/admission", {}, joined.text("/token"));
+  CHECK(claimed.has("/admissionToken"));
+  CHECK_FALSE(claimed.has("/intentRefused"));
+  CHECK(s.node.post(s.ann.base + "/queue", "null").text("/errors/0/pointer") == "/userId");
+}
+
 TEST_CASE("items: an event without types or rules answers as it always did", "[http][rules]") {
   item_sale s{""};
   CHECK_FALSE(s.hold(R"({"seats":["A-1-1"]})").has("/items"));

@@ -48,6 +48,12 @@ TEST_CASE("document: an unknown member without a value is a mistake only in a fi
   for (auto& field : d.fields)
     field.value.line = 1;
   CHECK(mistakes() == 6);
+  std::vector<document_error> errors;
+  auto misspelt = *parse_json(R"({"event":""})");
+  object_reader r{misspelt, "", errors};
+  r.take("events");
+  r.finish();
+  CHECK(errors.size() == 1);
 }
 
 TEST_CASE("document: a reader complains about what is missing, misshapen or not asked for", "[codec][document]") {

@@ -150,11 +150,13 @@ std::string_view object_reader::meant_by(std::string_view unknown) const {
 void object_reader::finish() {
   for (std::size_t i = 0; i < used_.size(); ++i) {
     const auto& field = object_.fields[i];
-    // One class often serves several requests, such as all methods of payment.
-    if (used_[i] || (field.value.is_empty() && field.value.line == 0))
+    if (used_[i] || field.value.is_unset())
       continue;
+    auto meant = meant_by(field.name);
+    if (meant.empty() && field.value.is_empty() && field.value.line == 0)
+      continue; // one class often serves several requests, such as all methods of payment
     auto detail = std::string{"is not known here"};
-    if (auto meant = meant_by(field.name); !meant.empty()) {
+    if (!meant.empty()) {
       detail += "; did you mean " + std::string{meant} + "?";
       // One mistake, one message: it is not missing, but misspelt.
       auto own = errors_.begin() + static_cast<std::ptrdiff_t>(std::min(before_, errors_.size()));

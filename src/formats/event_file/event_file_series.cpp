@@ -53,12 +53,12 @@ public:
     read_text(r, "name", link_.name, true);
     if (!link_.id.empty() && !is_valid_name(link_.id))
       r.fail("id", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
-    if (file.find("series") != nullptr)
+    if (file.find_set("series") != nullptr)
       r.fail("series", "cannot be combined with `dates`: the file's `id` and `name` are those of the series");
-    if (file.find("startsAt") != nullptr)
+    if (file.find_set("startsAt") != nullptr)
       r.fail("startsAt", "cannot be combined with `dates`: list this time there");
     const auto* dates = r.take("dates");
-    if (dates->items.empty() || dates->items.size() > domain::series_dates_max)
+    if (dates == nullptr || dates->items.empty() || dates->items.size() > domain::series_dates_max)
       r.fail("dates", "must list 1 to " + std::to_string(domain::series_dates_max) +
                           " dates, such as [2030-04-12T20:00, {startsAt: 2030-04-13T15:00}]");
     else if (count_values(common_) * dates->items.size() > series_values_max)
@@ -202,7 +202,7 @@ private:
 } // namespace
 
 bool is_series_file(const json::document& file) {
-  return file.find("dates") != nullptr;
+  return file.find_set("dates") != nullptr;
 }
 
 void read_series_file(const json::document& file, std::vector<json::document_error>& errors,

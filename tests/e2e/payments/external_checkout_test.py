@@ -93,14 +93,15 @@ class Calls(ShopCase):
     def test_bad_input_books_nothing(self):
         hold = Customer(self.node, "show").enter().hold("A-1-4")
         for body, field in (({"amount": 5000}, "orderId"), ({"orderId": "o"}, "amount"), ({"orderId": 7, "amount": 5000}, "orderId"),
-                            ({"orderId": "a\nb", "amount": 5000}, "orderId"), ({"orderId": "o", "amount": 50.0}, "amount"),
+                            ({"orderId": "a\nb", "amount": 5000}, "orderId"), ({"orderId": "o", "amount": 50.5}, "amount"),
                             ({"orderId": "o", "amount": 5000, "curency": "EUR"}, "curency")):
             answer = self.call(f"/holds/{hold}/book", body)
             self.assertIn(answer.status, (400, 422), answer)
             self.assertIn(field, answer.body.decode())
         self.assert_problem(self.call(f"/holds/{hold}/book", {"orderId": "o", "amount": 5000, "currency": "USD"}), 409, "AMOUNT_MISMATCH")
+        self.assert_problem(self.call(f"/holds/{hold}/book", {"orderId": "o", "amount": 50.0}), 409, "AMOUNT_MISMATCH")
         self.assert_problem(self.book(hold[:-8] + "7" * 8, "o"), 404, "HOLD_UNKNOWN")
-        booked = self.call(f"/holds/{hold}/book", {"orderId": "주문 <1>", "amount": 5000, "currency": "eur"})
+        booked = self.call(f"/holds/{hold}/book", {"orderId": "주문 <1>", "amount": 5000.0, "currency": "eur"})
         self.assertEqual(self.ok(booked)["orderId"], "주문 <1>")
 
 

@@ -7,6 +7,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/money.hpp"
+#include "platform/views/json/returned_items.hpp"
 
 #include <algorithm>
 
@@ -55,6 +56,7 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());
   if (!body)
     return b.fail(c, body.why());
+  views::restore_integer(*body, "amount");
   domain::book_external command{*hold, new_reservation_for(*hold), {}};
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};

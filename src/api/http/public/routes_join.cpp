@@ -69,7 +69,7 @@ bool read_party(bridge& b, const call_ptr& c, json::object_reader& r, joiner& j)
 /// What to hold at the turn, checked now. Empty: the call was answered.
 std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const json::document* intent) {
   constexpr std::size_t intent_max = 1'000; // it travels in the token
-  if (intent == nullptr)
+  if (intent == nullptr || views::is_blank_selection(*intent))
     return std::string{};
   std::vector<json::document_error> mistakes;
   auto parts = views::wanted_hold_of(*c->plan, *intent, mistakes);

@@ -1,6 +1,7 @@
 #include "api/http/requests/request_parsing.hpp"
 
 #include "base/core/text/ascii.hpp"
+#include "base/core/text/edited_text.hpp"
 
 #include <boost/beast/core/string.hpp>
 
@@ -33,7 +34,7 @@ result<json::document> json_body(const net::request& r, const net::server_limits
 }
 
 result<json::document> optional_json_body(const net::request& r, const net::server_limits& limits) {
-  if (!r.body.empty())
+  if (!r.body.empty() && trimmed_view(r.body, " \r\n") != "null")
     return json_body(r, limits);
   json::document empty;
   empty.is = json::document::kind::object;

@@ -18,7 +18,7 @@ namespace sluice::http {
 
 /// The body as a JSON object.
 result<json::document> json_body(const net::request& r, const net::server_limits& limits);
-/// The same, but an absent body reads as {}.
+/// The same, but an absent body, or null, reads as {}.
 result<json::document> optional_json_body(const net::request& r, const net::server_limits& limits);
 
 /// The problem response that lists up to 100 of a body's `mistakes`, of which there must be at least one.

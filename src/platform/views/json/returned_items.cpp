@@ -12,13 +12,8 @@ void erase_members(json::document& object, std::initializer_list<std::string_vie
   std::erase_if(object.fields, [&](const auto& f) { return std::ranges::find(names, f.name) != names.end(); });
 }
 
-/// Gson reads a response's numbers into a map as doubles, and writes them back as 2.0. Amounts stay strict, since 50.0 is
-/// more likely in major units.
 void restore_quantity(json::document& object) {
-  for (auto& [name, value] : object.fields)
-    if (name == "quantity" && value.is == json::document::kind::real && value.text.ends_with(".0"))
-      if (auto whole = json::parse_json(value.text.substr(0, value.text.size() - 2)))
-        value = std::move(*whole);
+  restore_integer(object, "quantity");
 }
 
 /// What a program leaves in a member that it does not use.
@@ -67,6 +62,17 @@ bool repeats_area(const json::document& body, const json::document& items) {
 }
 
 } // namespace
+
+void restore_integer(json::document& object, std::string_view member) {
+  for (auto& [name, value] : object.fields)
+    if (name == member && value.is == json::document::kind::real && value.text.ends_with(".0"))
+      if (auto whole = json::parse_json(value.text.substr(0, value.text.size() - 2)))
+        value = std::move(*whole);
+}
+
+bool is_blank_selection(const json::document& object) {
+  return std::ranges::all_of(object.fields, [](const auto& f) { return is_zero(f.value); });
+}
 
 json::document without_descriptions(json::document item) {
   restore_quantity(item);
