@@ -8,6 +8,7 @@ import urllib.request
 
 from stack import CONCERT, SMALL, http
 from page_case import PageTest, from_now
+from programs import wait_for
 
 NO_STREAMS = "delete window.EventSource;"
 # Until show(), the tab is hidden, and no new timer of setTimeout runs. It counts its claims.
@@ -166,6 +167,28 @@ class Line(PageTest):
         self.stack.complete(self.event, inside)
         self.assertEqual(self.stack.admin("GET", f"/events/{self.event}/stats")["awayUsers"], 1)
         self.browser.run(show, "visible")
+        self.at_step("seats")
+
+    def test_a_phone_that_is_locked_during_a_pause_keeps_its_turn(self):
+        inside, = self.crowd(0)
+        self.change(admission={**SMALL["admission"], "awayAfterSeconds": 1})
+        self.join()
+        self.place(1)
+        self.stack.act(self.event, "pause")
+        self.stack.complete(self.event, inside)
+        page = self.browser.run("return location.href")
+        self.browser.open("about:blank")
+        self.browser.call("POST", "/window/new", {"type": "tab"})  # Chromium never shows a frozen tab again
+        self.browser.to_new_tab()
+        try:
+            self.browser.open(page)
+            self.place(1)
+            self.browser.cdp("Page.setWebLifecycleState", state="frozen")
+            wait_for(lambda: self.stack.admin("GET", f"/events/{self.event}/stats")["awayUsers"] == 1, 120, "it counts as away", 0.5)
+            self.stack.act(self.event, "resume")
+        finally:
+            self.browser.close_tab()
+        self.browser.open(page)
         self.at_step("seats")
 
     def test_a_missed_turn_is_explained(self):

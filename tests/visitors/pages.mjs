@@ -45,7 +45,7 @@ export function embeddedElement(platform, { token }, screen) {
   const sluice = new Sluice('https://tickets.test', { platform, retryForMs: Infinity });
   const options = { signal: closing.signal, needsUser: true, onProgress: (entry) => screen.show(entry) };
   sluice.waitForTurn('show', token, options).then(options.onProgress, (error) => {
-    if (error.code !== 'QUEUE_ENTRY_ENDED' && !closing.signal.aborted) screen.show({ state: 'EXPIRED' });
+    if (!closing.signal.aborted) screen.show(error.problem?.entry ?? { state: 'EXPIRED' });
   });
   return () => closing.abort();
 }

@@ -42,7 +42,9 @@ async function play(seed, level) {
       if (isTurn || v.endedAt) v.comeBack();
     }
   };
-  node.call({ do: 'crowd', people: ahead });
+  const isPaused = seed % 8 === 0; // the visitors are the first to be called when it resumes
+  if (isPaused) (node.call({ do: 'pause' }), node.after(60_000 * 20 ** random(), () => node.call({ do: 'resume' })));
+  node.call({ do: 'crowd', people: isPaused ? 0 : ahead });
   while (visitors.length < 3) {
     const visitor = new Visitor(node, event.admission, seeded(random() * 2 ** 31));
     visitor.join(`visitor${visitors.push(visitor)}`);

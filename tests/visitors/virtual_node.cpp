@@ -36,6 +36,8 @@ public:
       connections_.erase(number("id"));
     } else if (what == "crowd") {
       add_crowd(number("people"));
+    } else if (what == "pause" || what == "resume") {
+      node_.admin("POST", "/events/show/actions/" + what, "{}");
     } else if (what == "pass") {
       pass(milliseconds{number("ms")});
     }
@@ -72,7 +74,7 @@ private:
     if (event_->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
       return;
     auto exempt = event_->with_board([this](const auto& board) { return front_.update(watched_, board); });
-    auto due = admission::due_soon(*event_);
+    auto due = admission::due_soon(*event_, node_.services().models.catalogue()->feature_level);
     if (!due)
       return;
     for (auto t : visitors_)

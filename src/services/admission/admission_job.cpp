@@ -31,9 +31,10 @@ void admission_job::step(time_point now) {
     order_.look(now, event);
     led.push_back(event);
   }
-  presence_.step(now, led, others);
+  auto level = parts_.models.catalogue()->feature_level;
+  presence_.step(now, led, others, level);
   clients_.step(now, led, parts_.secrets());
-  if (auto catalogue = parts_.models.catalogue(); catalogue->feature_level >= domain::accounts_level)
+  if (level >= domain::accounts_level)
     caps_.step(now, led);
 }
 
