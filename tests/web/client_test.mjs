@@ -136,6 +136,12 @@ test('the wait outlasts a long outage and a postponed sale', async () => {
   assert.deepEqual([admissionToken, seen], ['mine', [2, 1, 'ADMITTED', 'ADMITTED']]);
 });
 
+test('a claim that comes too late tells why the entry has ended', async () => {
+  const { sluice, ended } = scripted([entry('ADMITTED'), problem(410, 'TICKET_EXPIRED'), entry('EXPIRED', { endReason: 'TURN_MISSED' })]);
+  const refusal = await ended(sluice.waitForTurn('show', 'token'));
+  assert.deepEqual([refusal.code, refusal.problem.entry.endReason], ['TICKET_EXPIRED', 'TURN_MISSED']);
+});
+
 test("the wait ends with the queue entry, an abort, or an error in the caller's code", async () => {
   const onProgress = ({ state }) => assert.notEqual(state, 'AWAY');
   for (const [last, code] of [[entry('EXPIRED'), 'QUEUE_ENTRY_ENDED'], [problem(401, 'TOKEN_INVALID'), 'TOKEN_INVALID'], [cut, 'ABORTED'], [entry('AWAY'), 'ERR_ASSERTION']]) {

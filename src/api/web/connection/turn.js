@@ -66,7 +66,13 @@ export async function waitForTurn(transport, queue, token, options) {
       const claim = await transport.call('POST', path, { signal, token, expect: 'state', hedge: true, retryFor: Infinity });
       if (claim.admissionToken) return claim;
     } catch (error) {
-      if (!(error instanceof Refusal && error.code === 'EVENT_NOT_OPEN')) throw error; // a postponed sale keeps the turn
+      if (!(error instanceof Refusal)) throw error;
+      const isPostponed = error.code === 'EVENT_NOT_OPEN'; // the turn is kept
+      if (!isPostponed) {
+        // For example, the phone was locked before the claim. The entry says why it has ended.
+        error.problem.entry = await transport.call('GET', queue, { signal, token, expect: 'state' }).catch(() => undefined);
+        throw error;
+      }
     }
     await pause(transport.platform, claimEvery, signal);
   }
