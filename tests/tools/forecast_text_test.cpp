@@ -42,6 +42,9 @@ TEST_CASE("sluicectl: the limiting factor comes with its figures", "[ctl]") {
   CHECK(ctl::limiting_factor_text(
             *json::parse_json(R"({"code":"PROVIDER","usersPerMinute":1200,"configuredUsersPerMinute":5000})")) ==
         "the payment account can serve 1,200 of the configured 5,000 users per minute");
+  CHECK(ctl::limiting_factor_text(
+            *json::parse_json(R"({"code":"CAP","maxActiveUsers":20,"idleUsers":13,"setting":"activeTtlSeconds"})")) ==
+        "the cap of 20 active users is reached, but 13 are idle: activeTtlSeconds limits admission");
 }
 
 } // namespace forecast_text_test

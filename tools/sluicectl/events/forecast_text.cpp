@@ -73,6 +73,14 @@ std::string limiting_factor_text(const json::document& limited_by) {
   auto figure = [&](std::string_view name) { return grouped(number_in(limited_by, name)); };
   auto rate = figure("usersPerMinute");
   auto lowered = rate + " of the configured " + figure("configuredUsersPerMinute") + " users per minute";
+  auto setting = text_in(limited_by, "setting");
+  auto cap = "the cap of " + figure("maxActiveUsers") + " active users is reached";
+  if (setting == "activeTtlSeconds")
+    cap += ", but " + figure("idleUsers") + " are idle: " + setting + " limits admission";
+  else if (setting == "claimWindowSeconds" || setting == "awayAfterSeconds")
+    cap += ", but " + figure("unclaimedUsers") + " have not entered: " + setting + " limits admission";
+  else if (limited_by.find("idleUsers") != nullptr)
+    cap += ": " + setting + " limits admission";
   const std::map<std::string, std::string> texts{
       {"SUSPENDED", "the event is suspended after a fault"},
       {"CLOSED", "the sale is closed"},
@@ -83,7 +91,7 @@ std::string limiting_factor_text(const json::document& limited_by) {
       {"STOPPED", "every block is off sale until reconciliation agrees"},
       {"PROVIDER_DOWN", "the payment provider does not answer"},
       {"STOCK", "every seat left is held, or set aside for a visitor"},
-      {"CAP", "the cap of " + figure("maxActiveUsers") + " active users is reached"},
+      {"CAP", cap},
       {"PROVIDER", "the payment account can serve " + lowered},
       {"ADAPTIVE", "the adaptive rate admits " + lowered},
       {"RATE", "the rate admits " + rate + " users per minute"},
@@ -108,8 +116,10 @@ std::string visits_text(const json::document& stats) {
     return text;
   if (advised > ttl)
     return text + "; visits are cut off: raise activeTtlSeconds to " + std::to_string(advised);
+  bool is_limiting = text_in(forecast_part(stats, "limitedBy"), "setting") == "activeTtlSeconds";
   if (2 * ttl <= 3 * advised)
-    return text + "; activeTtlSeconds fits";
+    return text + (is_limiting ? "; a shorter timeout would cut visits off: end more visits, or raise the cap"
+                               : "; activeTtlSeconds fits");
   bool has_queue = number_in(stats, "waitingUsers") > number_in(stats, "awayUsers");
   return has_queue ? text + "; places stand idle: lower activeTtlSeconds to " + std::to_string(advised) : text;
 }
