@@ -68,6 +68,8 @@ TEST_CASE("request pattern: one that opens more or less than it seems to is refu
                            "url=/index.php?wc-api=*",
                            "url=/결제?a=b",
                            "url=/?wc-api=wc_*",
+                           "url=/*/a",
+                           "url=/orders/a*",
                            "url=/?a=1;b=2",
                            "url=/a/../?a=b",
                            "pass=",
@@ -101,6 +103,10 @@ TEST_CASE("request pattern: a URL matches with its whole query, and nothing belo
        {"/", "/?", "/?wc-api=", "/?wc-api=stripe&wc-api=", "/?wc-api=stripe&add-to-cart=7", "/?p=1&wc-api=stripe",
         "/cart?wc-api=stripe", "//?wc-api=stripe", "/?wc-api=stripes", "/?wc-api=stripe?a"})
     CHECK_FALSE(selects("url=/?wc-api=stripe", {.target = target}));
+  CHECK(selects("url=/orders/*/?key=*", {.target = "/orders/10/?key=a"}));
+  for (const auto* target :
+       {"/orders/10?key=a", "/orders//?key=a", "/orders/../?key=a", "/orders/1/2/?key=a", "/orders/%2e%2e/?key=a"})
+    CHECK_FALSE(selects("url=/orders/*/?key=*", {.target = target}));
   const auto* with_order = "url=/?wc-api=pay&order=*";
   CHECK(selects(with_order, {.target = "/?wc-api=pay&order=7%2F1"}));
   for (const auto* target : {"/?wc-api=pay", "/?wc-api=pay&orders=7", "/?wc-api=pay&order=", "/?wc-api=pay&order=7#",
@@ -112,6 +118,7 @@ TEST_CASE("request pattern: a pass is the whole value of the staff cookie", "[ga
   const auto* passes = "pass=0123456789abcdefghij pass=ABCDEFGHIJ-0123456789";
   CHECK(selects(passes, {.cookies = "__Host-sluice_pass=0123456789abcdefghij"}));
   CHECK(selects(passes, {.cookies = "a=b; __Host-sluice_pass=ABCDEFGHIJ-0123456789; c=d"}));
+  CHECK(selects(passes, {.cookies = "__Host-sluice_pass=withdrawn; __Host-sluice_pass_site=0123456789abcdefghij"}));
   for (const auto* cookies : {"", "__Host-sluice_pass", "__Host-sluice_pass=", "__Host-sluice_pass=0123456789abcdefghi",
                               "__Host-sluice_pass=0123456789abcdefghijk", "a=__Host-sluice_pass=0123456789abcdefghij"})
     CHECK_FALSE(selects(passes, {.cookies = cookies}));

@@ -16,7 +16,8 @@ inline std::string gate_probe_cookie(std::string_view event) {
   return "__Host-sluice_probe-" + std::string{event};
 }
 
-/// The secret of an exemption with `pass=`, which lets staff bypass the queues of all events.
+/// The secret of an exemption with `pass=`, which lets staff bypass the queues of all events. A site that sets the cookie
+/// itself adds a suffix to the name, so that a pass from a link stays.
 inline constexpr std::string_view gate_staff_cookie = "__Host-sluice_pass";
 
 inline constexpr std::string_view gate_cookie_attributes = "; Path=/; Secure; HttpOnly; SameSite=None";

@@ -83,15 +83,12 @@ class WordPress(Case):
         return (self.open(visitor, path).headers["Location"] or "").startswith("/line/")
 
     def sign_in(self, name):
-        """Returns a browser that has signed in before the queue began, and then lost its visit."""
+        """Returns a browser that has signed in, and has neither a visit nor the pass of a link."""
         visitor = Visitor(self.gate)
         self.open(visitor, f"/line/pass/{self.secret}")
         self.open(visitor, "/wp-login.php", {"log": name, "pwd": "password"})
-        first = visitor.cookies["__Host-sluice_pass"]
-        answer = visitor.open("/wp-admin/profile.php")
-        self.assertEqual((answer.status, first), (200, self.secret))
-        del visitor.cookies["__Host-sluice_pass"]
-        visitor.keep(answer)
+        answer = self.open(visitor, "/wp-admin/profile.php")
+        self.assertEqual((answer.status, visitor.cookies.pop("__Host-sluice_pass")), (200, self.secret))
         return visitor, answer.body.decode()
 
     def test_staff_pass_while_they_are_signed_in_and_customers_do_not(self):
@@ -106,8 +103,10 @@ class WordPress(Case):
         stranger.cookies["cart"] = "1"
         answer = self.open(stranger, "/?wc-api=wc_stripe", {"add-to-cart": "7"})
         self.assertEqual((answer.body, stranger.cookies), (b"received with cart none", {"cart": "1"}))
-        for path in ("/?wc-api=wc_stripe", "/?wc-api=", "/wp-cron.php", "/wp-login.php"):
+        for path in ("/?wc-api=wc_stripe", "/?wc-api=", "/wp-cron.php", "/wp-login.php", "/checkout/order-received/7/?key=a&add-to-cart=7"):
             self.assertTrue(self.waits(stranger, path), path)
+        self.assertFalse(self.waits(stranger, "/checkout/order-received/7/?key=a"))
+        self.assertEqual(self.open(stranger, "/checkout/order-received/7/?key=a", {"add-to-cart": "7"}).status, 403)
         self.assertEqual(self.open(stranger, "/?wc-api=wc_stripe&wc-api=", {"a": "b"}).status, 403)
 
         def has_run():  # WP-Cron begins with a request to the site

@@ -14,6 +14,11 @@ namespace sluice::gate {
 
 namespace {
 
+bool is_word(std::string_view text) {
+  return !text.empty() &&
+         ascii_lower_case(text).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") == std::string::npos;
+}
+
 // Each of these adds one condition, and returns what is wrong with it.
 
 std::string add_path(request_pattern& e, std::string_view value) {
@@ -45,8 +50,7 @@ std::string add_field(request_pattern& e, std::string_view value) {
   auto colon = std::min(value.find(':'), value.size());
   auto name = ascii_lower_case(value.substr(0, colon));
   auto wanted = net::percent_decoded(value.substr(std::min(colon + 1, value.size())));
-  if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string::npos ||
-      !wanted || wanted->empty())
+  if (!is_word(name) || !wanted || wanted->empty())
     return "a header condition needs a name and a value, such as header=X-Staff:secret; write a space as %20 and % as %25";
   if (name == "x-forwarded-for" || name == "x-real-ip" || name == "forwarded")
     return "any client can send " + name + ": use address= with --trusted-proxy instead";
@@ -72,7 +76,14 @@ std::string_view next_part(std::string_view& rest, char separator) {
 std::string add_url(request_pattern& e, std::string_view value) {
   auto query = value;
   std::string why;
-  auto path = read_rule_path(next_part(query, '?'), why);
+  std::string sample{next_part(query, '?')}; // of the paths that it matches
+  for (auto at = sample.find("/*", 1); at != std::string::npos; at = sample.find("/*", at + 1))
+    if (at + 2 == sample.size() || sample[at + 2] == '/')
+      sample[at + 1] = 'x';
+  if (sample.find('*') != std::string::npos)
+    return "'" + std::string{value} +
+           "' can have a * only as a whole segment after the first, such as url=/orders/*/paid";
+  auto path = read_rule_path(sample, why);
   if (!path)
     return why;
   if (std::ranges::any_of(value, [](char c) { return static_cast<unsigned char>(c) > 0x7E; }))
@@ -96,8 +107,7 @@ std::string add_url(request_pattern& e, std::string_view value) {
 std::string add_pass(request_pattern& e, std::string_view value) {
   constexpr std::size_t shortest = 20;
   constexpr std::size_t longest = 200;
-  if (value.size() < shortest || value.size() > longest ||
-      ascii_lower_case(value).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string::npos)
+  if (value.size() < shortest || value.size() > longest || !is_word(value))
     return "a pass needs 20 to 200 random letters, digits, - or _; `openssl rand -hex 16` makes one";
   e.passes.emplace_back(value);
   return {};
@@ -137,8 +147,14 @@ bool has_parameter(std::string_view origin_form, const std::string& wanted) {
 
 /// Byte for byte and in order, since servers differ in how they read a repeated or escaped parameter.
 bool is_url(std::string_view origin_form, std::string_view wanted) {
-  if (next_part(origin_form, '?') != next_part(wanted, '?'))
+  auto path = next_part(origin_form, '?');
+  auto wanted_path = next_part(wanted, '?');
+  if (std::ranges::count(path, '/') != std::ranges::count(wanted_path, '/'))
     return false;
+  while (!path.empty() || !wanted_path.empty())
+    if (auto given = next_part(path, '/'), expected = next_part(wanted_path, '/');
+        expected == "*" ? !is_word(given) : given != expected)
+      return false;
   while (!origin_form.empty() || !wanted.empty()) {
     auto given = next_part(origin_form, '&');
     auto expected = next_part(wanted, '&');
@@ -154,8 +170,9 @@ bool is_url(std::string_view origin_form, std::string_view wanted) {
 
 bool shows_pass(const request_pattern& e, std::string_view cookies) {
   while (!cookies.empty())
-    if (auto cookie = trimmed_view(next_part(cookies, ';'), " "); next_part(cookie, '=') == gate_staff_cookie)
-      return accepts_pass(e, cookie);
+    if (auto cookie = trimmed_view(next_part(cookies, ';'), " ");
+        next_part(cookie, '=').starts_with(gate_staff_cookie) && accepts_pass(e, cookie))
+      return true;
   return false;
 }
 

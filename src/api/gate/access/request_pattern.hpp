@@ -15,7 +15,7 @@ namespace sluice::gate {
 /// A request must match every kind of condition that is given, and one value of each.
 struct request_pattern {
   std::vector<std::string> paths; // each with everything below it
-  std::vector<std::string> urls;  // a path and its whole query, in which the value "*" stands for any
+  std::vector<std::string> urls;  // a path and its whole query, in which a segment or a value "*" stands for any
   std::vector<std::string> methods;
   std::vector<net::address_range> addresses;
   std::vector<std::pair<std::string, std::string>> fields; // name and value

@@ -48,7 +48,7 @@ bool is_exempt_for_all(const rule_set& rules, const line_rule& rule, const head&
          });
 }
 
-/// Whether only exemptions with `url=` let it pass. Its script may serve the whole site, such as a form in the body.
+/// Whether only exemptions with `url=` let it pass. They fix the query, but the body could be any of the site's forms.
 bool is_callback(const rule_set& rules, const head& h, const net::client_address& client) {
   bool has_match = false;
   for (const auto& pattern : rules.exemptions)
@@ -123,7 +123,7 @@ private:
       end_visits_if_asked(*rules, rule, h, client, e, response);
     };
     e.is_protected = rule != nullptr && !rule->event.empty() && !is_exempt_for_all(*rules, *rule, h);
-    e.drops_cookies = rule != nullptr && !rule->event.empty() && is_callback(*rules, h, client);
+    e.drops_cookies = rule != nullptr && !rule->event.empty() && !only_fetches(h) && is_callback(*rules, h, client);
     if (!e.is_protected || matches_any(rules->exemptions, h, client))
       co_return co_await forward(in, e);
     // Anybody can send a preflight, and many sites answer it with the page itself.
