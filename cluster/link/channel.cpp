@@ -1,7 +1,11 @@
 #include "cluster/link/channel.hpp"
 
+#include <openssl/err.h>
 #include <openssl/x509.h>
+#include <openssl/x509v3.h>
 
+#include <algorithm>
+#include <array>
 #include <stdexcept>
 #include <utility>
 
@@ -36,6 +40,22 @@ std::shared_ptr<asio::ssl::context> make_tls(const tls_files& files) {
     throw std::runtime_error{"the key in " + files.key + " does not belong to the certificate in " + files.certificate};
   tls->set_verify_mode(asio::ssl::verify_peer | asio::ssl::verify_fail_if_no_peer_cert);
   return tls;
+}
+
+bool trusts_itself(asio::ssl::context& tls) {
+  auto* own = tls.native_handle();
+  STACK_OF(X509)* chain = nullptr;
+  SSL_CTX_get0_chain_certs(own, &chain);
+  return std::ranges::all_of(std::array{X509_PURPOSE_SSL_SERVER, X509_PURPOSE_SSL_CLIENT}, [&](int purpose) {
+    std::unique_ptr<X509_STORE_CTX, decltype(&X509_STORE_CTX_free)> check{X509_STORE_CTX_new(), &X509_STORE_CTX_free};
+    if (!check ||
+        X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(own), SSL_CTX_get0_certificate(own), chain) != 1)
+      return false;
+    X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
+    bool is_trusted = X509_STORE_CTX_set_purpose(check.get(), purpose) == 1 && X509_verify_cert(check.get()) == 1;
+    ERR_clear_error();
+    return is_trusted;
+  });
 }
 
 channel::channel(tcp::socket socket, std::shared_ptr<asio::ssl::context> tls) : tls_context_{std::move(tls)} {

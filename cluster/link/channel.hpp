@@ -29,6 +29,9 @@ struct tls_files {
 /// Mutual authentication, TLS 1.3. Throws std::runtime_error that names the file at fault.
 std::shared_ptr<asio::ssl::context> make_tls(const tls_files& files);
 
+/// Whether nodes with this context's CA would accept its certificate. Expiry is not judged.
+bool trusts_itself(asio::ssl::context& tls);
+
 /// All calls on the context's thread. Handlers are called once; after `close` with an error.
 class channel {
 public:

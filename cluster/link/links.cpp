@@ -44,6 +44,7 @@ tcp::endpoint endpoint_from(const std::string& text) {
 
 links::links(settings options, listener& hears) : options_{std::move(options)}, hears_{hears} {
   tls_ = make_tls(options_.tls);
+  trusted_itself_ = tls_ && trusts_itself(*tls_);
   auto at = endpoint_from(options_.listen);
   error_code ec;
   acceptor_.open(at.protocol(), ec);
@@ -101,7 +102,13 @@ void links::stop() {
 
 std::string links::renew_tls() {
   try {
-    asio::post(context_, [this, fresh = make_tls(options_.tls)] { tls_ = fresh; });
+    auto fresh = make_tls(options_.tls);
+    bool is_trusted = fresh && trusts_itself(*fresh);
+    if (trusted_itself_ && !is_trusted)
+      return "the CA in " + options_.tls.ca + " does not accept " + options_.tls.certificate +
+             " for a node; create it in the folder that has the cluster's ca.key";
+    trusted_itself_ = is_trusted;
+    asio::post(context_, [this, fresh] { tls_ = fresh; });
     return {};
   } catch (const std::runtime_error& e) {
     return e.what();

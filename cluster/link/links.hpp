@@ -204,6 +204,7 @@ private:
   settings options_;
   listener& hears_;
   std::shared_ptr<asio::ssl::context> tls_;
+  std::atomic<bool> trusted_itself_{false}; // false is valid where each node has a CA of its own
   asio::io_context context_{1};
   tcp::acceptor acceptor_{context_};
   asio::steady_timer accept_again_{context_};

@@ -71,6 +71,20 @@ class InACluster(ClusterCase):
         self.assertEqual([logged(second, event, "CERTIFICATE_EXPIRING") for event in ("started", "ended")], [1, 1])
         self.assert_recovers("renewed")
 
+    def test_a_certificate_of_another_ca_is_not_loaded(self):
+        second, other = self.cluster[2], self.folder / "other-ca"
+        self.cluster.certify("n2", folder=other)
+        own = {file: file.read_bytes() for file in self.cluster.certificates.glob("n2.*")}
+        for file in own:
+            file.write_bytes((other / file.name).read_bytes())
+        wait_for(lambda: any("does not accept" in json.dumps(f) for f in second.describe()["findings"]), PATIENCE, "it is reported", 0.1)
+        self.cluster[3].stop()
+        self.cluster[3].start()
+        self.cluster.await_replicated()
+        for file, content in own.items():
+            file.write_bytes(content)
+        self.assert_recovers("restored")
+
     def test_settings_that_differ(self):
         first, _, odd = self.cluster.nodes
         elsewhere = self.make_provider("elsewhere").start()
