@@ -182,7 +182,10 @@ void continuous_backup::publish() {
 // ---- for the copier --------------------------------------------------------------------------------------------------
 
 partition::status continuous_backup::replica_of(partition_id partition) {
-  return parts_.statuses.of(partition).value_or(partition::status{});
+  auto replica = parts_.statuses.of(partition).value_or(partition::status{});
+  if (parts_.peers.has_left(partition)) // a drained node keeps such a replica, which would look cut off
+    replica.consensus.members.voters.erase(parts_.who.self);
+  return replica;
 }
 
 void continuous_backup::request_checkpoint(partition_id partition) {

@@ -37,6 +37,8 @@ policies action_runner::load_policies() const {
   for (std::uint32_t p = 0; p < who.partitions; ++p)
     if (parts_.store.get_fact(left_fact({p})) == "1")
       departed.insert(partition_id{p});
+  for (auto partition : departed)
+    parts_.published.set_left(partition, true);
   policies loaded;
   loaded.membership = membership{std::move(stored)};
   loaded.placer = replica_placer{std::move(departed)};
@@ -179,6 +181,7 @@ void action_runner::run(const change_replicas& a) {
 
 void action_runner::run(const store_departure& a) {
   parts_.store.put_fact(left_fact(a.partition), a.has_left ? "1" : "");
+  parts_.published.set_left(a.partition, a.has_left);
   if (a.has_left)
     logging::info(
         "partition.left partition={} term={} index={}: other nodes hold it now, and this node's copy is outdated",

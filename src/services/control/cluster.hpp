@@ -116,6 +116,9 @@ public:
   /// The partitions that have had no leader for longer than an election takes.
   std::set<std::uint32_t> leaderless() const { return published_.leaderless(); }
 
+  /// The partition has moved to other nodes, although this node's replica may not know it.
+  bool has_left(partition_id partition) const { return published_.has_left(partition); }
+
   /// Whether the event's partition is one of them.
   bool stands_still(event_number event) const;
   /// A warning that lists them; empty: there are none.

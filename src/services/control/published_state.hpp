@@ -57,6 +57,20 @@ public:
       leaderless_.erase(partition.value);
   }
 
+  /// See `replica_placer::departed`.
+  bool has_left(partition_id partition) const {
+    std::lock_guard lock{lock_};
+    return departed_.contains(partition);
+  }
+
+  void set_left(partition_id partition, bool has_left) {
+    std::lock_guard lock{lock_};
+    if (has_left)
+      departed_.insert(partition);
+    else
+      departed_.erase(partition);
+  }
+
   settings_verdict verdict() const { return {payments_suspended_, settings_differ_}; }
 
   void set_verdict(settings_verdict verdict) {
@@ -94,6 +108,7 @@ private:
   founding founding_;
   bool is_following_ = false;
   std::set<std::uint32_t> leaderless_;
+  std::set<partition_id> departed_;
   apply_account_verdict accounts_;
 };
 

@@ -5,6 +5,7 @@ import http.client
 import re
 import shutil
 import subprocess
+import time
 import unittest
 
 from backups import MINIO, Destination, Minio, await_copied, destroy, make_key, now_text, use_destination
@@ -324,6 +325,19 @@ class Mishaps(BackupCase):
         cluster[2].options = ()
         cluster[2].start()
         wait_for(lambda: "the backup was behind" in self.backup.verify(), 90, "the warning", 5)
+
+    def test_a_drained_member_does_not_lag(self):
+        cluster = Cluster(self.make_folder(self.title), self.provider, 2, False, self.backup.options)
+        for node in cluster.nodes:
+            self.addCleanup(node.end)
+        cluster.found().let_in(cluster[2])
+        wait_for(lambda: any(p["voters"] == [2] for p in cluster.describe()["partitions"]), 60, "the second node has a partition", 0.2)
+        self.assertEqual(cluster[1].ctl("cluster", "drain", cluster[2].title, "--wait", "60").returncode, 0)
+        wait_for(lambda: "partition.left" in cluster[2].log_text(), 20, "it knows", 0.2)
+        time.sleep(1)  # time must pass: its replicas miss their leaders after an election timeout
+        await_copied(cluster[2])
+        cluster[2].stop()
+        await_copied(cluster[2].start())
 
     def test_wrong_settings_and_a_missing_one(self):
         node = self.make_node("--payment-mode", "live", name=self.title, provider=self.provider)
