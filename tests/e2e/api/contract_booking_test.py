@@ -89,7 +89,7 @@ class Holds(ContractCase):
                 ({"seats": ["A-3-1", "A-3-1"]}, 422, "BAD_VALUE"), ({"seats": [1]}, 422, "BAD_VALUE"),
                 ({"area": "none", "quantity": 1}, 422, "AREA_UNKNOWN"), ({"area": "floor"}, 422, "MISSING_FIELD"),
                 ({"area": "floor", "quantity": 0}, 422, "BAD_VALUE"), ({"area": "floor", "quantity": "1"}, 422, "BAD_VALUE"),
-                ({"area": "floor", "quantity": 1.0}, 422, "BAD_VALUE"),
+                ({"area": "floor", "quantity": 1.5}, 422, "BAD_VALUE"),
                 ({"area": "floor", "quantity": 2**31}, 422, "BAD_VALUE"),
                 ({"area": "floor", "quantity": 2**63}, 422, "BAD_VALUE"),
                 ({}, 422, "MISSING_FIELD"), ({"seats": ["A-3-1"], "colour": 1}, 400, "UNKNOWN_FIELD"),

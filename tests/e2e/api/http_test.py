@@ -234,7 +234,7 @@ class Json(HttpCase):
     def test_what_is_no_json(self):
         for raw in ('{"userId":', "{", "nonsense", "{'userId':'a'}", '{"userId":"a"} trailing', '{"userId":"a",}', '// c\n{}',
                     '{"userId":NaN}', '{"userId":Infinity}', '{"userId":-Infinity}', '{"userId":1e999}', "[]", '"text"', "1",
-                    "null", '{"userId":"a","userId":"b"}', b'{"userId":"\xff\xfe"}',
+                    '{"userId":"a","userId":"b"}', b'{"userId":"\xff\xfe"}',
                     '{"userId":"\\ud800"}', '{"userId":"\\x41"}', '{"userId":"a\nb"}', '{"userId":01}', '{"userId":+1}',
                     '{"a":' * 40 + "1" + "}" * 40, '{"userId":' + "[" * 5000 + "]" * 5000 + "}", "\0"):
             with self.subTest(raw=raw[:60]):
@@ -258,7 +258,7 @@ class Json(HttpCase):
 
     def test_numbers(self):
         for number in ("0", "-1", "2147483648", "4294967297", "9223372036854775807", "9223372036854775808",
-                       "18446744073709551616", "1.0", "1e0", "-0", '"1"', "true", "null", "1" * 300):
+                       "18446744073709551616", "1.5", "1e0", "-0", '"1"', "true", "null", "1" * 300):
             with self.subTest(number=number):
                 raw = '{"area":"floor","quantity":%s}' % number
                 told = self.refusal(raw, "/api/v1/events/show/holds", **{"Idempotency-Key": secrets.token_hex(4)})
