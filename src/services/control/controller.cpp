@@ -116,7 +116,10 @@ controller_actor::behavior_type controller(controller_pointer self, controller_p
       },
       [self](const removal_timed_out& m) { self->state.policy.sweeper.on_removal_timeout(m.event); },
       [self](const peer_connected&) { self->state.policy.heartbeat.on_peer_connected(); },
-      [self](const rebalance_now&) { balance_leaders(self, leader_balancer::round::forced); },
+      [self](const rebalance_now&) {
+        run_round(self, replica_placer::spread);
+        balance_leaders(self, leader_balancer::round::forced);
+      },
       [self](const pin_leader& m) { self->state.policy.balancer.pin(m.partition, now_of(self)); },
       [self](const await_condition& m) {
         if (self->state.waits.size() < controller_state::waits_max)

@@ -68,6 +68,28 @@ TEST_CASE("replica_placer: each leader moves its own partitions to the active me
   }
 }
 
+TEST_CASE("replica_placer: an only replica leaves an active member only on request", "[control][placer]") {
+  auto seen = healthy(2, 1);
+  edit_catalogue(seen.cluster, [](auto& c) { c.replication = 1; });
+  REQUIRE(target_of({0}, active_members(*seen.cluster.catalogue), 1).voters == nodes({2}));
+  set_leader(seen, 0, 1, 2);
+  seen.replicas[0].consensus.members = {nodes({1}), {}};
+  actions out = place(seen);
+  CHECK(out.empty());
+  SECTION("by a rebalance") {
+    replica_placer::spread(seen, out);
+  }
+  SECTION("by a drain") {
+    set_state(seen.cluster, 1, domain::node_state::draining);
+    out = place(seen);
+  }
+  SECTION("a move that has begun is finished") {
+    seen.replicas[0].consensus.members.learners = nodes({2});
+    out = place(seen);
+  }
+  CHECK(only<change_replicas>(out).at(0).target.voters == nodes({2}));
+}
+
 TEST_CASE("replica_placer: a departure is stored at once, and the replica deleted later", "[control][placer]") {
   replica_placer placer;
   auto seen = left_behind();

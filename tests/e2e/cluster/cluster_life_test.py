@@ -95,6 +95,7 @@ class Removing(ClusterCase):
 
     def test_a_node_that_died_before_it_was_empty_stays(self):
         self.programs.append(self.cluster.add())
+        self.cluster.spread()
         leaders = lambda: [self.cluster.leader_id(p) for p in range(PARTITIONS)]
         wait_for(lambda: len(set(leaders())) == 2 and all(leaders()), 20, lambda: f"both hold some; {leaders()}")
         self.cluster.await_replicated(1)
@@ -158,6 +159,7 @@ class Moving(ClusterCase):
             cls.buyers[event].buy("A-1-1")
         second = cls.cluster.add()
         cls.programs.append(second)
+        cls.cluster.spread()
         leader = cls.cluster.leader_id
         wait_for(lambda: 0 < sum(leader(p) == second.id for p in range(PARTITIONS)) < PARTITIONS, 30, "some moved")
         cls.cluster.await_replicated(1)

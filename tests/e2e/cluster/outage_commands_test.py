@@ -27,6 +27,7 @@ class Outages(ClusterCase):
         cluster = self.make_cluster("single-copies", size=1)
         first, second, bridge = cluster[1], cluster.add(), cluster.add("--role", "bridge")
         self.programs += [second, bridge]
+        cluster.spread()
 
         def homes():
             """The partitions of each node, once they are spread."""

@@ -191,6 +191,13 @@ class Cluster:
     def replicate(self, copies):
         self.act("replication", factor=copies)
 
+    def spread(self):
+        """Until the second of two nodes has the only replica of some partitions."""
+        def has_some():
+            self.act("rebalance")
+            return any(p["voters"] == [self[2].id] for p in self.describe()["partitions"])
+        wait_for(has_some, 30, "the second node has a partition", 0.5)
+
     def describe(self, by=None):
         return (by or self.any()).describe()
 

@@ -318,6 +318,7 @@ class Mishaps(BackupCase):
         for node in cluster.nodes:
             self.addCleanup(node.end)
         cluster.found().let_in(cluster[2])
+        cluster.spread()
         placed = [[2], [2], [1], [2]]  # by cluster/placement.cpp
         wait_for(lambda: [p["voters"] for p in cluster.describe()["partitions"]] == placed, 60, "each node has partitions of its own", 0.2)
         await_copied(cluster[2])
@@ -331,7 +332,7 @@ class Mishaps(BackupCase):
         for node in cluster.nodes:
             self.addCleanup(node.end)
         cluster.found().let_in(cluster[2])
-        wait_for(lambda: any(p["voters"] == [2] for p in cluster.describe()["partitions"]), 60, "the second node has a partition", 0.2)
+        cluster.spread()
         self.assertEqual(cluster[1].ctl("cluster", "drain", cluster[2].title, "--wait", "60").returncode, 0)
         wait_for(lambda: "partition.left" in cluster[2].log_text(), 20, "it knows", 0.2)
         time.sleep(1)  # time must pass: its replicas miss their leaders after an election timeout

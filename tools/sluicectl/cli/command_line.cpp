@@ -473,7 +473,8 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
   add(cluster, a, "retire-ticket-secrets", "Invalidate all tickets and links that the newest secret has not signed",
       [&a] { retire_ticket_secrets(a.common, a.yes); })
       ->add_flag("--yes", a.yes, "Do not ask for confirmation");
-  add(cluster, a, "rebalance", "Distribute partition leaders evenly across nodes",
+  add(cluster, a, "rebalance",
+      "Distribute partition leaders, and partitions with only one replica, evenly across nodes",
       [&a] { rebalance_cluster(a.common); });
   auto* feature = add(
       cluster, a, "activate-feature",

@@ -7,20 +7,36 @@
 
 namespace sluice::control {
 
-replica_placer::replica_placer(std::set<partition_id> departed) : departed_{std::move(departed)} {}
+namespace {
 
-void replica_placer::place(const observation& seen, actions& out) {
+void move_replicas(const observation& seen, bool moves_only_replicas, actions& out) {
   const auto& catalogue = *seen.cluster.catalogue;
   auto members = active_members(catalogue);
   if (members.empty())
     return;
+  const raft::membership alone{{seen.cluster.self}, {}};
+  bool keeps_only_replicas = !moves_only_replicas && catalogue.replication == 1 &&
+                             std::ranges::find(members, seen.cluster.self) != members.end();
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
-    if (!seen.replicas[p].leading)
+    const auto& present = seen.replicas[p].consensus.members;
+    if (!seen.replicas[p].leading || (keeps_only_replicas && present == alone))
       continue;
     auto target = target_of({p}, members, catalogue.replication);
-    if (target != seen.replicas[p].consensus.members)
+    if (target != present)
       out.emplace_back(change_replicas{{p}, std::move(target)});
   }
+}
+
+} // namespace
+
+replica_placer::replica_placer(std::set<partition_id> departed) : departed_{std::move(departed)} {}
+
+void replica_placer::place(const observation& seen, actions& out) {
+  move_replicas(seen, false, out);
+}
+
+void replica_placer::spread(const observation& seen, actions& out) {
+  move_replicas(seen, true, out);
 }
 
 void replica_placer::track_departures(const observation& seen, actions& out) {
@@ -51,7 +67,7 @@ void replica_placer::track_departures(const observation& seen, actions& out) {
       since = seen.now;
     bool is_committed = leader->members_index > 0 && leader->members_index <= leader->commit;
     if (has_left && is_committed && !local.leader && seen.now - since >= delete_after &&
-        !target_of(partition, members, catalogue.replication).voters.contains(self))
+        (catalogue.replication == 1 || !target_of(partition, members, catalogue.replication).voters.contains(self)))
       out.emplace_back(delete_replica{partition, leader->members_term, leader->members_index});
   }
 }

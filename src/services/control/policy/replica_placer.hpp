@@ -19,7 +19,11 @@ public:
 
   /// Moves the replicas of the partitions that this node leads. Their target depends on the catalogue alone, so all
   /// nodes agree on it without a coordinator, and a node that is merely unreachable keeps its replicas.
+  /// A partition's only replica stays on an active member, though: a node that has just joined may still be set up again.
   static void place(const observation& seen, actions& out);
+
+  /// The same at an operator's request, which also moves only replicas.
+  static void spread(const observation& seen, actions& out);
 
   /// Notices that a partition has moved away from this node, and deletes the replica after `delete_after`. The replica's
   /// own log does not show the move, since the leader just stops sending; the leader's report does. A draining node

@@ -66,7 +66,8 @@ export const korean = {
   'Lag': '지연',
   'Largest lag': '최대 지연',
   'Leader': '리더',
-  'Leaders are spread evenly over the nodes. Events pause for a moment when their leader changes.': '리더를 노드에 고르게 분산합니다. 리더가 바뀌는 행사는 잠시 멈춥니다.',
+  'Leaders are spread evenly over the nodes, and so are partitions that have only one copy. Events pause for a moment when their leader changes.':
+    '리더와, 사본이 하나뿐인 파티션을 노드에 고르게 분산합니다. 리더가 바뀌는 행사는 잠시 멈춥니다.',
   'Leads': '리더 수',
   'Level': '수준',
   'Live': '실결제',

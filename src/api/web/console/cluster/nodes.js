@@ -105,7 +105,7 @@ function partitionTable(cluster, offer) {
 
 const rebalance = () => ({
   title: t`Rebalance the leaders?`,
-  text: t`Leaders are spread evenly over the nodes. Events pause for a moment when their leader changes.`,
+  text: t`Leaders are spread evenly over the nodes, and so are partitions that have only one copy. Events pause for a moment when their leader changes.`,
   confirm: t`Rebalance`,
   run: () => act('rebalance'),
   done: t`Done.`,
