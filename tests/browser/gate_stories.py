@@ -374,7 +374,7 @@ class Embedded(PageTest):
         self.stack.act(self.event, "resume")
         self.stack.complete(self.event, inside)
         self.browser.wait_text("Held: 1", "h1")
-        own = "return Object.entries(localStorage).find(([name]) => name.startsWith('sluice-line') && !name.endsWith('.key'))[1]"
+        own = f"return Object.entries(localStorage).find(([name]) => name.startsWith('sluice-line') && name.endsWith('.{self.event}'))[1]"
         self.stack.complete(self.event, self.browser.run(own))  # the seat goes back with the visit
         self.browser.reload()
         self.browser.wait(lambda: "has ended" in line(), "the end of the visit")
