@@ -35,10 +35,10 @@ policies action_runner::load_policies() const {
     stored.peers.push_back({p.node, p.name, p.address, p.disk});
   std::set<partition_id> departed;
   for (std::uint32_t p = 0; p < who.partitions; ++p)
-    if (parts_.store.get_fact(left_fact({p})) == "1")
+    if (parts_.store.get_fact(left_fact({p})) == "1") {
       departed.insert(partition_id{p});
-  for (auto partition : departed)
-    parts_.published.set_left(partition, true);
+      parts_.published.set_left({p}, true);
+    }
   policies loaded;
   loaded.membership = membership{std::move(stored)};
   loaded.placer = replica_placer{std::move(departed)};

@@ -114,9 +114,8 @@ std::string add_pass(request_pattern& e, std::string_view value) {
 }
 
 std::string add_condition(request_pattern& e, std::string_view condition) {
-  auto equals = std::min(condition.find('='), condition.size());
-  auto kind = condition.substr(0, equals);
-  auto value = condition.substr(std::min(equals + 1, condition.size()));
+  auto value = condition;
+  auto kind = next_part(value, '=');
   if (kind == "path")
     return add_path(e, value);
   if (kind == "url")
@@ -135,12 +134,12 @@ std::string add_condition(request_pattern& e, std::string_view condition) {
 }
 
 bool has_parameter(std::string_view origin_form, const std::string& wanted) {
-  for (auto at = origin_form.find('?'); at < origin_form.size();) {
-    auto end = std::min(origin_form.find('&', ++at), origin_form.size());
-    auto given = net::percent_decoded(origin_form.substr(at, end - at)).value_or("");
+  auto query = origin_form;
+  next_part(query, '?');
+  while (!query.empty()) {
+    auto given = net::percent_decoded(next_part(query, '&')).value_or("");
     if (given == wanted || (wanted.find('=') == std::string::npos && given.starts_with(wanted + '=')))
       return true;
-    at = end;
   }
   return false;
 }

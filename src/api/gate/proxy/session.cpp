@@ -109,10 +109,11 @@ private:
     e.client = client.text();
     e.forwarded_for = client == peer_ ? peer_.text() : forwarded + ", " + peer_.text();
     e.is_from_trusted_proxy = is_trusted_;
-    if (auto secret = pass_in_link(target))
-      co_return co_await write(answer_pass_link(*rules, *secret, h), in);
-    if (target.starts_with(line_path))
+    if (target.starts_with(line_path)) {
+      if (auto secret = pass_in_link(target))
+        co_return co_await write(answer_pass_link(*rules, *secret, h), in);
       co_return co_await to_node(in, e, *rules);
+    }
     auto match = rule_for(rules->rules, target);
     if (match.is_ambiguous)
       co_return co_await write(answer_for(trouble::ambiguous_path, h), in);
@@ -122,10 +123,13 @@ private:
     e.on_site_response = [this, &rules, rule, &h, &client, &e](const web::response_header<>& response) {
       end_visits_if_asked(*rules, rule, h, client, e, response);
     };
-    e.is_protected = rule != nullptr && !rule->event.empty() && !is_exempt_for_all(*rules, *rule, h);
-    e.drops_cookies = rule != nullptr && !rule->event.empty() && !only_fetches(h) && is_callback(*rules, h, client);
-    if (!e.is_protected || matches_any(rules->exemptions, h, client))
+    if (rule == nullptr || rule->event.empty())
       co_return co_await forward(in, e);
+    e.is_protected = !is_exempt_for_all(*rules, *rule, h);
+    if (!e.is_protected || matches_any(rules->exemptions, h, client)) {
+      e.drops_cookies = !only_fetches(h) && is_callback(*rules, h, client);
+      co_return co_await forward(in, e);
+    }
     // Anybody can send a preflight, and many sites answer it with the page itself.
     e.drops_response_body = is_preflight(h);
     if (e.drops_response_body)

@@ -9,14 +9,14 @@ namespace sluice::control {
 
 namespace {
 
-void move_replicas(const observation& seen, bool moves_only_replicas, actions& out) {
+void move_replicas(const observation& seen, bool is_requested, actions& out) {
   const auto& catalogue = *seen.cluster.catalogue;
   auto members = active_members(catalogue);
   if (members.empty())
     return;
   const raft::membership alone{{seen.cluster.self}, {}};
-  bool keeps_only_replicas = !moves_only_replicas && catalogue.replication == 1 &&
-                             std::ranges::find(members, seen.cluster.self) != members.end();
+  bool keeps_only_replicas =
+      !is_requested && catalogue.replication == 1 && std::ranges::find(members, seen.cluster.self) != members.end();
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
     const auto& present = seen.replicas[p].consensus.members;
     if (!seen.replicas[p].leading || (keeps_only_replicas && present == alone))
