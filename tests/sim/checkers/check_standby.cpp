@@ -35,7 +35,8 @@ void standby_checker::on(const entry_stamp& at, event_number event, const domain
   std::uint64_t seekers = 0;
   for (auto number : lines_.inside(event)) {
     const auto& t = *lines_.find(event, number);
-    if (t.claim_level > 0 && at.level >= domain::set_aside_level && at.log >= t.set_aside_until)
+    auto until = ungranted_[{event, t.user}].empty() ? t.set_aside_until : t.chooses_until;
+    if (t.claim_level > 0 && at.level >= domain::set_aside_level && at.log >= until)
       continue;
     for (const auto& person : t.people())
       seekers += limits_.may_have_seat(event, person, t.admitted_at, at.index) ? 0 : 1;

@@ -11,6 +11,7 @@
 #include "domain/publications.hpp"
 
 #include <map>
+#include <set>
 
 namespace sluice::simulation {
 
@@ -25,6 +26,15 @@ public:
   /// Call before the queue's model has the record.
   void on(const entry_stamp& at, event_number event, const domain::users_admitted& f);
   void end_entry(event_number event);
+
+  void asked(const entity_ref& session, const domain::request_hold& m) {
+    ungranted_[{session.event, session.user}].insert(m.hold);
+  }
+
+  void granted(const entity_ref& session, const domain::request_hold& m) {
+    ungranted_[{session.event, session.user}].erase(m.hold);
+  }
+
   void compare(const entry_stamp& at, const domain::board_update& board);
 
   /// Whether more is free than the people inside can have reserved.
@@ -42,6 +52,8 @@ private:
   const stock_checker& stock_;
   const limit_checker& limits_;
   std::map<event_number, std::uint64_t> available_; // as of the end of the last entry
+  // By user, the holds that may have been refused as sold out. Such an answer can be lost with its leader.
+  std::map<std::pair<event_number, std::string>, std::set<hold_id>> ungranted_;
 };
 
 } // namespace sluice::simulation

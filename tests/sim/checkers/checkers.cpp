@@ -68,6 +68,8 @@ void checkers::asked_of(const partition::origin& by, partition_id partition, con
     return run_.fail("host", "a bridge does not count its requests");
   if (const auto* removal = m->get_if<domain::remove_client>())
     clients.sent(*removal, heard_of(partition, to.event));
+  if (const auto* hold = m->get_if<domain::request_hold>())
+    standby.asked(to, *hold);
   all.push_back({to, std::move(m), heard_of(partition, to.event)});
 }
 
@@ -112,6 +114,9 @@ void checkers::answers_leave(partition_id partition, log_index index, const entr
   if (const auto* removal = question.what->get_if<domain::remove_client>();
       removal != nullptr && is_current && std::holds_alternative<domain::clients_reply>(r))
     clients.removed(at, question.to.event, *removal);
+  if (const auto* hold = question.what->get_if<domain::request_hold>();
+      hold != nullptr && !std::holds_alternative<domain::refusal>(r))
+    standby.granted(question.to, *hold);
   if (is_current)
     sales.answered(at, question.to, *question.what, r);
   if (is_query)

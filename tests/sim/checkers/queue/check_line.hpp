@@ -100,6 +100,7 @@ public:
     bool awaits_turn = false;        // it is away, and nobody behind it has been admitted yet
     milliseconds background_time{};  // that a claim in the background may have added to its visit
     log_time set_aside_until{};      // `admitByStock` keeps stock for its visit at least so long
+    log_time chooses_until{};        // or so long, if a hold was refused as sold out
 
     /// The user, then the party.
     std::vector<std::string> people() const;

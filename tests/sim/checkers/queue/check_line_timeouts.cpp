@@ -144,7 +144,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   k->since = at.log;
   k->deadline = at.log;
   extend(*k, d.admission, begins);
-  k->set_aside_until = at.log + std::chrono::seconds{std::min(d.hold_ttl_seconds, 30U)};
+  k->set_aside_until = at.log + std::chrono::seconds{d.hold_ttl_seconds};
+  k->chooses_until = std::min(k->set_aside_until, at.log + std::chrono::seconds{30});
   k->claimed_at = at.index;
   k->claim_level = at.level;
   l->last_visit[k->user] = f.ticket;
