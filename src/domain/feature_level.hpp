@@ -186,6 +186,10 @@ constexpr std::uint32_t clients_level = 8;
 constexpr std::uint32_t kept_turn_level = 8;
 /// `admitByStock` sets stock aside for a limited time.
 constexpr std::uint32_t set_aside_level = 8;
+/// Nodes have zones, and a dead member's replicas are rebuilt.
+constexpr std::uint32_t repair_level = 8;
+/// The catalogue has the cluster's settings and CA, and an admin key for each member.
+constexpr std::uint32_t cluster_settings_level = 8;
 
 /// The level that a program needs to execute this command.
 template <class Command>

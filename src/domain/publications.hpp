@@ -310,6 +310,9 @@ struct catalogue_update {
   std::string ticket_secret = {};
   erasure_ledger erasures = {};
   ticket_secret_ring ticket_secrets = {};
+  std::uint32_t repair_after_seconds = 0;
+  std::string sealed_settings = {};
+  std::uint32_t settings_revision = 0;
 
   /// The one that signs tickets and links. Empty: the catalogue's leader is of a version without tickets.
   const std::string& newest_ticket_secret() const {
@@ -324,6 +327,7 @@ struct catalogue_update {
     f.fixed(12, m.sale_seed)(13, m.restored_at)(14, m.lost_events);
     f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
     f.unless(ticket_secret_ring{}, 241, m.ticket_secrets);
+    f(244, m.repair_after_seconds).bytes(245, m.sealed_settings)(246, m.settings_revision);
   }
 
   friend bool operator==(const catalogue_update&, const catalogue_update&) = default;

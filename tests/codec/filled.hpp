@@ -106,6 +106,7 @@ private:
                                                                    {"gate", 2},
                                                                    {"identity", 1},
                                                                    {"keys", 1},
+                                                                   {"liveness", 2},
                                                                    {"method", 1},
                                                                    {"mode", 2},
                                                                    {"move", 3},

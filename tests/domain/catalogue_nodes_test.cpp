@@ -33,7 +33,8 @@ public:
         CHECK_FALSE(answered);
         answered = a->body;
       } else if (auto* p = std::get_if<publish>(&e)) {
-        published.push_back(std::get<catalogue_update>(p->body));
+        if (auto* update = std::get_if<catalogue_update>(&p->body))
+          published.push_back(*update);
       } else if (auto* f = std::get_if<fact>(&e)) {
         const auto& told = std::get<cluster_changed>(*f);
         audit.push_back(told.what + "|" + told.subject + "|" + told.detail + "|" + told.by);
@@ -422,6 +423,122 @@ TEST_CASE("catalogue: whoever asks to be let in again shows the token that let i
     CHECK(c.refuses(cluster::joining("any", "b", 22)) == errc::join_token_invalid);
     c.does(cluster::announcing(2, "b", 22)); // and who was let in goes on
   }
+}
+
+namespace {
+
+struct current_cluster : cluster {
+  current_cluster() {
+    level = cluster_settings_level;
+    found(level);
+  }
+
+  join_cluster request(const std::string& name, std::uint64_t disk, const std::string& replaces = {}) {
+    auto command = joining(token(replaces), name, disk);
+    command.feature_level = level;
+    return command;
+  }
+
+  std::string keys() const {
+    std::string all;
+    for (const auto& [name, key] : machine.state().keys)
+      all += name + "=" + key.hash + " ";
+    return all;
+  }
+};
+
+} // namespace
+
+TEST_CASE("catalogue: repair is on in a new cluster, and off in an upgraded or restored one", "[domain][catalogue]") {
+  CHECK(current_cluster{}.published.back().repair_after_seconds == 300);
+  cluster old;
+  old.found(7);
+  auto first = old.node(1);
+  first.feature_level = repair_level;
+  old.does(found_cluster{"d", "keys", "hash", first, 2});
+  CHECK(old.published.back().repair_after_seconds == 0);
+  old.does(set_repair{60});
+  CHECK(old.published.back().repair_after_seconds == 60);
+}
+
+TEST_CASE("catalogue: with settings, replication rises when the third member joins", "[domain][catalogue]") {
+  current_cluster c;
+  std::uint32_t expected = 1;
+  SECTION("without settings it stays") {}
+  SECTION("it rises") {
+    c.does(share_settings{"sealed", 0});
+    expected = 3;
+  }
+  SECTION("an operator's choice stays") {
+    c.does(share_settings{"sealed", 0});
+    c.does(set_replication{1, "root"});
+  }
+  c.joins(c.request("b", 22));
+  auto bridge = c.request("x", 99);
+  bridge.role = node_role::bridge;
+  c.joins(bridge);
+  CHECK(c.published.back().replication == 1);
+  c.joins(c.request("d", 33));
+  CHECK(c.published.back().replication == expected);
+}
+
+TEST_CASE("catalogue: of two changes to the same settings, the second is refused", "[domain][catalogue]") {
+  current_cluster c;
+  c.does(share_settings{"one", 0});
+  CHECK(c.refuses(share_settings{"two", 0}) == errc::action_not_allowed);
+  c.does(share_settings{"two", 1});
+  CHECK(c.published.back().sealed_settings == "two");
+}
+
+TEST_CASE("catalogue: a dry run checks a join, and spends no token", "[domain][catalogue]") {
+  current_cluster c;
+  auto join = c.request("b", 22);
+  auto before = c.machine.state();
+  join.is_dry_run = true;
+  c.does(join);
+  CHECK(c.machine.state() == before);
+  join.name = "a";
+  CHECK(c.refuses(join) == errc::node_name_taken);
+}
+
+TEST_CASE("catalogue: a member's own key ends with its disk", "[domain][catalogue]") {
+  current_cluster c;
+  c.joins(c.request("b", 22));
+  c.does(set_node_key{{2}, "first"});
+  c.does(set_node_key{{2}, "second"});
+  CHECK(c.keys() == "admin=hash node-b=second ");
+  SECTION("it is removed") {
+    c.leave("b");
+    CHECK(c.refuses(set_node_key{{2}, "third"}) == errc::node_unknown);
+  }
+  SECTION("it is replaced") {
+    c.joins(c.request("b", 23, "b"));
+  }
+  SECTION("another node recovers") {
+    c.does(found_cluster{"d", "keys", "hash", c.node(1), 2, "alone", {}, old_keys::prevail});
+  }
+  CHECK(c.keys() == "admin=hash ");
+}
+
+TEST_CASE("catalogue: an operator's key of the same name is not replaced by a member's", "[domain][catalogue]") {
+  current_cluster c;
+  c.does(add_key{"node-a", "theirs", key_role::viewer});
+  c.does(set_node_key{{1}, "0123456789"});
+  CHECK(c.keys() == "admin=hash node-01234567=0123456789 node-a=theirs ");
+}
+
+TEST_CASE("catalogue: a clone accepts no ticket of its original, and has none of its settings", "[domain][catalogue]") {
+  current_cluster c;
+  c.does(share_settings{"sealed", 0});
+  c.does(change_ticket_secrets{"rotated"});
+  auto original = c.published.back();
+  found_cluster anew{"d", "other keys", "hash", c.node(1), 2};
+  anew.is_clone = GENERATE(false, true);
+  c.does(anew);
+  const auto& restored = c.published.back();
+  CHECK((restored.ticket_secret == original.ticket_secret) != anew.is_clone);
+  CHECK(restored.ticket_secrets.newer.empty() == anew.is_clone);
+  CHECK(restored.sealed_settings.empty() == anew.is_clone);
 }
 
 } // namespace catalogue_nodes_test

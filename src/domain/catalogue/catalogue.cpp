@@ -67,6 +67,9 @@ void catalogue::publish_catalogue(effects& out) const {
   update.lost_events = state_.lost_events;
   update.erasures = state_.erasures;
   update.ticket_secrets = state_.ticket_secrets;
+  update.repair_after_seconds = state_.repair_after_seconds;
+  update.sealed_settings = state_.sealed_settings;
+  update.settings_revision = state_.settings_revision;
   out.push_back(publish{std::move(update)});
 }
 
@@ -95,6 +98,8 @@ void catalogue::keep_lasting_secrets() {
 void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
   if (!state_.founded || c.epoch > state_.epoch) {
     bool is_restored = state_.founded && c.first && c.first->feature_level >= accounts_level;
+    if (!state_.founded && c.first && c.first->feature_level >= repair_level)
+      state_.repair_after_seconds = usual_repair_after_seconds;
     state_.founded = changed_ = true;
     state_.cluster_id = c.cluster_id;
     state_.epoch = c.epoch;
@@ -104,9 +109,17 @@ void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
       state_.restored_at = at.now.wall;
       state_.last_event += event_numbers_skipped;
     }
+    if (c.is_clone) {
+      state_.ticket_secret.clear(); // so it follows from the new signing keys
+      state_.ticket_secrets = {};
+      state_.sealed_settings.clear();
+    }
+    for (const auto& [id, node] : state_.nodes)
+      remove_node_key(at, node, out);
     state_.nodes.clear();
     state_.join_tokens.clear();
     state_.replication = 1;
+    state_.is_replication_chosen = false;
     state_.wrapped_keys = c.wrapped_keys;
     auto ended = settle_keys(c);
     if (c.first && c.first->id) {
@@ -249,6 +262,18 @@ void catalogue::on(const moment&, const lift_ban& c, effects& out) {
   changed_ = true;
   audit(cluster_changed{"client unblocked", lifted.mapped().client, {}, c.by}, out);
   out.push_back(answer{done{}});
+}
+
+void catalogue::on(const moment&, const share_settings& c, effects& out) {
+  if (c.replaced_revision != state_.settings_revision) {
+    out.emplace_back(answer{refusal{errc::action_not_allowed, "another request has just changed the settings", {}}});
+    return;
+  }
+  state_.sealed_settings = c.sealed;
+  ++state_.settings_revision;
+  changed_ = true;
+  audit(cluster_changed{"settings changed", {}, c.detail, c.by}, out);
+  out.emplace_back(answer{done{}});
 }
 
 void catalogue::on(const moment&, const note_deed& c, effects& out) {

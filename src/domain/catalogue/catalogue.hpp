@@ -50,6 +50,11 @@ struct catalogue_state {
   ticket_secret_ring ticket_secrets;
   revocation_list revocations; // these two since feature level 7
   asset_store assets;
+  // The rest since feature level 8.
+  std::uint32_t repair_after_seconds = 0; // 0: no repair
+  std::string sealed_settings;            // empty: each node has only its own
+  std::uint32_t settings_revision = 0;
+  bool is_replication_chosen = false; // by an operator; otherwise a cluster with settings raises it by itself
 
   static void fields(auto& m, auto& f) {
     f(1, m.founded)(2, m.cluster_id)(3, m.epoch).bytes(4, m.wrapped_keys)(5, m.last_event);
@@ -62,6 +67,8 @@ struct catalogue_state {
     f.bytes(160, m.ticket_secret).unless(erasure_ledger{}, 225, m.erasures);
     f.unless(sign_out_list{}, 240, m.sign_outs).unless(ticket_secret_ring{}, 241, m.ticket_secrets);
     f.unless(revocation_list{}, 242, m.revocations).unless(asset_store{}, 243, m.assets);
+    f(244, m.repair_after_seconds)
+        .bytes(245, m.sealed_settings)(246, m.settings_revision)(247, m.is_replication_chosen);
   }
 
   friend bool operator==(const catalogue_state&, const catalogue_state&) = default;
@@ -81,6 +88,7 @@ public:
   static constexpr std::size_t bans_max = 10'000;
   static constexpr std::size_t address_bytes_max = 255;
   static constexpr std::size_t version_bytes_max = 64;
+  static constexpr std::uint32_t usual_repair_after_seconds = 300;
 
   catalogue() = default;
 
@@ -109,7 +117,10 @@ private:
   void on(const moment& at, const note_deed& c, effects& out);
   void on(const moment& at, const ban_client& c, effects& out);
   void on(const moment& at, const lift_ban& c, effects& out);
+  void on(const moment& at, const share_settings& c, effects& out);
   // catalogue_keys.cpp
+  void on(const moment& at, const set_node_key& c, effects& out);
+  void remove_node_key(const moment& at, const node_entry& node, effects& out);
   void on(const moment& at, const add_key& c, effects& out);
   void on(const moment& at, const remove_key& c, effects& out);
   void on(const moment& at, const note_key_use& c, effects& out);
@@ -130,6 +141,9 @@ private:
   void on(const moment& at, const change_node& c, effects& out);
   void on(const moment& at, const set_replication& c, effects& out);
   void on(const moment& at, const activate_feature& c, effects& out);
+  void on(const moment& at, const set_liveness& c, effects& out);
+  void on(const moment& at, const set_repair& c, effects& out);
+  void raise_replication(effects& out);
 
   void publish_catalogue(effects& out) const;
   std::uint64_t sale_seed() const;

@@ -1,5 +1,6 @@
 // The catalogue's credentials: keys and staff, sign-outs, and the secrets that sign tokens and tickets.
 #include "base/core/hash/hash.hpp"
+#include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
 
 #include <algorithm>
@@ -15,6 +16,11 @@ std::string audit_detail_of(const key_entry& key) {
   for (const auto& id : key.terms.scope.series)
     detail += ", series " + id;
   return detail;
+}
+
+/// What `created_by` says of a node's own key. No key has such a name.
+std::string creator_of(const node_entry& node) {
+  return "node " + node.name;
 }
 
 } // namespace
@@ -79,6 +85,32 @@ void catalogue::on(const moment& at, const remove_key& c, effects& out) {
   state_.keys.erase(known);
   changed_ = true;
   out.push_back(answer{done{}});
+}
+
+void catalogue::on(const moment& at, const set_node_key& c, effects& out) {
+  auto node = state_.nodes.find(c.node);
+  if (node == state_.nodes.end() || !node->second.has_data()) {
+    out.emplace_back(answer{refusal{errc::node_unknown, "only a member has a key of its own", {}}});
+    return;
+  }
+  if (std::ranges::any_of(state_.keys, [&](const auto& key) { return key.second.hash == c.hash; })) {
+    out.emplace_back(answer{done{}});
+    return;
+  }
+  remove_node_key(at, node->second, out);
+  auto name = "node-" + node->second.name;
+  if (!is_valid_name(name) || state_.keys.contains(name))
+    name = "node-" + c.hash.substr(0, 8);
+  on(at, add_key{.name = name, .hash = c.hash, .role = key_role::admin, .by = creator_of(node->second)}, out);
+}
+
+void catalogue::remove_node_key(const moment& at, const node_entry& node, effects& out) {
+  auto key = std::ranges::find_if(state_.keys, [&](const auto& k) { return k.second.created_by == creator_of(node); });
+  if (key == state_.keys.end())
+    return;
+  revoke(at, key->second.subject(), out);
+  state_.keys.erase(key);
+  changed_ = true;
 }
 
 void catalogue::on(const moment&, const renew_keys& c, effects& out) {

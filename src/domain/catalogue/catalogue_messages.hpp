@@ -42,6 +42,16 @@ constexpr bool is_known(node_state s) {
   return s >= node_state::active && s <= node_state::removed;
 }
 
+enum class liveness : std::uint8_t {
+  alive = 0,
+  dead = 1,      // unreachable for so long that other members take its replicas
+  returning = 2, // it runs again, and has not got all of them back yet
+};
+
+constexpr bool is_known(liveness l) {
+  return l <= liveness::returning;
+}
+
 /// One node, as the catalogue knows it.
 struct node_entry {
   node_id id{};
@@ -54,12 +64,14 @@ struct node_entry {
   node_state state = node_state::active;
   std::string version;             // of the program, for people
   std::uint32_t feature_level = 0; // the newest that its program understands
+  std::string zone = {};           // these two since `repair_level`
+  domain::liveness liveness = liveness::alive;
 
   bool has_data() const { return role == node_role::member && state != node_state::removed; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.name)(3, m.peer_address)(4, m.http_address).fixed(5, m.disk)(6, m.generation)(7, m.role);
-    f(8, m.state)(9, m.version)(10, m.feature_level);
+    f(8, m.state)(9, m.version)(10, m.feature_level)(11, m.zone)(12, m.liveness);
   }
 
   friend bool operator==(const node_entry&, const node_entry&) = default;
@@ -90,13 +102,16 @@ struct join_cluster {
   node_role role = node_role::member;
   std::string version;
   std::uint32_t feature_level = 0;
+  bool is_dry_run = false; // only checks that the node may join
 
   static constexpr std::uint32_t wire_number = 47;
 
   static void fields(auto& m, auto& f) {
     f(1, m.token_hash)(2, m.name)(3, m.peer_address)(4, m.http_address).fixed(5, m.disk)(6, m.role)(7, m.version);
-    f(8, m.feature_level);
+    f(8, m.feature_level)(9, m.is_dry_run);
   }
+
+  std::uint32_t level() const { return is_dry_run ? cluster_settings_level : 1; }
 };
 
 /// Command of a node at each start: where it is reached and what it runs.
@@ -109,13 +124,16 @@ struct announce_node {
   node_role role = node_role::member;
   std::string version;
   std::uint32_t feature_level = 0;
+  std::string zone = {};
 
   static constexpr std::uint32_t wire_number = 48;
 
   static void fields(auto& m, auto& f) {
     f(1, m.id)(2, m.name)(3, m.peer_address)(4, m.http_address).fixed(5, m.disk)(6, m.role)(7, m.version);
-    f(8, m.feature_level);
+    f(8, m.feature_level)(9, m.zone);
   }
+
+  std::uint32_t level() const { return zone.empty() ? 1 : repair_level; }
 };
 
 /// Command. active <-> draining -> removed.
@@ -128,6 +146,30 @@ struct change_node {
   static constexpr std::uint32_t wire_number = 49;
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.state)(3, m.by)(4, m.request_id); }
+};
+
+/// Command of the catalogue's leader.
+struct set_liveness {
+  node_id node{};
+  domain::liveness liveness{};
+
+  static constexpr std::uint32_t wire_number = 264;
+
+  static void fields(auto& m, auto& f) { f(1, m.node)(2, m.liveness); }
+
+  static std::uint32_t level() { return repair_level; }
+};
+
+/// Command of a member. Replaces the admin key with which sluicectl works on its machine.
+struct set_node_key {
+  node_id node{};
+  std::string hash;
+
+  static constexpr std::uint32_t wire_number = 265;
+
+  static void fields(auto& m, auto& f) { f(1, m.node)(2, m.hash); }
+
+  static std::uint32_t level() { return cluster_settings_level; }
 };
 
 // ---- the cluster -----------------------------------------------------------------------------------------------------
@@ -154,12 +196,13 @@ struct found_cluster {
   std::string recovered = {};   // for the audit: why one node founded it without a majority, and what that lost
   event_number last_event = {}; // some partition knows numbers up to this one: they are never given again
   old_keys keys = old_keys::stay;
+  bool is_clone = false; // it shares no ticket secret and no settings with the cluster whose backup this is
 
   static constexpr std::uint32_t wire_number = 40;
 
   static void fields(auto& m, auto& f) {
     f(1, m.cluster_id).bytes(2, m.wrapped_keys)(3, m.admin_key_hash)(4, m.first).unless(1u, 5, m.epoch);
-    f(6, m.recovered)(7, m.last_event)(8, m.keys);
+    f(6, m.recovered)(7, m.last_event)(8, m.keys)(9, m.is_clone);
   }
 };
 
@@ -172,6 +215,36 @@ struct set_replication {
   static constexpr std::uint32_t wire_number = 50;
 
   static void fields(auto& m, auto& f) { f(1, m.factor)(2, m.by)(3, m.request_id); }
+};
+
+/// Command. How long a member is unreachable before its replicas are rebuilt; 0: they never are.
+struct set_repair {
+  std::uint32_t after_seconds = 0;
+  std::string by = {};
+  std::string request_id = {};
+
+  static constexpr std::uint32_t wire_number = 266;
+
+  static void fields(auto& m, auto& f) { f(1, m.after_seconds)(2, m.by)(3, m.request_id); }
+
+  static std::uint32_t level() { return repair_level; }
+};
+
+/// Command. Replaces the cluster's settings and CA, which only nodes can decrypt.
+struct share_settings {
+  std::string sealed;
+  std::uint32_t replaced_revision = 0; // that they were made from
+  std::string detail = {};             // for the audit
+  std::string by = {};
+  std::string request_id = {};
+
+  static constexpr std::uint32_t wire_number = 267;
+
+  static void fields(auto& m, auto& f) {
+    f.bytes(1, m.sealed)(2, m.replaced_revision)(3, m.detail)(4, m.by)(5, m.request_id);
+  }
+
+  static std::uint32_t level() { return cluster_settings_level; }
 };
 
 /// Command. From here on logs may hold what only programs of this level understand. The level never falls.
@@ -340,6 +413,7 @@ using catalogue_message =
     large_variant<std::variant<add_key, remove_key, add_join_token, join_cluster, announce_node, change_node,
                                found_cluster, set_replication, activate_feature, renew_keys, ban_client, lift_ban,
                                note_deed, register_event, event_summary, request_erasure, settle_erasure, begin_purge,
-                               note_purged, note_key_use, sign_out, change_ticket_secrets, revoke_access, keep_asset>>;
+                               note_purged, note_key_use, sign_out, change_ticket_secrets, revoke_access, keep_asset,
+                               set_liveness, set_node_key, set_repair, share_settings>>;
 
 } // namespace sluice::domain

@@ -82,6 +82,10 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
     out.push_back(answer{std::move(*why)});
     return;
   }
+  if (c.is_dry_run) {
+    out.emplace_back(answer{done{}});
+    return;
+  }
   auto& token = state_.join_tokens[c.token_hash];
   token.spent = true;
   if (at.now.level >= secrets_level)
@@ -92,6 +96,9 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
     node.id = known->id;
     node.generation = known->generation + 1;
     node.state = known->state; // a new disk ends no drain
+    node.zone = known->zone;
+    node.liveness = known->liveness == liveness::alive ? liveness::alive : liveness::returning;
+    remove_node_key(at, *known, out);
   } else {
     node.id = {++state_.last_node};
   }
@@ -103,6 +110,14 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
         out);
   state_.nodes[node.id] = std::move(node);
   changed_ = true;
+  raise_replication(out);
+}
+
+void catalogue::raise_replication(effects& out) {
+  if (state_.sealed_settings.empty() || state_.is_replication_chosen || state_.replication != 1 || active_members() < 3)
+    return;
+  state_.replication = 3;
+  audit(cluster_changed{"replication changed", {}, "3, since there are three members", {}}, out);
 }
 
 std::optional<refusal> catalogue::unfit(const join_cluster& c) const {
@@ -163,6 +178,7 @@ void catalogue::on(const moment&, const announce_node& c, effects& out) {
   node.role = c.role;
   node.version = c.version;
   node.feature_level = c.feature_level;
+  node.zone = c.zone;
   state_.last_node = std::max(state_.last_node, c.id.value);
   changed_ = changed_ || created || node != before;
   out.push_back(answer{done{}});
@@ -201,7 +217,7 @@ std::optional<refusal> catalogue::unfit(const announce_node& c) const {
 
 // ---- changing and leaving -------------------------------------------------------------------------------------------
 
-void catalogue::on(const moment&, const change_node& c, effects& out) {
+void catalogue::on(const moment& at, const change_node& c, effects& out) {
   auto* node = present(c.name);
   if (node == nullptr) {
     bool gone = c.state == node_state::removed && std::any_of(state_.nodes.begin(), state_.nodes.end(),
@@ -228,8 +244,10 @@ void catalogue::on(const moment&, const change_node& c, effects& out) {
   if (c.state == node_state::removed) {
     node->peer_address.clear();
     node->http_address.clear();
+    remove_node_key(at, *node, out);
     forget_old_nodes();
   }
+  raise_replication(out);
   changed_ = true;
   out.push_back(answer{done{}});
 }
@@ -263,12 +281,36 @@ void catalogue::on(const moment&, const set_replication& c, effects& out) {
                                                           std::to_string(active_members()))});
     return;
   }
+  state_.is_replication_chosen = !state_.sealed_settings.empty();
   if (state_.replication != c.factor) {
     state_.replication = c.factor;
     changed_ = true;
     audit(cluster_changed{"replication changed", {}, std::to_string(c.factor), c.by}, out);
   }
   out.push_back(answer{done{}});
+}
+
+void catalogue::on(const moment&, const set_repair& c, effects& out) {
+  if (std::exchange(state_.repair_after_seconds, c.after_seconds) != c.after_seconds) {
+    changed_ = true;
+    auto detail = c.after_seconds == 0 ? "off" : "after " + std::to_string(c.after_seconds) + " s";
+    audit(cluster_changed{"repair changed", {}, std::move(detail), c.by}, out);
+  }
+  out.emplace_back(answer{done{}});
+}
+
+void catalogue::on(const moment&, const set_liveness& c, effects& out) {
+  auto node = state_.nodes.find(c.node);
+  if (node != state_.nodes.end() && node->second.has_data() &&
+      std::exchange(node->second.liveness, c.liveness) != c.liveness) {
+    changed_ = true;
+    if (c.liveness != liveness::alive)
+      audit(
+          cluster_changed{
+              c.liveness == liveness::dead ? "node declared dead" : "node returned", node->second.name, {}, {}},
+          out);
+  }
+  out.emplace_back(answer{done{}});
 }
 
 void catalogue::on(const moment&, const activate_feature& c, effects& out) {

@@ -21,10 +21,10 @@ using google::protobuf::Message;
 
 /// Fields of this name, in any message: whoever reads them could pass for somebody, guess what they were made from, or
 /// write to a buyer.
-constexpr std::array<std::string_view, 16> secret{"admin_key_hash", "card",          "disk",          "hash",
-                                                  "index_seed",     "request_high",  "request_low",   "spent_by",
-                                                  "token_hash",     "wrapped_keys",  "replaced_keys", "sealed_secret",
-                                                  "sale_seed",      "ticket_secret", "guest_name",    "email"};
+constexpr std::array<std::string_view, 17> secret{
+    "admin_key_hash", "sealed_settings", "card",          "disk",       "hash",         "index_seed",
+    "request_high",   "request_low",     "spent_by",      "token_hash", "wrapped_keys", "replaced_keys",
+    "sealed_secret",  "sale_seed",       "ticket_secret", "guest_name", "email"};
 
 /// Parses by the schemas' descriptors, since generated classes for all records would take minutes to compile. Thread-safe.
 class record_parser {
