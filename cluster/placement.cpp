@@ -25,12 +25,20 @@ bool heavier(partition_id partition, node_id a, node_id b) {
 
 } // namespace
 
-raft::membership target_of(partition_id partition, const std::vector<node_id>& active_members, unsigned replication) {
-  std::vector<node_id> ranked{active_members};
-  std::sort(ranked.begin(), ranked.end(), [&](node_id a, node_id b) { return heavier(partition, a, b); });
-  ranked.erase(std::unique(ranked.begin(), ranked.end()), ranked.end());
-  ranked.resize(std::min<std::size_t>(ranked.size(), replication));
-  return {{ranked.begin(), ranked.end()}, {}};
+raft::membership target_of(partition_id partition, std::vector<placement_candidate> candidates, unsigned replication) {
+  std::ranges::sort(candidates, [&](const auto& a, const auto& b) { return heavier(partition, a.node, b.node); });
+  raft::membership target;
+  std::map<std::string_view, unsigned> copies; // by zone
+  auto drawbacks = [&](const placement_candidate& c) {
+    return std::pair{c.is_dead, c.zone.empty() ? 0 : copies[c.zone]};
+  };
+  while (target.voters.size() < replication && !candidates.empty()) {
+    auto best = std::ranges::min_element(candidates, {}, drawbacks); // the first of equals
+    target.voters.insert(best->node);
+    ++copies[best->zone];
+    candidates.erase(best);
+  }
+  return target;
 }
 
 std::vector<node_id> preferred_leaders(const std::vector<raft::membership>& members,

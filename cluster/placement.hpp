@@ -6,14 +6,23 @@
 #include "cluster/raft/types.hpp"
 
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
 namespace sluice {
 
-/// The voters a partition should have: the `replication` members with the highest weight for it (rendezvous hashing),
-/// all of them if there are fewer. The order of `active_members` does not matter; repeats count once. When a member
-/// comes or goes, only its own share moves: each partition changes by one replica at most.
-raft::membership target_of(partition_id partition, const std::vector<node_id>& active_members, unsigned replication);
+/// A member that may hold replicas.
+struct placement_candidate {
+  node_id node{};
+  std::string_view zone{}; // empty: a zone of its own
+  bool is_dead = false;
+};
+
+/// The voters a partition should have: the `replication` candidates with the highest weight for it (rendezvous hashing),
+/// all of them if there are fewer. A zone gets a second replica only if no other zone can take it, and a dead member gets
+/// one only if no other member can. The order of `candidates` does not matter. When a member comes or goes, only its own
+/// share moves: each partition changes by one replica at most.
+raft::membership target_of(partition_id partition, std::vector<placement_candidate> candidates, unsigned replication);
 
 /// Who should lead each partition (index = partition) so that no node leads many more than another: in partition order
 /// the voter with the fewest so far, ties by weight, and then those before make room where that evens out the rest.

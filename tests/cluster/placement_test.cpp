@@ -33,6 +33,14 @@ std::vector<node_id> first_nodes(std::uint32_t count) {
   return all;
 }
 
+raft::membership target_of(partition_id partition, const std::vector<node_id>& active, unsigned replication) {
+  std::vector<placement_candidate> candidates;
+  candidates.reserve(active.size());
+  for (auto node : active)
+    candidates.push_back({node});
+  return sluice::target_of(partition, candidates, replication);
+}
+
 std::vector<raft::membership> targets(std::uint32_t partitions, const std::vector<node_id>& active,
                                       unsigned replication) {
   std::vector<raft::membership> all;
@@ -57,14 +65,14 @@ std::pair<std::uint32_t, std::uint32_t> spread(const std::map<node_id, std::uint
 } // namespace
 
 TEST_CASE("placement: as many voters as asked for, or all there are", "[cluster][placement]") {
-  CHECK(target_of({0}, {}, 3).voters.empty());
+  CHECK(target_of({0}, nodes({}), 3).voters.empty());
   CHECK(target_of({0}, nodes({4}), 3).voters == std::set<node_id>{{4}});
   CHECK(target_of({7}, nodes({1, 2}), 3).voters.size() == 2);
   CHECK(target_of({7}, nodes({1, 2, 3, 4, 5, 6}), 3).voters.size() == 3);
   CHECK(target_of({7}, nodes({1, 2, 3, 4, 5, 6}), 5).voters.size() == 5);
   CHECK(target_of({7}, nodes({1, 2, 3}), 1).learners.empty());
-  SECTION("whatever the order they are named in, and however often") {
-    CHECK(target_of({7}, nodes({6, 3, 1, 5, 4, 2, 3, 3}), 3) == target_of({7}, nodes({1, 2, 3, 4, 5, 6}), 3));
+  SECTION("whatever the order they are named in") {
+    CHECK(target_of({7}, nodes({6, 3, 1, 5, 4, 2}), 3) == target_of({7}, nodes({1, 2, 3, 4, 5, 6}), 3));
   }
   SECTION("as in every version before: another choice would move every cluster's data") {
     CHECK(target_of({0}, first_nodes(7), 3).voters == nodes_set({4, 5, 6}));
@@ -97,6 +105,32 @@ TEST_CASE("placement: a node that comes takes its share, one that goes leaves it
         CHECK(moved * (count + 1) < partitions * replication * 2);
       }
     }
+}
+
+TEST_CASE("placement: replicas are spread over the zones, and a dead member's alone move", "[cluster][placement]") {
+  auto zones = GENERATE(as<std::string>{}, "aab", "aaabb", "aaaab", "aabbcc", "aaaabc", "abcde", "aaabbbccc");
+  auto replication = GENERATE(3u, 5u);
+  std::vector<placement_candidate> all;
+  for (std::uint32_t n = 0; n < zones.size(); ++n)
+    all.push_back({{n + 1}, std::string_view{zones}.substr(n, 1)});
+  for (std::uint32_t p = 0; p < 64; ++p) {
+    CAPTURE(zones, replication, p);
+    auto voters = sluice::target_of({p}, all, replication).voters;
+    std::map<char, unsigned> copies;
+    for (auto voter : voters)
+      ++copies[zones[voter.value - 1]];
+    for (const auto& spare : all)
+      for (auto [zone, count] : copies)
+        CHECK((voters.contains(spare.node) || count <= copies[spare.zone.front()] + 1));
+    for (auto& dead : all) {
+      dead.is_dead = true;
+      auto repaired = sluice::target_of({p}, all, replication).voters;
+      dead.is_dead = false;
+      CHECK(repaired.size() == voters.size());
+      bool moves = voters.contains(dead.node) && all.size() > replication;
+      CHECK(without(voters, repaired) == (moves ? std::set{dead.node} : std::set<node_id>{}));
+    }
+  }
 }
 
 TEST_CASE("placement: replicas and leaders are spread", "[cluster][placement]") {

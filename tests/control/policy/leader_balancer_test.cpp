@@ -76,11 +76,10 @@ TEST_CASE("leader_balancer: a periodic round makes no transfer that would be und
   }
   SECTION("by the removal of the new leader") {
     edit_catalogue(seen.cluster, [](auto& catalogue) { catalogue.replication = 2; });
-    auto active = active_members(*seen.cluster.catalogue);
     int transfers = 0;
     for (int i = 0; i < 9; ++i, seen.now += leader_balancer::tenure_min)
       for (const auto& transfer : balance(balancer, seen, round::periodic)) {
-        CHECK(target_of(transfer.partition, active, 2).voters.contains(transfer.to));
+        CHECK(wanted_members(*seen.cluster.catalogue, transfer.partition).voters.contains(transfer.to));
         set_leader(seen, transfer.partition.value, transfer.to.value, 2);
         ++transfers;
       }

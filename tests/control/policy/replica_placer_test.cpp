@@ -1,5 +1,4 @@
 // Where replicas go, and when those left behind are deleted.
-#include "cluster/placement.hpp"
 #include "control/policy/fixture.hpp"
 #include "services/control/policy/replica_placer.hpp"
 
@@ -28,7 +27,7 @@ actions track(replica_placer& placer, const observation& seen) {
 observation left_behind() {
   auto seen = healthy(7, 1);
   edit_catalogue(seen.cluster, [](auto& c) { c.replication = 3; });
-  REQUIRE(target_of({0}, active_members(*seen.cluster.catalogue), 3).voters == nodes({4, 5, 6}));
+  REQUIRE(wanted_members(*seen.cluster.catalogue, {0}).voters == nodes({4, 5, 6}));
   set_leader(seen, 0, 4, 2);
   seen.replicas[0].consensus.leader = {};
   report_of(seen, 4).replicas[0] = {{0}, 2, true, 1'000, {nodes({4, 5, 6}), {}}, 20, 2};
@@ -71,7 +70,7 @@ TEST_CASE("replica_placer: each leader moves its own partitions to the active me
 TEST_CASE("replica_placer: an only replica leaves an active member only on request", "[control][placer]") {
   auto seen = healthy(2, 1);
   edit_catalogue(seen.cluster, [](auto& c) { c.replication = 1; });
-  REQUIRE(target_of({0}, active_members(*seen.cluster.catalogue), 1).voters == nodes({2}));
+  REQUIRE(wanted_members(*seen.cluster.catalogue, {0}).voters == nodes({2}));
   set_leader(seen, 0, 1, 2);
   seen.replicas[0].consensus.members = {nodes({1}), {}};
   actions out = place(seen);
@@ -88,6 +87,45 @@ TEST_CASE("replica_placer: an only replica leaves an active member only on reque
     out = place(seen);
   }
   CHECK(only<change_replicas>(out).at(0).target.voters == nodes({2}));
+}
+
+TEST_CASE("replica_placer: a live copy stays while a wanted voter is down", "[control][placer]") {
+  auto seen = healthy(4, 1);
+  edit_catalogue(seen.cluster, [](auto& c) { c.replication = 3; });
+  set_state(seen.cluster, 4, domain::node_state::draining);
+  CHECK(only<change_replicas>(place(seen)).at(0).target.voters == nodes({1, 2, 3}));
+  seen.cluster.nodes[{2}] = {};
+  CHECK(only<change_replicas>(place(seen)).at(0).target.voters == nodes({1, 2, 3, 4}));
+  seen.cluster.nodes[{4}].report.reset(); // the leader has just started
+  CHECK(only<change_replicas>(place(seen)).at(0).target.voters == nodes({1, 2, 3, 4}));
+}
+
+TEST_CASE("replica_placer: a repair copies two partitions at a time", "[control][placer]") {
+  auto seen = healthy(4, 8);
+  edit_catalogue(seen.cluster, [](auto& c) {
+    c.replication = 3;
+    c.nodes[2].liveness = domain::liveness::dead;
+  });
+  auto set_members = [&](std::uint32_t p, const raft::membership& members) {
+    seen.replicas[p].consensus.members = report_of(seen, 1).replicas[p].members = members;
+  };
+  auto copied = [&] {
+    std::vector<std::uint32_t> all;
+    for (const auto& change : only<change_replicas>(place(seen)))
+      if (change.target.voters.contains({4}))
+        all.push_back(change.partition.value);
+      else
+        CHECK(change.target.voters == nodes({1, 2, 3}));
+    return all;
+  };
+  for (std::uint32_t p = 0; p < 8; ++p)
+    set_members(p, {nodes({1, 2, 3}), {}});
+  CHECK(copied() == std::vector{0u, 1u});
+  set_members(5, {nodes({1, 2, 3}), nodes({4})});
+  CHECK(copied() == std::vector{0u, 5u});
+  set_members(5, {nodes({1, 2, 4}), {}});
+  set_members(0, {nodes({1, 2, 4}), {}});
+  CHECK(copied() == std::vector{1u, 2u});
 }
 
 TEST_CASE("replica_placer: a departure is stored at once, and the replica deleted later", "[control][placer]") {

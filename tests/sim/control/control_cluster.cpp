@@ -28,13 +28,19 @@ sim_cluster::sim_cluster(const cluster_plan& how, simulation::chance& random)
 
 // ---- the operator and faults ----------------------------------------------------------------------------------------
 
+template <class Change>
+void sim_cluster::edit_catalogue(const Change& change) {
+  auto edited = std::make_shared<domain::catalogue_update>(*catalogue_);
+  change(*edited);
+  catalogue_ = std::move(edited);
+}
+
 sim_node& sim_cluster::add_node(domain::node_role role) {
   node_id id{static_cast<std::uint32_t>(nodes.size() + 1)};
-  auto edited = std::make_shared<domain::catalogue_update>(*catalogue_);
-  auto& entry = edited->nodes.emplace_back();
-  entry.id = id;
-  entry.role = role;
-  catalogue_ = std::move(edited);
+  edit_catalogue([&](auto& c) {
+    c.nodes.emplace_back().id = id;
+    c.nodes.back().role = role;
+  });
   auto& node = nodes[id];
   node.is_bridge = role == domain::node_role::bridge;
   node.replicas.resize(node.is_bridge ? 0 : partitions.size());
@@ -42,9 +48,17 @@ sim_node& sim_cluster::add_node(domain::node_role role) {
 }
 
 void sim_cluster::set_draining(node_id node, bool is_draining) {
-  auto edited = std::make_shared<domain::catalogue_update>(*catalogue_);
-  edited->nodes.at(node.value - 1).state = is_draining ? domain::node_state::draining : domain::node_state::active;
-  catalogue_ = std::move(edited);
+  edit_catalogue([&](auto& c) {
+    c.nodes.at(node.value - 1).state = is_draining ? domain::node_state::draining : domain::node_state::active;
+  });
+}
+
+void sim_cluster::set_zone(node_id node, const std::string& zone) {
+  edit_catalogue([&](auto& c) { c.nodes.at(node.value - 1).zone = zone; });
+}
+
+void sim_cluster::set_repair(std::chrono::seconds after) {
+  edit_catalogue([&](auto& c) { c.repair_after_seconds = static_cast<std::uint32_t>(after.count()); });
 }
 
 void sim_cluster::crash(node_id id) {
@@ -80,6 +94,10 @@ void sim_cluster::rebalance() {
 }
 
 void sim_cluster::run_for(milliseconds duration) {
+  for (const auto& a : nodes)
+    for (auto b = nodes.find(a.first); b != nodes.end(); ++b)
+      if (auto& link = links_[{a.first, b->first}]; link.first != has_link(a.first, b->first))
+        link = {!link.first, now_};
   for (auto until = now_ + duration; now_ < until;) {
     now_ += tick;
     for (auto& p : partitions)
@@ -89,7 +107,7 @@ void sim_cluster::run_for(milliseconds duration) {
         continue;
       observe(id, node);
       auto phase = (now_.time_since_epoch() + tick * id.value) % control::leader_balancer::interval;
-      for (const auto& what : node.decide(phase.count() == 0))
+      for (const auto& what : node.decide(phase.count() == 0, plan.bug))
         execute(id, node, what);
       call_provider(id, node);
     }
@@ -118,32 +136,53 @@ void sim_cluster::advance(sim_partition& p) {
       elect(p, candidate);
 }
 
-/// One step: add a learner, promote one that runs, or remove a node that is not wanted. A leader that is not wanted
-/// hands over instead.
+/// One step: add a learner, promote one that has its copy, or remove a voter that is not wanted once there are enough others. A
+/// leader that is not wanted hands over instead.
 void sim_cluster::reconfigure(sim_partition& p) const {
   auto next = p.members;
   const auto& wanted = p.target->voters;
-  auto missing = std::find_if(wanted.begin(), wanted.end(), [&](node_id n) { return !next.voters.contains(n); });
-  auto extra = std::find_if(next.voters.begin(), next.voters.end(), [&](node_id n) { return !wanted.contains(n); });
-  if (std::erase_if(next.learners, [&](node_id n) { return !wanted.contains(n); }) == 0) {
-    if (missing != wanted.end()) {
-      if (!next.learners.insert(*missing).second && has_link(p.leader, *missing)) {
-        next.learners.erase(*missing);
-        next.voters.insert(*missing);
-      }
-    } else if (!wanted.contains(p.leader)) {
-      auto successor = std::find_if(wanted.begin(), wanted.end(), [&](node_id n) { return has_link(p.leader, n); });
-      if (successor != wanted.end())
-        transfer(p, *successor);
-      return;
-    } else if (extra != next.voters.end()) {
-      next.voters.erase(extra);
-    }
+  auto is_unwanted = [&](node_id n) { return !wanted.contains(n); };
+  auto missing = std::ranges::find_if(wanted, [&](node_id n) { return !control::has_replica(next, n); });
+  auto copied = std::ranges::find_if(
+      next.learners, [&](node_id n) { return has_link(p.leader, n) && now_ - p.copying_since[n] >= copy_time; });
+  auto extra = std::ranges::find_if(next.voters, [&](node_id n) { return is_unwanted(n) && n != p.leader; });
+  bool has_enough = next.voters.size() > wanted.size();
+  node_id removed;
+  if (std::ranges::any_of(next.learners, is_unwanted)) {
+    std::erase_if(next.learners, is_unwanted);
+  } else if (missing != wanted.end()) {
+    next.learners.insert(*missing);
+    p.copying_since[*missing] = now_;
+  } else if (copied != next.learners.end()) {
+    next.voters.insert(next.learners.extract(copied));
+  } else if (has_enough && extra != next.voters.end()) {
+    removed = next.voters.extract(extra).value();
+  } else if (has_enough && is_unwanted(p.leader)) {
+    auto successor =
+        std::ranges::find_if(wanted, [&](node_id n) { return next.voters.contains(n) && has_link(p.leader, n); });
+    if (successor != wanted.end())
+      transfer(p, *successor);
+    return;
   }
   if (next == p.members || !has_quorum(p.leader, next.voters))
     return;
   p.members = std::move(next);
   ++p.members_index;
+  if (removed)
+    check_live_copies(p, removed);
+}
+
+/// A copy is live while its leader reaches it. Nobody can know of a change in the last few seconds.
+void sim_cluster::check_live_copies(const sim_partition& p, node_id removed) const {
+  auto is_known_as = [&](node_id n, bool is_live) {
+    auto [works, since] = links_.at(std::minmax(p.leader, n));
+    return works == is_live && now_ - since > std::chrono::seconds{3};
+  };
+  auto live = std::ranges::count_if(p.members.voters, [&](node_id n) { return !is_known_as(n, false); });
+  auto promised = std::min<std::size_t>(plan.replication, control::active_members(*catalogue_).size());
+  if (is_known_as(removed, true) && std::cmp_less(live, promised))
+    throw violation{"removing node " + std::to_string(removed.value) + " leaves only " + std::to_string(live) +
+                    " live copies"};
 }
 
 /// A successor without a quorum deposes the leader all the same.
@@ -225,6 +264,9 @@ void sim_cluster::execute(node_id id, sim_node& node, const control::action& wha
   } else if (const auto* change = std::get_if<control::change_replicas>(&what)) {
     ++changes;
     partitions[change->partition.value].target = change->target;
+  } else if (const auto* proposal = std::get_if<control::propose_liveness>(&what)) {
+    if (partitions[0].leader == id && plan.bug != planted_bug::never_proposes_death)
+      edit_catalogue([&](auto& c) { c.nodes.at(proposal->node.value - 1).liveness = proposal->liveness; });
   } else if (const auto* hand_over = std::get_if<control::transfer_leadership>(&what)) {
     ++changes;
     transfers += node.is_legacy ? 0 : 1;

@@ -34,7 +34,8 @@ struct sim_partition {
   log_index members_index = 1;
   node_id leader{1};
   log_term term = 1;
-  std::optional<raft::membership> target; // the leader's
+  std::optional<raft::membership> target;          // the leader's
+  std::map<node_id, host_time> copying_since = {}; // of the learners
 };
 
 class sim_cluster {
@@ -45,6 +46,7 @@ public:
   std::set<std::pair<node_id, node_id>> cuts; // the first cannot connect to the second
   std::size_t transfers = 0;                  // by nodes of this version
   std::size_t changes = 0;                    // all transfers, membership changes and deletions
+  milliseconds copy_time{0};                  // until a learner can be promoted
 
   /// Node 1 holds and leads everything, as after a bootstrap.
   sim_cluster(const cluster_plan& how, simulation::chance& random);
@@ -55,13 +57,15 @@ public:
 
   sim_node& add_node(domain::node_role role);
   void set_draining(node_id node, bool is_draining);
+  void set_zone(node_id node, const std::string& zone);
+  void set_repair(std::chrono::seconds after);
   /// The node keeps only what it has stored.
   void crash(node_id id);
   /// `sluicectl cluster transfer`, if the leader can reach the voter.
   void transfer_and_pin(partition_id partition, node_id to);
   /// `sluicectl cluster rebalance`.
   void rebalance();
-  /// Throws `violation` if a node charges the wrong account, or deletes the replica of a voter.
+  /// Throws `violation` if a node charges the wrong account, deletes the replica of a voter, or gives up a live copy that is needed.
   void run_for(milliseconds duration);
 
   /// Whether both nodes run, and each can connect to the other.
@@ -72,6 +76,9 @@ private:
   bool has_quorum(node_id leader, const std::set<node_id>& voters) const;
   void advance(sim_partition& p);
   void reconfigure(sim_partition& p) const;
+  void check_live_copies(const sim_partition& p, node_id removed) const;
+  template <class Change>
+  void edit_catalogue(const Change& change);
   void transfer(sim_partition& p, node_id to) const;
   void replicate(node_id id, const sim_partition& p, control::local_replica& local) const;
   void observe(node_id id, sim_node& node);
@@ -82,6 +89,7 @@ private:
   simulation::chance& random_;
   std::shared_ptr<const domain::catalogue_update> catalogue_;
   host_time now_{};
+  std::map<std::pair<node_id, node_id>, std::pair<bool, host_time>> links_; // whether each works, and since when
 };
 
 } // namespace sluice::control_sim

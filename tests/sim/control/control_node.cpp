@@ -34,6 +34,22 @@ void balance_as_legacy(sim_node::process& node, control::actions& out) {
   }
 }
 
+/// The placer's input, with the planted bug.
+control::observation as_placed(control::observation seen, planted_bug bug) {
+  auto catalogue = std::make_shared<domain::catalogue_update>(*seen.cluster.catalogue);
+  for (auto& n : catalogue->nodes) {
+    auto& known = seen.cluster.nodes[n.id];
+    if (bug == planted_bug::assumes_peers_run)
+      known = {true, known.report.value_or(control::node_report{})};
+    if (bug == planted_bug::hides_other_leaders && n.id != seen.cluster.self && known.report)
+      known.report->replicas.clear();
+    if (bug == planted_bug::forgets_zones)
+      n.zone.clear();
+  }
+  seen.cluster.catalogue = std::move(catalogue);
+  return seen;
+}
+
 } // namespace
 
 control::node_report sim_node::report(host_time now, planted_bug bug) const {
@@ -57,14 +73,21 @@ control::node_report sim_node::report(host_time now, planted_bug bug) const {
   return own;
 }
 
-control::actions sim_node::decide(bool is_time_to_balance) {
+control::actions sim_node::decide(bool is_time_to_balance, planted_bug bug) {
   control::actions out;
   auto& seen = running.seen;
   seen.replicas.swap(replicas);
   running.heartbeat.step(seen, out);
   placer.track_departures(seen, out);
-  control::replica_placer::place(seen, out);
+  if (bug < planted_bug::assumes_peers_run)
+    control::replica_placer::place(seen, out);
+  else
+    control::replica_placer::place(as_placed(seen, bug), out);
   if (!is_legacy) {
+    auto now =
+        std::exchange(seen.now, bug == planted_bug::hasty_detector ? seen.now + seen.now.time_since_epoch() : seen.now);
+    running.detector.step(seen, out);
+    seen.now = now;
     running.guard.step(seen, out);
     running.balancer.step(seen, out);
   }

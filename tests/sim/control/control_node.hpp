@@ -2,6 +2,7 @@
 // provider_watch as the provider's client does.
 #pragma once
 
+#include "services/control/policy/failure_detector.hpp"
 #include "services/control/policy/heartbeat.hpp"
 #include "services/control/policy/leader_balancer.hpp"
 #include "services/control/policy/provider_guard.hpp"
@@ -31,6 +32,11 @@ enum class planted_bug : std::uint8_t {
   always_ready,         // a node is ready although a leader is behind a broken link
   forgets_pin,          // an operator's transfer is not pinned
   trusts_legacy,        // a node of version 0.2 is taken for a healthy node of this version
+  assumes_peers_run,    // the placer takes every node for reachable
+  hides_other_leaders,  // or sees no other leader's report
+  forgets_zones,        // or no zones
+  hasty_detector,       // the failure detector's clock is too fast
+  never_proposes_death, // its proposals are dropped
 };
 
 struct sent_report {
@@ -49,6 +55,7 @@ struct sim_node {
     std::vector<sent_report> inbox;
     std::multiset<host_time> failing_calls; // when each times out
     control::heartbeat heartbeat;
+    control::failure_detector detector;
     control::leader_balancer balancer;
     control::provider_guard guard;
     control::settings_verdict verdict;
@@ -71,7 +78,7 @@ struct sim_node {
 
   control::node_report report(host_time now, planted_bug bug) const;
   /// Runs the policies on `running.seen`.
-  control::actions decide(bool is_time_to_balance);
+  control::actions decide(bool is_time_to_balance, planted_bug bug);
   /// The rule of /readyz, as far as it depends on these policies.
   bool is_ready(planted_bug bug) const;
 };

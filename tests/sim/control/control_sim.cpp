@@ -19,6 +19,8 @@ constexpr int storm_faults = 12;
 constexpr milliseconds settle_within = 90s;
 constexpr milliseconds quiet_for = 2 * leader_balancer::tenure_min + 2 * leader_balancer::interval;
 constexpr milliseconds sells_again_within = 30s;
+constexpr auto repair_after = 20s;
+constexpr milliseconds repaired_within = 150s;
 
 void require(bool holds, const std::string& otherwise) {
   if (!holds)
@@ -47,6 +49,13 @@ public:
         node.is_legacy = random_.coin();
         has_legacy_ = has_legacy_ || node.is_legacy;
       }
+    if (has_legacy_)
+      return;
+    zones_ = random_.below(4);
+    for (const auto& [id, node] : cluster_.nodes)
+      choose_zone(id);
+    if (random_.below(4) != 0)
+      cluster_.set_repair(repair_after);
   }
 
   void run() {
@@ -63,6 +72,8 @@ public:
     settle(cluster_.changes, "after a rebalance");
     check_converged();
     check_sells();
+    if (cluster_.catalogue().repair_after_seconds > 0 && random_.coin())
+      return try_outage();
     switch (random_.below(6)) {
     case 0:
       return try_shared_fault();
@@ -77,6 +88,11 @@ private:
   node_id any_node() { return {static_cast<std::uint32_t>(1 + random_.below(cluster_.nodes.size()))}; }
 
   partition_id any_partition() { return {static_cast<std::uint32_t>(random_.below(cluster_.partitions.size()))}; }
+
+  void choose_zone(node_id id) {
+    if (zones_ > 1)
+      cluster_.set_zone(id, std::to_string(random_.below(zones_)));
+  }
 
   // ---- faults ----
 
@@ -126,8 +142,10 @@ private:
     case 8:
       return cluster_.set_draining(id, id.value > 1 && random_.coin()); // the last member cannot drain
     case 9:
-      if (cluster_.nodes.size() < nodes_max)
+      if (cluster_.nodes.size() < nodes_max) {
         cluster_.add_node(domain::node_role::member);
+        choose_zone(cluster_.nodes.rbegin()->first);
+      }
       return;
     case 10:
       return cluster_.transfer_and_pin(any_partition(), id);
@@ -186,6 +204,36 @@ private:
     check_sells();
   }
 
+  /// One or two nodes stop, or are cut off together: first briefly, and then for good. In the end they return.
+  void try_outage() {
+    std::set<node_id> away{any_node(), any_node()};
+    bool is_split = random_.coin();
+    auto begin = [&] {
+      for (auto id : away)
+        for (const auto& other : cluster_.nodes)
+          if (!is_split)
+            cluster_.crash(id);
+          else if (!away.contains(other.first))
+            cluster_.cuts.insert({{id, other.first}, {other.first, id}});
+    };
+    cluster_.copy_time = tick * random_.between(2, 8);
+    auto before = cluster_.partitions;
+    begin();
+    cluster_.run_for(repair_after - 5s);
+    heal();
+    cluster_.run_for(10s);
+    for (std::size_t p = 0; p < before.size(); ++p)
+      require(cluster_.partitions[p].members_index == before[p].members_index, "a short outage moves replicas");
+    begin();
+    watch_repair();
+    check_repaired(away);
+    heal();
+    watch_repair();
+    cluster_.rebalance();
+    settle(cluster_.changes, "after a repair");
+    check_converged();
+  }
+
   void try_pin() {
     auto partition = any_partition();
     const auto& p = cluster_.partitions[partition.value];
@@ -211,13 +259,62 @@ private:
     }
   }
 
+  void watch_repair() {
+    auto is_copying = [this](const sim_partition& p) {
+      return p.leader &&
+             std::ranges::any_of(p.members.learners, [&](node_id n) { return cluster_.has_link(p.leader, n); });
+    };
+    auto deadline = cluster_.now() + repaired_within;
+    log_index last = 0;
+    for (auto changed_at = cluster_.now(); cluster_.now() - changed_at < repair_after + 10s; cluster_.run_for(tick)) {
+      require(std::ranges::count_if(cluster_.partitions, is_copying) <= 2,
+              "a repair copies more than two partitions at a time");
+      require(changed_at <= deadline, "a repair does not end");
+      log_index steps = 0;
+      for (const auto& p : cluster_.partitions)
+        steps += p.members_index;
+      if (std::exchange(last, steps) != steps)
+        changed_at = cluster_.now();
+    }
+  }
+
+  /// With a majority of the members and of partition 0's voters, every partition that has its own majority gets all copies.
+  void check_repaired(const std::set<node_id>& away) const {
+    auto active = control::active_members(cluster_.catalogue());
+    auto all = active.size();
+    std::erase_if(active, [&](node_id n) { return away.contains(n); });
+    auto is_led_here = [&](const sim_partition& p) { return p.leader && !away.contains(p.leader); };
+    if (2 * active.size() <= all || !is_led_here(cluster_.partitions[0]))
+      return;
+    for (const auto& p : cluster_.partitions) {
+      auto live = std::ranges::count_if(p.members.voters, [&](node_id n) { return !away.contains(n); });
+      require(!is_led_here(p) ||
+                  std::cmp_greater_equal(live, std::min<std::size_t>(cluster_.plan.replication, active.size())),
+              "a partition is not repaired");
+    }
+  }
+
+  /// No zone has two copies more than one that has a member to spare.
+  void check_zones(const sim_partition& p, const std::vector<node_id>& active) const {
+    auto zone_of = [this](node_id n) { return cluster_.catalogue().nodes.at(n.value - 1).zone; };
+    std::map<std::string, int> copies;
+    for (auto voter : p.members.voters)
+      ++copies[zone_of(voter)];
+    for (auto spare : active)
+      for (auto voter : p.members.voters)
+        require(p.members.voters.contains(spare) || copies[zone_of(voter)] <= copies[zone_of(spare)] + 1,
+                "replicas are not spread over the zones");
+  }
+
   /// Every replica and every leader is where the catalogue wants it, and no active node keeps an outdated replica.
   void check_converged() const {
     auto active = control::active_members(cluster_.catalogue());
     std::vector<raft::membership> targets;
     for (std::uint32_t p = 0; p < cluster_.partitions.size(); ++p)
-      targets.push_back(target_of({p}, active, cluster_.plan.replication));
+      targets.push_back(control::wanted_members(cluster_.catalogue(), {p}));
     auto leaders = preferred_leaders(targets, active);
+    for (const auto& p : cluster_.partitions)
+      check_zones(p, active);
     for (std::uint32_t p = 0; p < targets.size(); ++p) {
       auto name = "partition " + std::to_string(p);
       require(cluster_.partitions[p].members == targets[p], name + " has other members than its target");
@@ -268,6 +365,7 @@ private:
   simulation::chance random_;
   sim_cluster cluster_;
   bool has_legacy_ = false;
+  std::uint64_t zones_ = 0; // below 2: the nodes name none
 };
 
 } // namespace

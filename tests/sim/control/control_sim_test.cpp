@@ -41,6 +41,11 @@ TEST_CASE("control simulation: the checkers find each planted bug", "[sim][contr
       {planted_bug::always_ready, "is ready but cannot sell"},
       {planted_bug::forgets_pin, "transfer is undone"},
       {planted_bug::trusts_legacy, "partitions keep moving"},
+      {planted_bug::assumes_peers_run, "live copies"},
+      {planted_bug::hides_other_leaders, "more than two partitions at a time"},
+      {planted_bug::forgets_zones, "not spread over the zones"},
+      {planted_bug::hasty_detector, "a short outage moves replicas"},
+      {planted_bug::never_proposes_death, "is not repaired"},
   }));
   std::uint64_t seed = 1;
   while (seed <= seeds_max && run_seed(seed, bug).find(symptom) == std::string::npos)

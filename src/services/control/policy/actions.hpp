@@ -3,6 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "cluster/raft/types.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
 
 #include <cstdint>
 #include <set>
@@ -82,6 +83,12 @@ struct log_position {
 struct change_replicas {
   partition_id partition{};
   raft::membership target{};
+};
+
+/// Propose to the catalogue that the member is dead, or runs again.
+struct propose_liveness {
+  node_id node{};
+  domain::liveness liveness{};
 };
 
 /// Store whether the partition has moved away from this node, which makes the local replica outdated.
@@ -179,7 +186,7 @@ using action =
     std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes, set_peers,
                  confirm_following, store_removal, send_status, change_replicas, store_departure, delete_replica,
                  transfer_leadership, report_leaderless, report_led_again, report_takeover, apply_settings_verdict,
-                 probe_provider, apply_account_verdict, locate_event, remove_lost_event, store_sweep>;
+                 probe_provider, apply_account_verdict, locate_event, remove_lost_event, store_sweep, propose_liveness>;
 
 /// Policies append to this, and never clear it.
 using actions = std::vector<action>;

@@ -1,7 +1,5 @@
 #include "services/control/policy/connectivity.hpp"
 
-#include "cluster/placement.hpp"
-
 #include <algorithm>
 
 namespace sluice::control {
@@ -33,14 +31,13 @@ std::set<node_id> running_nodes(const cluster_view& view) {
 }
 
 std::vector<raft::membership> agreed_members(const cluster_view& view) {
-  auto active = active_members(*view.catalogue);
   auto leaders = leader_reports(view);
   std::vector<raft::membership> members;
   members.reserve(leaders.size());
   for (std::uint32_t p = 0; p < leaders.size(); ++p) {
     // A node that is cut off may get its reports through to some nodes only.
     bool is_known = leaders[p].replica != nullptr && is_linked(view, leaders[p].node);
-    members.push_back(is_known ? leaders[p].replica->members : target_of({p}, active, view.catalogue->replication));
+    members.push_back(is_known ? leaders[p].replica->members : wanted_members(*view.catalogue, {p}));
   }
   return members;
 }

@@ -22,7 +22,7 @@ bool can_take_over(const cluster_view& view, const raft::status& leader, node_id
 
 /// A voter that is being removed would have to hand over again, and might never get removed.
 std::set<node_id> staying_voters(const cluster_view& view, partition_id partition) {
-  return target_of(partition, active_members(*view.catalogue), view.catalogue->replication).voters;
+  return wanted_members(*view.catalogue, partition).voters;
 }
 
 bool has_broken_links(const fitness& all) {

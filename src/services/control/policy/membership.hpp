@@ -19,6 +19,7 @@ struct stored_membership {
   std::uint32_t feature_level = 0;
   std::vector<peer_entry> peers{};
   std::string address{}; // this process's peer address; empty: the catalogue's entry is not compared with it
+  std::string zone{};
 };
 
 class membership {
@@ -26,7 +27,7 @@ public:
   explicit membership(stored_membership stored);
 
   /// Bootstraps the cluster if this node has to. After that, follows the catalogue and announces this node: once,
-  /// and again whenever a new catalogue lists it at another address.
+  /// and again whenever a new catalogue lists it at another address or in another zone.
   void step(const observation& seen, actions& out);
 
   /// `answered` false: the proposal timed out, and is repeated. A refusal counts: an earlier process bootstrapped.

@@ -1,5 +1,7 @@
 #include "services/control/policy/observation.hpp"
 
+#include "cluster/placement.hpp"
+
 namespace sluice::control {
 
 bool is_connected(const cluster_view& view, node_id node) {
@@ -31,6 +33,14 @@ std::vector<node_id> active_members(const domain::catalogue_update& catalogue) {
     if (n.role == domain::node_role::member && n.state == domain::node_state::active)
       members.push_back(n.id);
   return members;
+}
+
+raft::membership wanted_members(const domain::catalogue_update& catalogue, partition_id partition) {
+  std::vector<placement_candidate> candidates;
+  for (const auto& n : catalogue.nodes)
+    if (n.role == domain::node_role::member && n.state == domain::node_state::active)
+      candidates.push_back({n.id, n.zone, n.liveness == domain::liveness::dead});
+  return target_of(partition, std::move(candidates), catalogue.replication);
 }
 
 std::vector<leader_report> leader_reports(const cluster_view& view) {

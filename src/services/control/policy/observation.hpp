@@ -64,6 +64,9 @@ struct node_report {
   std::vector<replica_report> replicas{};
   bool provider_away = false;          // neither this nor `provider_answers`: the node has made no recent call
   std::optional<node_health> health{}; // empty: version 0.2 or older
+  std::uint32_t settings_revision = 0; // of the cluster's settings that it has stored
+  bool awaits_restart = false;         // to use them
+  bool rejects_settings = false;       // it could not start with them
 };
 
 struct node_view {
@@ -106,6 +109,9 @@ bool is_responsive(const cluster_view& view, node_id node);
 
 /// The nodes that may hold replicas: members that are neither draining nor removed.
 std::vector<node_id> active_members(const domain::catalogue_update& catalogue);
+
+/// The voters that the partition should have.
+raft::membership wanted_members(const domain::catalogue_update& catalogue, partition_id partition);
 
 struct leader_report {
   node_id node{};

@@ -1,29 +1,73 @@
 #include "services/control/policy/replica_placer.hpp"
 
-#include "cluster/placement.hpp"
+#include "services/control/policy/connectivity.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace sluice::control {
 
 namespace {
 
+bool is_repairing(const domain::catalogue_update& catalogue) {
+  return std::ranges::any_of(catalogue.nodes,
+                             [](const auto& n) { return n.has_data() && n.liveness != domain::liveness::alive; });
+}
+
+/// The partitions that may begin a copy during a repair. All leaders rank them alike: those that are being copied, and then
+/// those with the fewest reachable voters.
+std::set<partition_id> next_to_copy(const cluster_view& view) {
+  std::set<std::tuple<bool, std::ptrdiff_t, partition_id>> ranked;
+  auto leaders = leader_reports(view);
+  for (std::uint32_t p = 0; p < leaders.size(); ++p) {
+    if (leaders[p].replica == nullptr)
+      continue;
+    const auto& present = leaders[p].replica->members;
+    auto is_reachable = [&](node_id n) { return are_linked(view, leaders[p].node, n); };
+    auto missing = wanted_members(*view.catalogue, {p}).voters;
+    std::erase_if(missing, [&](node_id n) { return present.voters.contains(n) || !is_reachable(n); });
+    if (!missing.empty())
+      ranked.emplace(std::ranges::none_of(missing, [&](node_id n) { return present.learners.contains(n); }),
+                     std::ranges::count_if(present.voters, is_reachable), partition_id{p});
+  }
+  std::set<partition_id> first;
+  for (auto at = ranked.begin(); at != ranked.end() && first.size() < replica_placer::repairs_max; ++at)
+    first.insert(std::get<partition_id>(*at));
+  return first;
+}
+
+/// For each wanted voter that is unreachable, a reachable one stays that would otherwise be removed. A leader that has
+/// just started has no reports yet, and then keeps all voters.
+raft::membership with_live_copies(const cluster_view& view, const raft::membership& present, raft::membership target) {
+  auto lacking = std::ranges::count_if(target.voters, [&](node_id n) { return !is_linked(view, n); });
+  for (auto voter : present.voters)
+    if (lacking > 0 && is_responsive(view, voter) && target.voters.insert(voter).second)
+      --lacking;
+  return target;
+}
+
 void move_replicas(const observation& seen, bool is_requested, actions& out) {
-  const auto& catalogue = *seen.cluster.catalogue;
+  const auto& view = seen.cluster;
+  const auto& catalogue = *view.catalogue;
   auto members = active_members(catalogue);
   if (members.empty())
     return;
-  const raft::membership alone{{seen.cluster.self}, {}};
+  const raft::membership alone{{view.self}, {}};
   bool keeps_only_replicas =
-      !is_requested && catalogue.replication == 1 && std::ranges::find(members, seen.cluster.self) != members.end();
+      !is_requested && catalogue.replication == 1 && std::ranges::find(members, view.self) != members.end();
+  auto allowed = is_repairing(catalogue) ? std::optional{next_to_copy(view)} : std::nullopt;
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
     const auto& present = seen.replicas[p].consensus.members;
     if (!seen.replicas[p].leading || (keeps_only_replicas && present == alone))
       continue;
-    auto target = target_of({p}, members, catalogue.replication);
-    if (target != present)
-      out.emplace_back(change_replicas{{p}, std::move(target)});
+    auto target = wanted_members(catalogue, {p});
+    if (target == present)
+      continue;
+    if (allowed && !allowed->contains({p}) &&
+        std::ranges::any_of(target.voters, [&](node_id n) { return !has_replica(present, n); }))
+      target.voters = present.voters; // sent all the same, since the leader keeps its last target
+    out.emplace_back(change_replicas{{p}, with_live_copies(view, present, std::move(target))});
   }
 }
 
@@ -42,8 +86,9 @@ void replica_placer::spread(const observation& seen, actions& out) {
 void replica_placer::track_departures(const observation& seen, actions& out) {
   const auto& catalogue = *seen.cluster.catalogue;
   auto self = seen.cluster.self;
-  auto members = active_members(catalogue);
-  bool is_active = std::find(members.begin(), members.end(), self) != members.end();
+  bool is_active = std::ranges::any_of(catalogue.nodes, [self](const auto& n) {
+    return n.id == self && n.state == domain::node_state::active && n.liveness != domain::liveness::dead;
+  });
   auto leaders = leader_reports(seen.cluster);
   for (std::uint32_t p = 0; p < std::min(seen.replicas.size(), leaders.size()); ++p) {
     partition_id partition{p};
@@ -67,7 +112,7 @@ void replica_placer::track_departures(const observation& seen, actions& out) {
       since = seen.now;
     bool is_committed = leader->members_index > 0 && leader->members_index <= leader->commit;
     if (has_left && is_committed && !local.leader && seen.now - since >= delete_after &&
-        (catalogue.replication == 1 || !target_of(partition, members, catalogue.replication).voters.contains(self)))
+        (catalogue.replication == 1 || !wanted_members(catalogue, partition).voters.contains(self)))
       out.emplace_back(delete_replica{partition, leader->members_term, leader->members_index});
   }
 }

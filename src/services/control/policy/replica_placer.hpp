@@ -13,6 +13,8 @@ class replica_placer {
 public:
   static constexpr milliseconds interval{500};        // between calls of `place`
   static constexpr milliseconds delete_after{10'000}; // much longer than any status or message takes to arrive
+  static constexpr std::size_t repairs_max =
+      2; // partitions of the cluster that are copied at a time, while a member is dead or returns
 
   /// `departed`: the partitions for which the last `store_departure` said that they have left this node.
   explicit replica_placer(std::set<partition_id> departed = {});
@@ -26,8 +28,8 @@ public:
   static void spread(const observation& seen, actions& out);
 
   /// Notices that a partition has moved away from this node, and deletes the replica after `delete_after`. The replica's
-  /// own log does not show the move, since the leader just stops sending; the leader's report does. A draining node
-  /// keeps its data, because it may become active again.
+  /// own log does not show the move, since the leader just stops sending; the leader's report does. A draining or dead
+  /// node keeps its data, because it may become active again.
   void track_departures(const observation& seen, actions& out);
 
   /// The partitions that have moved away. A replica of one of them is outdated, and `recover_unsafe` must not use it.
