@@ -1,5 +1,7 @@
 #include "cluster/link/channel.hpp"
 
+#include "base/core/text/text_id.hpp"
+
 #include <openssl/err.h>
 #include <openssl/x509.h>
 #include <openssl/x509v3.h>
@@ -23,6 +25,19 @@ void must(const std::string& what, Action&& action) {
 
 constexpr std::size_t read_at_once = 64 * 1024;
 
+/// Replaces OpenSSL's verification of a server's chain. `wanted` points to the fingerprint.
+int verify_pinned(X509_STORE_CTX* check, void* wanted) {
+  auto* chain = X509_STORE_CTX_get0_untrusted(check);
+  for (int i = 0; i < sk_X509_num(chain); ++i) {
+    std::array<std::uint8_t, 32> digest{};
+    auto* candidate = sk_X509_value(chain, i);
+    if (X509_digest(candidate, EVP_sha256(), digest.data(), nullptr) == 1 &&
+        hex(digest) == *static_cast<const std::string*>(wanted))
+      X509_STORE_add_cert(X509_STORE_CTX_get0_store(check), candidate);
+  }
+  return X509_verify_cert(check) == 1 ? 1 : 0;
+}
+
 } // namespace
 
 std::shared_ptr<asio::ssl::context> make_tls(const tls_files& files) {
@@ -40,6 +55,15 @@ std::shared_ptr<asio::ssl::context> make_tls(const tls_files& files) {
     throw std::runtime_error{"the key in " + files.key + " does not belong to the certificate in " + files.certificate};
   tls->set_verify_mode(asio::ssl::verify_peer | asio::ssl::verify_fail_if_no_peer_cert);
   return tls;
+}
+
+std::shared_ptr<asio::ssl::context> make_pinned_tls(const std::string& fingerprint) {
+  auto both = std::make_shared<std::pair<asio::ssl::context, std::string>>(asio::ssl::context::tls, fingerprint);
+  auto& tls = both->first;
+  SSL_CTX_set_min_proto_version(tls.native_handle(), TLS1_3_VERSION);
+  SSL_CTX_set_cert_verify_callback(tls.native_handle(), verify_pinned, &both->second);
+  tls.set_verify_mode(asio::ssl::verify_peer);
+  return {both, &tls};
 }
 
 bool trusts_itself(asio::ssl::context& tls) {
@@ -80,6 +104,15 @@ void channel::handshake(bool as_client, on_done done) {
   }
   tls_->async_handshake(as_client ? asio::ssl::stream_base::client : asio::ssl::stream_base::server,
                         [done = std::move(done)](const error_code& e) { done(e); });
+}
+
+void channel::allow_anonymous() {
+  if (tls_)
+    tls_->set_verify_mode(asio::ssl::verify_peer);
+}
+
+bool channel::is_anonymous() {
+  return tls_ && SSL_get0_peer_certificate(tls_->native_handle()) == nullptr;
 }
 
 std::string channel::peer_name() {

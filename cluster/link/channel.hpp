@@ -29,6 +29,9 @@ struct tls_files {
 /// Mutual authentication, TLS 1.3. Throws std::runtime_error that names the file at fault.
 std::shared_ptr<asio::ssl::context> make_tls(const tls_files& files);
 
+/// For a client without a certificate. It accepts a server whose chain leads to the CA with this SHA-256 digest (hex).
+std::shared_ptr<asio::ssl::context> make_pinned_tls(const std::string& fingerprint);
+
 /// Whether nodes with this context's CA would accept its certificate. Expiry is not judged.
 bool trusts_itself(asio::ssl::context& tls);
 
@@ -42,6 +45,10 @@ public:
 
   tcp::socket& socket();
   void handshake(bool as_client, on_done done);
+  /// Before the handshake: lets a client connect without a certificate. One that it does show is still verified.
+  void allow_anonymous();
+  /// TLS is used, but the other end has shown no certificate.
+  bool is_anonymous();
   /// The common name in the other end's certificate; empty without TLS.
   std::string peer_name();
 

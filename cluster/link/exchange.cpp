@@ -78,14 +78,14 @@ private:
 };
 
 /// Blocks. Throws std::runtime_error.
-proto::Welcome await_welcome(const std::string& address, const tls_files& tls, const std::string& hello,
-                             std::chrono::milliseconds timeout) {
+proto::Welcome await_welcome(const std::string& address, std::shared_ptr<asio::ssl::context> tls,
+                             const std::string& hello, std::chrono::milliseconds timeout) {
   if (!host_port_from(address))
     throw std::runtime_error{"'" + address + "' is not of the form host:port"};
   std::string error;
   proto::Welcome answer;
   asio::io_context context;
-  exchange_greetings(context, make_tls(tls), address, hello, timeout,
+  exchange_greetings(context, std::move(tls), address, hello, timeout,
                      [&](const std::string& why, const proto::Welcome& welcome) {
                        error = why;
                        answer = welcome;
@@ -138,9 +138,9 @@ proto::Hello hello_from(const self& who, node_id to) {
   return hello;
 }
 
-std::string ask_to_join(const std::string& address, const tls_files& tls, const std::string& hello,
+std::string ask_to_join(const std::string& address, std::shared_ptr<asio::ssl::context> tls, const std::string& hello,
                         std::chrono::milliseconds timeout) {
-  auto welcome = await_welcome(address, tls, hello, timeout);
+  auto welcome = await_welcome(address, std::move(tls), hello, timeout);
   if (!welcome.refused().empty())
     throw std::runtime_error{welcome.refused()};
   return welcome.joined();
@@ -149,7 +149,7 @@ std::string ask_to_join(const std::string& address, const tls_files& tls, const 
 bool is_running_at(const std::string& address, const tls_files& tls, const self& who,
                    std::chrono::milliseconds timeout) {
   try {
-    auto welcome = await_welcome(address, tls, hello_from(who, who.node).SerializeAsString(), timeout);
+    auto welcome = await_welcome(address, make_tls(tls), hello_from(who, who.node).SerializeAsString(), timeout);
     return welcome.unwelcome() == static_cast<std::uint32_t>(unwelcome::twin);
   } catch (const std::runtime_error&) {
     return false; // nothing listens there, or another program does

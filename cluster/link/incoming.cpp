@@ -21,6 +21,8 @@ void links::incoming::start() {
     if (!e && !self->from_)
       self->close();
   });
+  if (owner_.issues_certificates_)
+    channel_.allow_anonymous();
   channel_.handshake(false, [self = shared_from_this()](const error_code& e) {
     if (e || self->closed_)
       return self->close();
@@ -44,10 +46,10 @@ void links::incoming::close() {
 
 void links::incoming::take_hello(const std::string& body) {
   proto::Hello hello;
-  if (!hello.ParseFromString(body))
+  if (!hello.ParseFromString(body) || (channel_.is_anonymous() && (hello.join().empty() || hello.public_key().empty())))
     return close();
   if (!hello.join().empty())
-    return let_in({channel_.peer_name(), hello.join(), hello.join_token(), hello.answers_probe()});
+    return let_in({channel_.peer_name(), hello.join(), hello.join_token(), hello.answers_probe(), hello.public_key()});
   if (hello.probe() != 0)
     return answer_probe(hello.probe());
   proto::Welcome welcome;

@@ -82,6 +82,7 @@ void links::stop() {
     acceptor_.close(ignored);
     accept_again_.cancel();
     refusal_timer_.cancel();
+    trust_timer_.cancel();
     std::map<node_id, std::shared_ptr<outgoing>> out;
     {
       std::lock_guard lock{lock_};
@@ -108,11 +109,54 @@ std::string links::renew_tls() {
       return "the CA in " + options_.tls.ca + " does not accept " + options_.tls.certificate +
              " for a node; create it in the folder that has the cluster's ca.key";
     trusted_itself_ = is_trusted;
-    asio::post(context_, [this, fresh] { tls_ = fresh; });
+    asio::post(context_, [this, fresh] {
+      tls_ = fresh;
+      check_trust(peer_states());
+    });
     return {};
   } catch (const std::runtime_error& e) {
     return e.what();
   }
+}
+
+/// Open connections outlive the certificates that they began with, so only a new one shows whether these work. The check
+/// repeats for the peers with which it has failed.
+void links::check_trust(const std::vector<peer_state>& peers) {
+  constexpr std::chrono::seconds timeout{2};
+  std::unique_lock lock{lock_};
+  auto known = peers_;
+  for (const auto& p : peers)
+    if (!p.outbound)
+      distrustful_.erase(p.name);
+  lock.unlock();
+  for (const auto& p : peers)
+    if (auto listed = std::ranges::find(known, p.node, &peer::node); p.outbound && listed != known.end())
+      probe(p.address, listed->disk, timeout, [this, name = p.name](const std::string& error) {
+        std::lock_guard guard{lock_};
+        if (error.empty())
+          distrustful_.erase(name);
+        else
+          distrustful_.insert(name);
+      });
+  trust_timer_.expires_after(timeout + std::chrono::milliseconds{100});
+  trust_timer_.async_wait([this](const error_code& cancelled) {
+    if (cancelled)
+      return;
+    auto failed = distrustful_peers();
+    auto again = peer_states();
+    std::erase_if(again, [&](const auto& p) { return std::ranges::find(failed, p.name) == failed.end(); });
+    if (!again.empty())
+      check_trust(again);
+  });
+}
+
+std::vector<std::string> links::distrustful_peers() const {
+  std::vector<std::string> names;
+  std::lock_guard lock{lock_};
+  for (const auto& p : peers_)
+    if (distrustful_.contains(p.name))
+      names.push_back(p.name);
+  return names;
 }
 
 void links::set_self(const self& who) {

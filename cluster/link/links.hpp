@@ -56,10 +56,11 @@ struct self {
 
 /// Who asks to be let into the cluster, and with what.
 struct join_request {
-  std::string certified;      // the name in its certificate; empty without TLS
-  std::string command;        // a JoinCluster
-  std::string token;          // itself; empty from older programs, whose command has its hash
-  bool answers_probe = false; // see links::probe; false from version 0.2 and older
+  std::string certified;       // the name in its certificate; empty without TLS
+  std::string command;         // a JoinCluster
+  std::string token;           // itself; empty from older programs, whose command has its hash
+  bool answers_probe = false;  // see links::probe; false from version 0.2 and older
+  std::string public_key = {}; // set: it has no certificate, and only asks for one
 };
 
 /// Why a node of the cluster is turned away for good.
@@ -134,6 +135,9 @@ public:
   /// stay as they were.
   std::string renew_tls();
 
+  /// Whether a node without a certificate may connect, to ask for one.
+  void set_issues_certificates(bool does) { issues_certificates_ = does; }
+
   void set_self(const self& who);
   /// Closes the connections to nodes that are no longer listed, and dials new ones. A peer's new address does not end
   /// an open connection: it applies to the next one.
@@ -176,6 +180,8 @@ public:
 
   /// The nodes that are being refused, with the reasons, for operators.
   std::vector<std::string> turned_away() const;
+  /// The names of connected peers to which a new connection has failed since `renew_tls`.
+  std::vector<std::string> distrustful_peers() const;
 
 private:
   class outgoing;
@@ -183,6 +189,7 @@ private:
 
   std::shared_ptr<outgoing> line_to(node_id to) const;
   void accept();
+  void check_trust(const std::vector<peer_state>& peers);
 
   struct refusal {
     std::string why; // empty: welcome
@@ -205,10 +212,12 @@ private:
   listener& hears_;
   std::shared_ptr<asio::ssl::context> tls_;
   std::atomic<bool> trusted_itself_{false}; // false is valid where each node has a CA of its own
+  std::atomic<bool> issues_certificates_{false};
   asio::io_context context_{1};
   tcp::acceptor acceptor_{context_};
   asio::steady_timer accept_again_{context_};
   asio::steady_timer refusal_timer_{context_};
+  asio::steady_timer trust_timer_{context_};
   std::uint16_t port_ = 0;
   std::thread thread_;
   std::atomic<bool> stopping_{false};
@@ -221,6 +230,7 @@ private:
   std::set<node_id> inbound_; // the keys of `in_`, for other threads
   std::string addresses_;
   refusal_log refusals_;
+  std::set<std::string> distrustful_;
 
   std::map<node_id, std::shared_ptr<incoming>> in_; // links' thread only
   std::set<std::shared_ptr<incoming>> greeting_;    // links' thread only
@@ -240,7 +250,7 @@ bool is_running_at(const std::string& address, const tls_files& tls, const self&
 
 /// Asks the node at `address` to let us in; blocks for at most `timeout`. Returns a Joined; throws std::runtime_error that
 /// says why not.
-std::string ask_to_join(const std::string& address, const tls_files& tls, const std::string& hello,
+std::string ask_to_join(const std::string& address, std::shared_ptr<asio::ssl::context> tls, const std::string& hello,
                         std::chrono::milliseconds timeout);
 
 /// host:port as an endpoint; throws std::runtime_error.

@@ -1,12 +1,16 @@
 // Lines between nodes over real sockets: who is let in, what arrives, what happens when the other end is gone or slow.
 #include "cluster/link/links.hpp"
 
+#include "base/core/time/wall_clock.hpp"
+#include "base/crypto/authority.hpp"
+#include "cluster/link/exchange.hpp"
 #include "cluster/link_end_point.hpp"
 #include "sluice/peer.pb.h"
 #include "support/temp_folder.hpp"
 
 #include <catch2/catch.hpp>
 
+#include <fstream>
 #include <future>
 #include <random>
 
@@ -293,6 +297,69 @@ TEST_CASE("links: joining is asked for and answered, or refused with the reason"
   CHECK_THROWS_WITH(ask("let me in"), "say please");
   CHECK_THROWS_WITH(ask("please", "stolen"), "say please");
   CHECK_THROWS(ask_to_join("127.0.0.1:1", {}, "x", 2s));
+}
+
+namespace {
+
+/// Writes the node's files, in place of earlier ones.
+settings certified(const std::filesystem::path& folder, const std::string& name, const crypto::authority& by) {
+  settings s;
+  s.tls = {folder / (name + ".ca"), folder / name, folder / name};
+  auto key = crypto::new_private_key();
+  std::ofstream{s.tls.ca} << by.certificate;
+  std::ofstream{s.tls.key} << key << crypto::issue_certificate(by, crypto::public_key_of(key), name, wall_now());
+  return s;
+}
+
+} // namespace
+
+TEST_CASE("links: a client without a certificate can only ask for one, and only the cluster of its token",
+          "[cluster][links]") {
+  sluice::test::temp_folder folder;
+  auto authority = crypto::new_authority(wall_now());
+  end_point a{1, certified(folder.path(), "n1", authority)};
+  auto pinned = make_pinned_tls(crypto::fingerprint_of(authority.certificate));
+  proto::Hello hello;
+  hello.set_protocol(1);
+  hello.set_join("please");
+  hello.set_public_key("its key");
+  auto ask = [&] { return ask_to_join(a.as_peer().address, pinned, hello.SerializeAsString(), 3s); };
+  CHECK_THROWS(ask());
+  a.lines->set_issues_certificates(true);
+  CHECK(ask() == "welcome");
+  SECTION("another cluster") {
+    pinned = make_pinned_tls(crypto::fingerprint_of(crypto::new_authority(wall_now()).certificate));
+    CHECK_THROWS_WITH(ask(), Catch::Contains("certificate verify failed"));
+  }
+  SECTION("a join, a probe or a member's greeting") {
+    hello.clear_public_key();
+    CHECK_THROWS_WITH(ask(), Catch::Contains("closed the connection"));
+    hello = hello_from(a.who("the-cluster", 1, 2), {1});
+    hello.set_public_key("its key");
+    CHECK_THROWS_WITH(ask(), Catch::Contains("closed the connection"));
+    hello.set_probe(a.disk);
+    CHECK_THROWS_WITH(ask(), Catch::Contains("closed the connection"));
+  }
+}
+
+TEST_CASE("links: reloaded certificates are tried on the connected peers", "[cluster][links]") {
+  sluice::test::temp_folder folder;
+  auto authority = crypto::new_authority(wall_now());
+  end_point a{1, certified(folder.path(), "n1", authority)};
+  end_point b{2, certified(folder.path(), "n2", authority)};
+  introduce(a, b);
+  REQUIRE(a.until([&] { return a.opens == 1; }));
+  auto becomes = [&](const std::vector<std::string>& wanted) {
+    for (int tries = 0; tries < 1'000 && a.lines->distrustful_peers() != wanted; ++tries)
+      std::this_thread::sleep_for(10ms);
+    return a.lines->distrustful_peers() == wanted;
+  };
+  certified(folder.path(), "n1", crypto::new_authority(wall_now()));
+  CHECK(a.lines->renew_tls().empty());
+  CHECK(becomes({"n2"}));
+  certified(folder.path(), "n1", authority);
+  CHECK(a.lines->renew_tls().empty());
+  CHECK(becomes({}));
 }
 
 TEST_CASE("links: a removed node is told so when it knocks", "[cluster][links]") {
