@@ -62,6 +62,11 @@ void recovery_options::add_restore_options(CLI::App& app) {
                "Only fill the data directory from the backup, then exit; the next ordinary start runs the new cluster")
       ->needs(restore)
       ->configurable(false);
+  app.add_flag(
+         "--clone", to_.restores_clone,
+         "Restore a test system: it gets new keys and secrets, sends no webhooks or mail, and refuses live payment accounts")
+      ->needs(restore)
+      ->configurable(false);
   app.add_option("--verify-backup", verified_,
                  "Rehearse a restore from this backup destination in a temporary directory, then exit")
       ->excludes(restore)
@@ -75,6 +80,16 @@ void recovery_options::add_restore_options(CLI::App& app) {
 }
 
 void recovery_options::add_to(CLI::App& app) {
+  auto* recover = app.add_option(
+      "--recover-unsafe", to_.recover_unsafe,
+      "After the permanent loss of a majority, make this node a single-node cluster and exit. Takes the cluster ID "
+      "as confirmation. Data that only the lost nodes held is lost");
+  for (auto* option :
+       {app.add_option("--recover-survivor", to_.recover_survivors,
+                       "Also use this data directory of another node; repeatable"),
+        app.add_option("--recover-backup", recovered_, "Also use the continuous backup at this destination"),
+        app.add_flag("--recover-accept-loss", to_.recover_accepts_loss, "Recover although events lose data")})
+    option->needs(recover)->configurable(false);
   app.add_option(
          "--suspend-unsafe", forced_suspensions_,
          "Suspend the event of a faulty log entry without waiting for members that are down; takes PARTITION:ENTRY "
@@ -148,6 +163,8 @@ void recovery_options::read_restore() const {
     to_.restore_source = destination_at("--verify-backup", *verified_);
   else if (!to_.restore.empty())
     to_.restore_source = destination_at("--restore", to_.restore);
+  else if (recovered_ && !until_)
+    to_.restore_source = destination_at("--recover-backup", *recovered_);
   else if (until_ || !to_.restore_identity.empty())
     throw CLI::RequiresError{until_ ? "--until" : "--restore-identity", "--restore"};
   if (!until_)

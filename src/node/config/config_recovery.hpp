@@ -32,6 +32,7 @@ private:
   std::string region_;
   std::string ca_file_;
   std::uint64_t retention_seconds_ = 604'800;
+  std::optional<std::string> recovered_;
   std::optional<std::string> verified_;
   std::optional<std::string> until_;
   std::vector<std::string> forced_suspensions_;

@@ -11,6 +11,7 @@ struct restore_options {
   destination_settings from; // may end in a cluster's id
   std::filesystem::path identity;
   std::optional<wall_time> until;
+  bool is_clone = false; // the old cluster may go on, and the new one gets none of its secrets
 };
 
 /// Otherwise it is the folder of a snapshot backup, or no backup.

@@ -75,10 +75,12 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
                                const std::filesystem::path& data, const std::string& name) {
   control::check_restorable(store);
   opened_backup backup{options};
-  liveness_check old_cluster{backup};
+  std::optional<liveness_check> old_cluster;
+  if (!options.is_clone)
+    old_cluster.emplace(backup);
   store.put_fact(control::restore_begun, "1");
   auto replayed = replay_backup(backup.files, backup.source, store);
-  auto heartbeats_seen = old_cluster.await_silence();
+  auto heartbeats_seen = old_cluster ? old_cluster->await_silence() : 0;
   discarded_changes later{backup, store, replayed, data};
   later.protect();
   std::string list;
@@ -92,8 +94,17 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
                                        replayed.is_complete,      backup.source.lineage.back(),
                                        replayed.catalogue_index,  heartbeats_seen,
                                        replayed.reached};
+  if (options.is_clone) {
+    founding.wrapped_keys.clear();
+    founding.predecessor.clear();
+    control::write_seal_key(data, control::new_seal_key());
+  } else {
+    control::write_seal_key(data, replayed.cluster_key);
+    if (auto shared = configuration::unseal_bundle(replayed.cluster_key, replayed.catalogue.sealed_settings))
+      control::install_settings(data, *shared, name);
+  }
   control::remember_inherited(store, epoch, founding);
-  control::write_seal_key(data, replayed.cluster_key);
+  store.put_fact(control::clone_fact, options.is_clone ? options.from.location : "");
   store.put_fact(control::unlisted_fact, replayed.catalogue.feature_level >= domain::listed_payments_level ? "" : "1");
   control::found_restored(store, name, static_cast<std::uint32_t>(replayed.indexes.size()), epoch);
   return replayed;

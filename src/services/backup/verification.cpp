@@ -59,6 +59,9 @@ std::vector<std::string> rehearse(opened_backup& backup, std::ostream& report) {
              << " minutes. If the cluster runs, compare this destination with: sluicectl backup list\n";
     for (const auto& warning : replayed.warnings)
       report << "warning  " << warning << '\n';
+    if (replayed.is_behind)
+      failures.push_back("the backup is incomplete: some partition was copied only until " +
+                         json::to_text(replayed.reached) + "; see: sluicectl backup list");
     for (const auto& damage : replayed.damage)
       failures.push_back(damage + "; a restore works without it");
     return failures;

@@ -20,6 +20,9 @@ constexpr const char* restore_begun = "restoring";
 /// Name of the store's fact that the data was restored or recovered from a cluster below that level: "1".
 constexpr const char* unlisted_fact = "unlisted-payments";
 
+/// Name of the store's fact that the cluster is a clone: where its backup was.
+constexpr const char* clone_fact = "clone-of";
+
 // A backup is a folder with one file p-<number>.parts per partition and manifest.json. A .parts file is a sequence of
 // SnapshotPart messages, each preceded by its length (4 bytes, big endian). The manifest lists each file's size,
 // SHA-256, log index and term; it is written last. An encrypted backup has format 2 and files p-<number>.parts.age.
@@ -42,16 +45,11 @@ void check_restorable(storage::log_store& store);
 /// cluster with a new id and a higher epoch. Throws std::runtime_error with the reason; the restore can be repeated.
 /// An encrypted backup needs `identity`, a file with age's private key.
 void restore_backup(storage::log_store& store, const std::filesystem::path& backup, const std::string& name,
-                    const std::filesystem::path& identity = {});
+                    const std::filesystem::path& identity = {}, bool is_clone = false);
 
 /// Thrown when a one-off task such as a recovery is done: the process exits with success instead of serving.
 struct finished : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
-
-/// For a majority that is lost for good: makes this node the only member of the cluster and of every partition. The
-/// next start founds the cluster anew with a higher epoch. Data that only the lost nodes had is gone. `cluster` is the
-/// cluster's id, as a confirmation. Throws `finished` when done, or start_failure with the reason and nothing changed.
-[[noreturn]] void recover_unsafe(storage::log_store& store, const std::string& cluster);
 
 } // namespace sluice::control

@@ -11,6 +11,9 @@ struct start_failure : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The node has stored the cluster's settings, which only a new start reads.
+struct restart_needed {};
+
 class folder_lock {
 public:
   /// Creates the folder if needed. Throws start_failure if that fails or another node uses the folder.

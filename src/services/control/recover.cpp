@@ -1,5 +1,8 @@
+#include "services/control/recover.hpp"
+
 #include "actors/partition.hpp"
 #include "base/logging/logging.hpp"
+#include "base/storage/rejoin.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
 #include "services/control/backup.hpp"
@@ -8,7 +11,7 @@
 #include "services/control/twin.hpp"
 
 #include <algorithm>
-#include <map>
+#include <tuple>
 
 namespace sluice::control {
 
@@ -44,33 +47,101 @@ void begin_empty(storage::log_store& store, partition_id partition) {
   store.write({free});
 }
 
-/// none: no data here. former: outdated, since the partition was moved away. behind: still being copied to this node.
-enum class replica : std::uint8_t { none, former, behind, member };
+node_id node_of(storage::log_store& store) {
+  return {static_cast<std::uint32_t>(std::stoul(store.get_fact("node").value_or("0")))};
+}
 
-/// What this node has of the partition. Throws start_failure if it is damaged.
-replica replica_of(storage::log_store& store, partition_id partition, node_id self) {
-  auto found = store.recover(partition);
-  if (found.damage)
-    throw start_failure{"this node's copy of partition " + std::to_string(partition.value) +
-                        " is damaged: " + *found.damage + "; nothing was changed"};
-  auto members = actors::members_of(actors::start_from(found, {}, true).consensus);
-  if (members.voters.empty())
-    return replica::none;
+struct surviving_copy {
+  recovery_choice choice;
+  node_id node;
+  std::set<node_id> voters;
+  std::tuple<bool, log_term, log_index> rank; // whether its state agreed with the other voters', and where its log ends
+};
+
+replica_kind kind_of(storage::log_store& store, partition_id partition, const storage::recovered& found,
+                     const raft::membership& members) {
   if (store.get_fact(left_fact(partition)) == "1")
-    return replica::former;
+    return replica_kind::former;
   // A rejoining replica is behind whatever its members say: while it is refilled, it may have a very old membership.
-  if (members.learners.contains(self) || (found.vote && found.vote->rejoining))
-    return replica::behind;
-  return members.voters.contains(self) ? replica::member : replica::former;
+  if (members.learners.contains(node_of(store)) || (found.vote && found.vote->rejoining))
+    return replica_kind::behind;
+  return members.voters.contains(node_of(store)) ? replica_kind::member : replica_kind::former;
+}
+
+/// A damaged copy is left out, and throws start_failure if there is no other.
+std::vector<surviving_copy> copies_of(const std::vector<survivor>& survivors, partition_id partition) {
+  std::vector<surviving_copy> copies;
+  std::string damage;
+  for (const auto& s : survivors) {
+    auto found = s.store->recover(partition);
+    if (found.damage) {
+      damage = "the copy of partition " + std::to_string(partition.value) + " in " + s.title +
+               " is damaged: " + *found.damage;
+      logging::warn("recover.damaged: {}", damage);
+      continue;
+    }
+    auto members = actors::members_of(actors::start_from(found, {}, true).consensus);
+    if (members.voters.empty())
+      continue;
+    auto term = found.log.empty() ? found.checkpoint->term : found.log.back().term;
+    if (s.backup_indexes.empty())
+      copies.push_back({{&s, kind_of(*s.store, partition, found, members)},
+                        node_of(*s.store),
+                        members.voters,
+                        {s.store->get_fact(actors::untrue_fact(partition)) != "1", term, found.last_index()}});
+    else
+      copies.push_back({{&s, s.is_incomplete ? replica_kind::behind : replica_kind::member},
+                        {},
+                        {},
+                        {true, term, s.backup_indexes.at(partition.value)}});
+  }
+  if (copies.empty() && !damage.empty())
+    throw start_failure{damage + "; nothing was changed"};
+  return copies;
+}
+
+/// The newest log has every committed entry that any survivor has. It counts as current if a voter or a complete backup has
+/// nothing newer.
+recovery_choice best_of(const std::vector<surviving_copy>& copies) {
+  if (copies.empty())
+    return {};
+  const auto& best = *std::ranges::max_element(copies, {}, &surviving_copy::rank);
+  bool is_current = std::ranges::any_of(copies, [&](const surviving_copy& c) {
+    return c.choice.kind == replica_kind::member && (!c.node || !best.node || best.voters.contains(c.node));
+  });
+  return {best.choice.from, is_current ? replica_kind::member : best.choice.kind};
 }
 
 /// The partitions with that kind of replica, as in "3, 5".
-std::string list_of(const std::map<partition_id, replica>& all, replica wanted) {
+std::string list_of(const std::vector<recovery_choice>& all, replica_kind wanted) {
   std::string text;
-  for (auto [partition, what] : all)
-    if (what == wanted)
-      text += (text.empty() ? "" : ", ") + std::to_string(partition.value);
+  for (std::size_t p = 0; p < all.size(); ++p)
+    if (all[p].kind == wanted)
+      text += (text.empty() ? "" : ", ") + std::to_string(p);
   return text;
+}
+
+void copy_checkpoint(const storage::checkpoint_image& image, storage::log_store& to, partition_id partition,
+                     std::uint64_t number, bool with_feed) {
+  constexpr std::size_t batch = 256;
+  std::vector<storage::piece_write> pieces;
+  image.scan_pieces(nullptr, [&](const entity_ref& of, std::uint32_t piece, std::string_view bytes) {
+    pieces.push_back({of, piece, std::string{bytes}});
+    if (pieces.size() == batch)
+      to.put_pieces(partition, number, std::exchange(pieces, {}));
+    return true;
+  });
+  to.put_pieces(partition, number, pieces);
+  std::vector<storage::feed_write> feed;
+  if (with_feed)
+    image.scan_feed(0, [&](log_index index, std::string_view record) {
+      feed.push_back({index, std::string{record}});
+      if (feed.size() == batch)
+        to.put_feed(partition, std::exchange(feed, {}));
+      return true;
+    });
+  to.put_feed(partition, feed);
+  to.flush();
 }
 
 /// Keeps a replica whose state differed from that of most voters: it would be replaced by theirs, but they are lost.
@@ -86,32 +157,66 @@ void believe(storage::log_store& store, partition_id partition) {
 
 } // namespace
 
-void recover_unsafe(storage::log_store& store, const std::string& cluster) {
+void check_survivor(storage::log_store& store, const std::string& title, const std::string& cluster) {
   auto known = store.get_fact("cluster");
-  auto node = store.get_fact("node");
-  if (!known || !node)
-    throw start_failure{"this data folder does not belong to a cluster, so there is nothing to recover; check --data"};
+  if (!known || !store.get_fact("node"))
+    throw start_failure{title + " does not belong to a cluster, so there is nothing to recover; check its path"};
   if (*known != cluster)
-    throw start_failure{"this data folder belongs to cluster " + *known + ", not " + cluster + "; nothing was changed"};
-  node_id self{static_cast<std::uint32_t>(std::stoul(*node))};
-  auto partitions = static_cast<std::uint32_t>(std::stoul(*store.get_fact("partitions")));
-  std::map<partition_id, replica> has;
-  for (std::uint32_t p = 0; p < partitions; ++p)
-    has[{p}] = replica_of(store, {p}, self);
-  if (has[catalogue_partition] != replica::member && has[catalogue_partition] != replica::behind)
-    throw start_failure{
-        "this node has no current copy of partition 0, which lists all events, nodes and keys; nothing was changed. "
-        "Recover on a surviving node that has one, or restore a backup"};
-  for (auto [partition, what] : has) {
+    throw start_failure{title + " belongs to cluster " + *known + ", not " + cluster + "; nothing was changed"};
+}
+
+std::vector<recovery_choice> choose_copies(const std::vector<survivor>& survivors) {
+  std::vector<recovery_choice> all(std::stoul(survivors.front().store->get_fact("partitions").value()));
+  for (std::uint32_t p = 0; p < all.size(); ++p)
+    all[p] = best_of(copies_of(survivors, {p}));
+  if (all[catalogue_partition.value].kind < replica_kind::behind)
+    throw start_failure{"there is no current copy of partition 0, which lists all events, nodes and keys; nothing was "
+                        "changed. Add a surviving node that has one, or the continuous backup"};
+  return all;
+}
+
+void copy_replica(storage::log_store& from, storage::log_store& to, partition_id partition, bool with_feed) {
+  auto source = from.recover(partition);
+  auto own = to.recover(partition);
+  auto batch = storage::forget_everything(partition, own);
+  if (source.checkpoint) {
+    batch = {};
+    batch.partition = partition;
+    batch.checkpoint_attempt = own.attempts + 1;
+    to.write({batch});
+    batch.install = {*source.checkpoint};
+    batch.install->checkpoint.number = *std::exchange(batch.checkpoint_attempt, std::nullopt);
+    copy_checkpoint(*from.pin(partition, source.checkpoint->number), to, partition, batch.install->checkpoint.number,
+                    with_feed);
+  }
+  batch.vote =
+      storage::vote_record{std::max(own.vote ? own.vote->term : 0, source.vote ? source.vote->term : 0), {}, false};
+  batch.append = std::move(source.log);
+  to.write({batch});
+}
+
+void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice>& copies) {
+  auto cluster = store.get_fact("cluster").value();
+  auto self = node_of(store);
+  auto partitions = copies.size();
+  for (partition_id partition{0}; partition.value < partitions; ++partition.value) {
+    const auto* from = copies[partition.value].from;
+    if (from != nullptr && from->store != &store) {
+      logging::info("recover.copying partition={} from={}", partition.value, from->title);
+      copy_replica(*from->store, store, partition, true);
+      store.put_fact(left_fact(partition), copies[partition.value].kind == replica_kind::former ? "1" : "");
+      store.put_fact(actors::untrue_fact(partition),
+                     from->store->get_fact(actors::untrue_fact(partition)).value_or(""));
+    }
     believe(store, partition);
-    if (what == replica::none)
+    if (from == nullptr)
       begin_empty(store, partition);
     else
       take_alone(store, partition, self);
   }
-  auto lost = list_of(has, replica::none);
-  auto old = list_of(has, replica::former);
-  auto behind = list_of(has, replica::behind);
+  auto lost = list_of(copies, replica_kind::none);
+  auto old = list_of(copies, replica_kind::former);
+  auto behind = list_of(copies, replica_kind::behind);
   auto epoch = std::stoul(store.get_fact("epoch").value_or("1")) + 1;
   if (auto before = store.get_fact("lost").value_or("");
       !before.empty() && store.get_fact("founding-epoch") == std::to_string(epoch))

@@ -161,7 +161,7 @@ void check_restorable(storage::log_store& store) {
 }
 
 void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name,
-                    const fs::path& identity) {
+                    const fs::path& identity, bool is_clone) {
   check_restorable(store);
   auto m = read_manifest(backup);
   if (m.is_encrypted && identity.empty())
@@ -184,9 +184,11 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
   bool is_listed = std::any_of(records.begin(), records.end(),
                                [](const auto& r) { return r.feature_level() >= domain::listed_payments_level; });
   store.put_fact(unlisted_fact, is_listed ? "" : "1");
-  remember_inherited(
-      store, m.epoch + 1,
-      {.cluster = new_cluster_id(), .predecessor = m.cluster, .catalogue_index = m.partitions.front().index});
+  remember_inherited(store, m.epoch + 1,
+                     {.cluster = new_cluster_id(),
+                      .predecessor = is_clone ? "" : m.cluster,
+                      .catalogue_index = m.partitions.front().index});
+  store.put_fact(clone_fact, is_clone ? backup.string() : "");
   // Last: until the folder has an identity, an interrupted restore can start over.
   found_restored(store, name, static_cast<std::uint32_t>(m.partitions.size()), m.epoch + 1);
 }

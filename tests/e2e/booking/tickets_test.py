@@ -3,6 +3,7 @@ import json
 import re
 import shutil
 
+from backups import Destination, await_copied
 from harness import Case, Customer, definition, main, wait_for
 from readers import MailSink, facts
 
@@ -70,6 +71,33 @@ class Tickets(Case):
         wait_for(lambda: self.ctl("webhook", "skipped", "mail").count("too many mails") == 4, 30, "four notices are skipped")
         self.await_mails(20)
         self.assertEqual(len(self.sink.mail), 20)
+
+    def test_a_clone_shares_no_secret_with_its_original(self):
+        original, backup = self.node, Destination(self.make_folder("continuous"))
+        original.stop()
+        original.options += backup.options
+        original.start().put_event(definition("show", price=0, tickets=True, contact="optional"))
+        reservation = self.book(Customer(original, "show").enter(), "ann@example.org", "A-1-1")
+        [real] = self.open_link(self.await_mails(1))
+        self.ctl("backup", "create")
+        await_copied(original)
+        for name, source in (("clone", backup.location), ("of-snapshot", next((original.data / "backups").iterdir()))):
+            clone = self.make_node("--webhook-allow", "127.0.0.1", name=name)
+            backup.run("sluiced", "--data", clone.data, "--listen", "127.0.0.1:0", "--restore", source, "--clone", "--exit-after-restore",
+                       exits=0, key=None)
+            self.assertEqual(clone.start(wait=False).process.wait(30), 1)
+            self.assertIn("needs payment accounts for tests", clone.log_text())
+            clone.options += ("--payment-mode", "test")
+            clone.start()
+            self.assertEqual(clone.client(original.key).get("/admin/v1/cluster").status, 401)
+            self.assertIn("NEEDS_SECRET", clone.ctl("webhook", "list").stdout)
+            [copied] = clone.admin("GET", f"/reservations/{reservation}/tickets")["tickets"]
+            self.assertEqual((clone.ctl("checkin", "scan", "show", real["qr"]).returncode, original.ctl("checkin", "scan", "show", copied["qr"]).returncode),
+                             (1, 1))
+            self.assertEqual(clone.ctl("checkin", "scan", "show", copied["qr"]).returncode, 0)
+            clone.kill()
+        self.ctl("checkin", "scan", "show", real["qr"])
+        self.assertEqual(len(self.sink.mail), 1)
 
     def test_tickets_and_links_outlast_key_renewals_and_a_restore(self):
         self.node.put_event(definition("show", tickets=True, contact="optional", payment="external"))

@@ -3,12 +3,13 @@ import re
 import shutil
 import subprocess
 
+from backups import Destination, await_copied
 from cluster import PARTITIONS, ClusterCase
 from harness import PROGRAMS, Case, Customer, definition, main, wait_for
 
 
 def recover(node, cluster, *more):
-    return subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "recover", *more, "--data", str(node.data), cluster],
+    return subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "recover", *more, "--data", node.data, cluster],
                           capture_output=True, text=True, timeout=60)
 
 
@@ -94,7 +95,8 @@ class PartitionsLost(ClusterCase):
         for node in cluster.nodes:
             node.kill()
         cls.refused = recover(cls.bystander, cls.id, "--unsafe")
-        cls.told = recover(cls.survivor, cls.id, "--unsafe")
+        cls.asked = recover(cls.survivor, cls.id, "--unsafe")
+        cls.told = recover(cls.survivor, cls.id, "--unsafe", "--accept-loss")
         cls.survivor.start()
         wait_for(lambda: cls.survivor.admin("GET", "/cluster")["epoch"] == 2, 20, "it is founded anew")
 
@@ -128,12 +130,17 @@ class PartitionsLost(ClusterCase):
     def test_a_replica_of_before_it_was_moved_away_is_not_taken_for_a_present_one(self):
         """The first node held all partitions once. What was moved away it keeps for some seconds."""
         first = self.cluster[1]
-        told = self.refused if self.bystander is first else recover(first, self.id, "--unsafe")
+        told = self.refused if self.bystander is first else recover(first, self.id, "--unsafe", "--accept-loss")
         if 0 not in self.held_by_first:
             return self.assertIn("no current copy of partition 0", told.stderr)
         listed = lambda word: {int(p) for p in re.findall(r"\d+", (re.findall(word + r"[^.]*partitions ([\d, ]+)", told.stderr) or [""])[0])}
         self.assertEqual(listed("OLD") | listed("LOST"), set(range(PARTITIONS)) - self.held_by_first, told.stderr)
         self.assertEqual(listed("LOST"), {int(p) for p in re.findall(r"partition.vacated partition=(\d+)", first.log_text())})
+
+    def test_it_names_the_events_before_it_gives_them_up(self):
+        self.assertEqual(self.asked.returncode, 1, self.asked)
+        named = set(re.findall(r"show-\d+", self.asked.stderr))
+        self.assertEqual(named, {e for e, home in self.cluster.homes.items() if home in self.lost} - {self.came} | {self.went})
 
     def test_it_says_what_is_lost(self):
         self.assertEqual(self.told.returncode, 0, self.told)
@@ -163,6 +170,63 @@ class PartitionsLost(ClusterCase):
 
     def test_an_event_that_moved_is_where_it_came_to(self):
         self.assertEqual(self.places()[self.came], [str(min(self.kept)), self.survivor.title, "-"])
+
+
+class SeveralSources(ClusterCase):
+    """Four members hold three copies, so none has all partitions."""
+
+    SIZE = 1
+
+    def prepare(self, name, *options):
+        """Sells a seat in every partition, twice. Returns the cluster's id and two survivors, of which the first lacks a partition."""
+        cluster = self.cluster = self.make_cluster(name, options=options)
+        for _ in range(3):
+            self.programs.append(cluster.add())
+        cluster.replicate(3)
+        cluster.await_replicated(3)
+        while len(set(cluster.homes.values())) < PARTITIONS:
+            cluster.put_event(definition(f"show-{len(cluster.homes)}"))
+        for seat in ("A-1-1", "A-1-2"):
+            self.sold = {event: Customer(cluster[1], event).enter().buy(seat)["reservationId"] for event in cluster.homes}
+            if seat == "A-1-1":  # a checkpoint, and a log after it
+                for node in cluster.nodes:
+                    node.stop()
+                cluster.restart_all()
+        cluster.await_equal_states()
+        held = {node: {p["id"] for p in cluster.describe()["partitions"] if node.id in p["voters"]} for node in cluster.nodes}
+        first = min(cluster.nodes, key=lambda n: len(held[n]))
+        return cluster.describe()["clusterId"], first, next(n for n in cluster.nodes if len(held[n] | held[first]) == PARTITIONS)
+
+    def assert_whole(self, node):
+        node.start()
+        for event, reservation in self.sold.items():
+            self.assertEqual(node.admin("GET", f"/reservations/{reservation}")["state"], "CONFIRMED")
+            self.assertEqual(self.assert_adds_up(node, event)["confirmed"], 2)
+            node.resume_restored(event)
+            Customer(node, event).enter().buy("A-1-3")
+        node.kill()
+
+    def test_another_survivor_has_the_rest(self):
+        id, first, other = self.prepare("survivors")
+        for node in self.cluster.nodes:
+            if node is not other:
+                node.kill()
+        self.assertIn("another sluiced is using it", recover(first, id, "--unsafe", "--survivor", other.data).stderr)
+        other.kill()
+        self.assertIn("is not a node's data folder", recover(first, id, "--unsafe", "--survivor", other.data.parent).stderr)
+        told = recover(first, id, "--unsafe", "--survivor", other.data)
+        self.assertIn("It had a copy of every partition", told.stderr)
+        self.assert_whole(first)
+
+    def test_the_backup_has_the_rest(self):
+        backup = Destination(self.make_folder("backup"))
+        id, first, _ = self.prepare("with-backup", *backup.options)
+        await_copied(first)
+        for node in self.cluster.nodes:
+            node.kill()
+        told = recover(first, id, "--unsafe", "--from", backup.location, "--restore-identity", backup.key)
+        self.assertIn("It had a copy of every partition", told.stderr)
+        self.assert_whole(first)
 
 
 if __name__ == "__main__":

@@ -25,12 +25,14 @@ partition::config offline_config(partition_id partition, const partition_map& as
 offline_replica::offline_replica(storage::log_store& store, partition_id partition, const partition_map& assigned)
     : store_{store}, partition_{partition}, core_{offline_config(partition, assigned)} {
   auto found = store_.recover(partition);
-  const auto& base = found.checkpoint.value();
+  auto base = found.checkpoint.value_or(storage::checkpoint_record{});
   term_ = base.term;
   members_ = base.members;
   partition::start start{{}, base.number, found.attempts, base.record};
   start.consensus.durable.term = term_;
-  start.consensus.snapshot = {base.index, term_, {{absent_leader}, {}}, partition::manifest_of(base.number)};
+  start.consensus.bootstrap.voters = {absent_leader};
+  if (found.checkpoint)
+    start.consensus.snapshot = {base.index, term_, {{absent_leader}, {}}, partition::manifest_of(base.number)};
   run(std::move(start));
 }
 

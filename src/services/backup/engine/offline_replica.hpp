@@ -14,7 +14,7 @@ namespace sluice::backup {
 /// All functions throw restore_error.
 class offline_replica {
 public:
-  /// Starts from the store's checkpoint, whose membership all later checkpoints keep.
+  /// Starts from the store's checkpoint, if it has one, whose membership all later checkpoints keep.
   offline_replica(storage::log_store& store, partition_id partition, const partition_map& assigned);
 
   /// Executes the next entry. `payload` is null if it has no commands.

@@ -155,6 +155,7 @@ private:
       if (const auto& rest = log.entries_of(partition); !rest.empty())
         end.reached = std::min(end.reached, rest.begin()->second.at);
     outcome_.reached = end.reached;
+    outcome_.is_behind = end.is_behind();
     if (end.is_behind())
       outcome_.warnings.emplace_back("the backup was behind, and the cluster ran on after the time reached");
     if (is_to_end() && source_.cluster != source_.lineage.back())
@@ -184,12 +185,7 @@ private:
   }
 
   domain::catalogue_update read_catalogue() const {
-    auto ref = entity_ref::of_catalogue();
-    for (const auto& published :
-         actors::make_entity(ref, into_.load({0}, ref))->publish_all(replicas_.front().core().status().time))
-      if (const auto* update = std::get_if<domain::catalogue_update>(&actors::unbox(published)))
-        return *update;
-    return {};
+    return stored_catalogue(into_, replicas_.front().core().status().time);
   }
 
   void repeat(std::vector<lasting_command> commands) {
@@ -221,6 +217,14 @@ private:
 };
 
 } // namespace
+
+domain::catalogue_update stored_catalogue(storage::log_store& store, const entry_time& now) {
+  auto ref = entity_ref::of_catalogue();
+  for (const auto& published : actors::make_entity(ref, store.load({0}, ref))->publish_all(now))
+    if (const auto* update = std::get_if<domain::catalogue_update>(&actors::unbox(published)))
+      return *update;
+  return {};
+}
 
 replay_outcome replay_backup(destination& from, const restore_source& source, storage::log_store& into) {
   constexpr std::size_t attempts_max = 5;

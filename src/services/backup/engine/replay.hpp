@@ -11,6 +11,7 @@ struct replay_outcome {
   wall_time reached{};
   /// The backup was up to date, and all of it was used: only the cluster's last second or so is missing.
   bool is_complete = false;
+  bool is_behind = false;         // the cluster ran on after the log of some partition ends
   std::vector<log_index> indexes; // the last entry of the backup that each partition has executed
   std::uint64_t entries = 0;      // after the base backups
   std::size_t repeated_erasures = 0;
@@ -21,6 +22,9 @@ struct replay_outcome {
   std::vector<std::string> damage; // unreadable files whose content was not needed, or is in other files
   std::vector<std::string> warnings;
 };
+
+/// As of the checkpoint of partition 0.
+domain::catalogue_update stored_catalogue(storage::log_store& store, const entry_time& now);
 
 /// Leaves a checkpoint of each partition, whose only voter is node 1. It changes nothing at the destination, and can be repeated
 /// on the same store. Throws restore_error and destination_error.

@@ -1,0 +1,134 @@
+#include "services/backup/recovery.hpp"
+
+#include "base/logging/logging.hpp"
+#include "base/storage/rocks_store.hpp"
+#include "services/backup/engine/offline_replica.hpp"
+#include "services/backup/scratch_folder.hpp"
+#include "services/control/private_files.hpp"
+#include "services/control/recover.hpp"
+
+#include <algorithm>
+#include <deque>
+
+namespace sluice::backup {
+
+namespace {
+
+using control::replica_kind;
+using control::start_failure;
+
+struct scratch_store {
+  explicit scratch_store(const std::filesystem::path& parent) : folder{parent} {}
+
+  scratch_folder folder;
+  storage::rocks_store store{{folder.path()}};
+};
+
+struct survivor_store {
+  explicit survivor_store(const std::filesystem::path& data) : lock{data}, store{{data}} {}
+
+  control::folder_lock lock;
+  storage::rocks_store store;
+};
+
+/// Executes the copy's log in `scratch`, and returns the state that a node would reach.
+partition::state state_after_log(const control::survivor& from, storage::log_store& scratch, partition_id partition,
+                                 const partition_map& assigned) {
+  control::copy_replica(*from.store, scratch, partition, false);
+  auto found = scratch.recover(partition);
+  offline_replica replica{scratch, partition, assigned};
+  for (const auto& entry : found.log)
+    replica.execute(entry.term,
+                    entry.kind == static_cast<std::uint8_t>(raft::entry_kind::commands) ? entry.payload : nullptr);
+  replica.take_checkpoint();
+  partition::state state{partition, [&assigned](event_number event) { return assigned.of_event(event); }};
+  state.decode(scratch.recover(partition).checkpoint.value().record);
+  return state;
+}
+
+/// The events without a current copy, in sentences. Empty: there are none.
+std::string describe_losses(const std::vector<control::recovery_choice>& copies, const std::filesystem::path& data) {
+  if (std::ranges::all_of(copies, [](const auto& c) { return c.kind == replica_kind::member; }))
+    return {};
+  scratch_store scratch{data};
+  partition_map assigned{static_cast<std::uint32_t>(copies.size())};
+  std::vector<domain::catalogue_entry> events;
+  std::map<std::string, replica_kind> kept; // by slug
+  for (partition_id partition{0}; partition.value < copies.size(); ++partition.value) {
+    const auto& copy = copies[partition.value];
+    if (copy.from == nullptr)
+      continue;
+    auto state = state_after_log(*copy.from, scratch.store, partition, assigned);
+    if (partition.value == 0)
+      events = stored_catalogue(scratch.store, state.last).events;
+    for (const auto& e : events)
+      if (e.defined)
+        kept[e.slug] = std::max(kept[e.slug], state.knows(e.number) ? copy.kind : replica_kind::none);
+  }
+  std::string text;
+  auto add = [&](replica_kind kind, const char* what) {
+    std::string names;
+    for (const auto& [slug, has] : kept)
+      if (has == kind)
+        names.append(names.empty() ? "" : ", ").append(slug);
+    if (!names.empty())
+      text.append("These events lose ").append(what).append(": ").append(names).append(". ");
+  };
+  add(replica_kind::none, "everything, since there is no copy of them");
+  add(replica_kind::former, "all changes since they moved to other nodes");
+  add(replica_kind::behind, "their latest changes, since their copy was behind");
+  if (copies.front().kind == replica_kind::behind)
+    text += "The latest events and keys may be missing, since the copy of partition 0 was behind. ";
+  return text;
+}
+
+control::survivor replay_into(storage::log_store& store, const restore_options& options, const std::string& cluster) {
+  try {
+    opened_backup backup{options};
+    if (backup.source.cluster != cluster)
+      throw std::runtime_error{"it is of cluster " + backup.source.cluster + ", not " + cluster};
+    auto replayed = replay_backup(backup.files, backup.source, store);
+    return {"the backup", &store, replayed.indexes, !replayed.is_complete};
+  } catch (const std::runtime_error& e) {
+    throw start_failure{"cannot use the backup: " + std::string{e.what()} + "; nothing was changed"};
+  }
+}
+
+} // namespace
+
+void recover_cluster(const recovery_request& request, storage::log_store& store, const std::filesystem::path& data) {
+  control::check_survivor(store, "this data folder", request.cluster);
+  std::vector<control::survivor> survivors{{"this data folder", &store}};
+  std::deque<survivor_store> others;
+  for (const auto& folder : request.survivors) {
+    if (auto wrong = control::not_for_us(folder); !wrong.empty())
+      throw start_failure{"cannot use " + wrong + "; give that copy to the owner of this node's data folder"};
+    if (!std::filesystem::exists(folder / "rocks"))
+      throw start_failure{folder.string() + " is not a node's data folder"};
+    auto& other = others.emplace_back(folder).store;
+    control::check_survivor(other, folder.string(), request.cluster);
+    if (other.has_lost_records())
+      throw start_failure{"records of the log in " + folder.string() + " are damaged; copy it again, or leave it out"};
+    survivors.push_back({folder.string(), &other});
+  }
+  std::optional<scratch_store> restored;
+  if (request.backup)
+    survivors.push_back(replay_into(restored.emplace(data).store, *request.backup, request.cluster));
+  auto copies = control::choose_copies(survivors);
+  std::string losses;
+  try {
+    losses = describe_losses(copies, data);
+  } catch (const std::runtime_error& e) {
+    losses = "Some partitions have no current copy, and their events cannot be listed: " + std::string{e.what()} + ". ";
+  }
+  if (!losses.empty() && !request.accepts_loss)
+    throw start_failure{
+        losses +
+        "Nothing was changed. Give `sluicectl cluster recover` the data folders of the other surviving nodes with "
+        "--survivor, or the continuous backup with --from. If there are none, confirm with --accept-loss"};
+  if (!losses.empty())
+    logging::warn("recover.loss: {}", losses);
+  control::recover_unsafe(store, copies);
+}
+
+} // namespace sluice::backup
