@@ -14,10 +14,12 @@
 
 #include <csignal>
 #include <cstdlib>
+#include <cstring>
 #include <iostream>
 #include <memory>
 #include <thread>
 
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #ifdef SLUICE_WRITES_PROFILE
@@ -25,6 +27,8 @@ extern "C" void __gcov_dump();
 #endif
 
 namespace {
+
+constexpr int restart_signal = SIGUSR1; // the node sends it to itself
 
 bool is_stop_signal(int received) {
   return received == SIGINT || received == SIGTERM;
@@ -74,6 +78,14 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
   }
 }
 
+/// Replaces this process with a new one of the same program, even if an upgrade has replaced its file.
+[[noreturn]] void start_again(char** argv) {
+  ::closefrom(3);
+  ::execv("/proc/self/exe", argv);
+  std::cerr << "cannot restart: " << std::strerror(errno) << '\n';
+  _exit(1);
+}
+
 int verify_backup(const sluice::node::config& settings) {
   try {
     return sluice::backup::verify_backup({settings.restore_source, settings.restore_identity, settings.restore_until},
@@ -89,7 +101,13 @@ int verify_backup(const sluice::node::config& settings) {
 } // namespace
 
 int main(int argc, char** argv) {
+  ::prctl(PR_SET_NAME, std::filesystem::path{argv[0]}.filename().c_str()); // `start_again` leaves "exe"
   auto settings = sluice::node::read_command_line(argc, argv);
+  ::unsetenv(sluice::node::rejection_variable);
+  if (settings.exit_after_join && settings.join_token.empty())
+    return 0;
+  if (settings.exit_after_join) // it serves nobody, and its certificate may come with the join
+    settings.tls_certificate.clear();
   sluice::control::make_files_private();
   sluice::node::log_to_stderr(settings.name, settings.log_level, settings.log_format == "json");
 
@@ -106,31 +124,44 @@ int main(int argc, char** argv) {
   sigaddset(&signals, SIGINT);
   sigaddset(&signals, SIGTERM);
   sigaddset(&signals, SIGHUP);
-  if (!settings.exit_after_restore) // a restore can be interrupted, and repeated
+  if (!settings.gate)
+    sigaddset(&signals, restart_signal);
+  if (!settings.exit_after_restore && !settings.exit_after_join) // these can be interrupted, and repeated
     pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 
   if (settings.gate)
     return stand_at_gate(*settings.gate, signals);
   std::unique_ptr<sluice::node::node> node;
   try {
-    node = std::make_unique<sluice::node::node>(settings);
+    node = std::make_unique<sluice::node::node>(settings, [] { ::kill(::getpid(), restart_signal); });
+  } catch (const sluice::control::restart_needed&) {
+    if (settings.exit_after_join)
+      return 0;
+    start_again(argv);
   } catch (const sluice::control::finished& e) {
     sluice::logging::info("node.finished {}", e.what());
     return 0;
   } catch (const sluice::control::start_failure& e) {
     sluice::logging::error("node.can-not-start {}", e.what());
-    return 1;
+    if (!settings.shared.is_trial || !settings.recover_unsafe.empty())
+      return 1;
+    ::setenv(sluice::node::rejection_variable, (settings.shared.id + ' ' + e.what()).c_str(), 1);
+    start_again(argv);
   }
   int received = 0;
   while (sigwait(&signals, &received) == 0 && received == SIGHUP)
     node->reload_certificates();
   sluice::logging::info("node.stopping signal={}", received);
   // If a clean stop takes longer than 15 s, exit anyway: everything acknowledged is on disk.
-  std::thread{[] {
+  std::thread{[received, argv] {
     std::this_thread::sleep_for(std::chrono::seconds{15});
+    if (received == restart_signal)
+      start_again(argv);
     _exit(0);
   }}.detach();
   node->stop();
+  if (received == restart_signal)
+    start_again(argv);
 #ifdef SLUICE_WRITES_PROFILE
   __gcov_dump(); // `_exit` does not
 #endif

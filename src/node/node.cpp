@@ -22,6 +22,7 @@
 #include "node/services/login_service.hpp"
 #include "node/services/payment_service.hpp"
 #include "node/services/sale_report_service.hpp"
+#include "node/services/settings_service.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/version/version.hpp"
@@ -44,7 +45,8 @@ namespace sluice::node {
 /// Members are constructed in this order, and each depends only on earlier ones. Callbacks may refer to later ones,
 /// because no request, call or job runs before `start`.
 struct node::components {
-  explicit components(config given) : settings{std::move(given)} {}
+  components(config given, std::function<void()> on_restart)
+      : settings{std::move(given)}, restart{std::move(on_restart)} {}
 
   /// These queues outlive the components that their tasks use, and `stop` is not called if `start` fails.
   ~components() {
@@ -60,6 +62,7 @@ struct node::components {
   void read_node(event_number event, admission::sale_reading& r) const;
 
   const config settings;
+  const std::function<void()> restart;
   std::atomic<bool> is_stopped{false};
   metrics::registry metrics;
   views::read_models models;
@@ -138,17 +141,35 @@ struct node::components {
   alert_service alerting{{settings, who, peers, [this] { return health.latest_findings(); }, jobs, pools, metrics,
                           server.advertised_address()}};
   log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
-  health_monitor health{{settings, who, folder, peers, clocks, routes, models, replicas.statuses(), server, news,
-                         resources, payments, consumers, alerting, [this] { return scheduled_backups.observe(); },
-                         log_backup, logins, jobs, metrics}};
+  settings_service shared{{settings, who, peers, models, routes, jobs, pools, restart}};
+  health_monitor health{{settings,
+                         who,
+                         folder,
+                         peers,
+                         clocks,
+                         routes,
+                         models,
+                         replicas.statuses(),
+                         server,
+                         news,
+                         resources,
+                         payments,
+                         consumers,
+                         alerting,
+                         [this] { return scheduled_backups.observe(); },
+                         log_backup,
+                         logins,
+                         shared,
+                         jobs,
+                         metrics}};
   startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, pools, routes}};
   catch_up_service derived{{calls, reachable_others, [this] { startup.refresh_keys(); }}};
-  backup_service backups{{backup_folder_of(settings), settings.backup_recipients, who, peers, routes,
-                          replicas.statuses(), calls, pools, log_backup}};
+  backup_service backups{
+      {backup_folder_of(settings), settings.backup_recipients, who, peers, routes, replicas.statuses(), calls, pools}};
   backup_scheduler scheduled_backups{
       {settings, peers, backups, [this] { return health.has_served(); }, jobs, pools, metrics}};
   suspension_service suspensions{{peers, models, routes, replicas.statuses(), calls, jobs}};
-  cluster_admin_service admin{{who, peers, backups, health, suspensions, metrics}};
+  cluster_admin_service admin{{who, peers, backups, health, suspensions, shared, metrics}};
   sale_report_service reports{{models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
@@ -244,6 +265,7 @@ void node::components::stop() {
   peers.stop_deciding();
   jobs.stop();
   startup.stop();
+  shared.stop();
   audits.stop();    // its warm-up check uses the mail sender
   consumers.stop(); // while webhook senders can still report their progress
   replicas.transfer_leadership();
@@ -276,7 +298,8 @@ void node::components::stop() {
   logging::info("node.stopped data={}", settings.data.string());
 }
 
-node::node(const config& settings) : components_{std::make_unique<components>(settings)} {
+node::node(const config& settings, std::function<void()> restart)
+    : components_{std::make_unique<components>(settings, std::move(restart))} {
   components_->start();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 
 namespace sluice::actors {
@@ -19,7 +20,9 @@ struct config;
 /// Runs from its constructor until `stop`, on threads of its own. The constructor throws start_failure or `finished`.
 class node {
 public:
-  explicit node(const config& settings);
+  /// The node calls `restart`, from any thread, when it should stop and start again with the cluster's new settings.
+  explicit node(
+      const config& settings, std::function<void()> restart = [] {});
   ~node();
 
   /// Transfers leadership, finishes open requests, takes checkpoints so that the next start is quick, and closes the

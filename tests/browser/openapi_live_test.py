@@ -325,6 +325,10 @@ class Walk(Running):
         convert = self.specification.document["paths"]["/admin/v1/event-files/convert"]["post"]
         self.ask("POST", "/admin/v1/event-files/convert", 200, convert["requestBody"]["content"]["application/json"]["example"], key)
         self.ask("POST", "/admin/v1/event-files/convert", 422, {"text": "include: hall.yaml"}, key)
+        self.ask("POST", actions + "repair", 204, {"afterSeconds": 600}, key)
+        self.ask("POST", actions + "renew-ca", 409, {}, key)
+        self.ask("GET", "/admin/v1/cluster/settings", 409, token=key)
+        self.ask("PUT", "/admin/v1/cluster/settings", 409, {"settings": []}, key)
         self.ask("POST", actions + "replication", 204, {"factor": 1}, key)
         self.ask("POST", actions + "replication", 409, {"factor": 3}, key)
         self.ask("POST", actions + "activate-feature", 409, {"level": 4_000_000_000}, key)

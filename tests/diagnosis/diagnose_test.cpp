@@ -64,6 +64,33 @@ TEST_CASE("runbook: it has one section for each code, with the code's severity a
   }
 }
 
+TEST_CASE("cluster: a backup must have every partition", "[diagnosis]") {
+  auto o = healthy_observation();
+  o.cluster.replication = 1;
+  o.cluster.partitions[0].voters = {1};
+  o.cluster.partitions[1].voters = {2};
+  auto is_incomplete = [&] { return std::ranges::count(codes_of(diagnose(o)), "BACKUP_INCOMPLETE") == 1; };
+  o.cluster.nodes[0].backup_destination = "/mnt/backup";
+  CHECK_FALSE(is_incomplete()); // b does not say
+  o.cluster.nodes[1].backup_destination = "";
+  CHECK(is_incomplete());
+  o.cluster.nodes[0].backup_destination = "";
+  CHECK_FALSE(is_incomplete());
+}
+
+TEST_CASE("cluster: without a majority, no finding advises a command that would be refused", "[diagnosis]") {
+  auto o = healthy_observation();
+  o.cluster.nodes[1].is_reachable = o.cluster.nodes[2].is_reachable = false;
+  o.cluster.nodes[2].is_draining = true;
+  for (auto& p : o.cluster.partitions)
+    p.leader = 0;
+  auto all = diagnose_cluster(o.cluster);
+  CHECK(std::ranges::count(codes_of(all), "TOO_FEW_MEMBERS") == 1);
+  for (const auto& f : all)
+    if (f.fix.find("sluicectl") != std::string::npos)
+      CHECK_THAT(f.fix, Contains("cluster recover") || Catch::StartsWith("first bring back a majority"));
+}
+
 TEST_CASE("readiness: a node lists everything it still lacks", "[diagnosis]") {
   auto o = healthy_observation();
   CHECK(diagnose(o).empty());

@@ -45,6 +45,22 @@ TEST_CASE("services: a report's error becomes a problem response", "[http]") {
   CHECK(leaderless.text("/detail") == "partition 0 has no leader");
 }
 
+TEST_CASE("services: settings and the repair time reach the catalogue", "[http]") {
+  test_node node;
+  auto ask = [&](std::string_view method, const std::string& path, const std::string& body = {}) {
+    return node.send(method, "/admin/v1/cluster" + path, body, test_node::admin_key);
+  };
+  auto put = [&](const std::string& list) { return ask("PUT", "/settings", R"({"settings":[)" + list + "]}"); };
+  CHECK(put(R"({"name":"public-url"})").status == 422);
+  CHECK(put(R"({"name":"a","value":""},{"name":"a","value":""})").status == 422);
+  CHECK(put(R"({"name":"public-url","value":"https://a.example"})").number("/settingsRevision") == 1);
+  CHECK(put("").problem() == "409 ACTION_NOT_ALLOWED"); // the fake's changes are all made from revision 0
+  node.fakes().cluster.shared.stored = error{errc::action_not_allowed, "there are none"};
+  CHECK(ask("GET", "/settings").text("/detail") == "there are none");
+  CHECK(ask("POST", "/actions/repair", R"({"afterSeconds":5})").status == 422);
+  CHECK(ask("POST", "/actions/repair", R"({"afterSeconds":0})").status == 204);
+}
+
 TEST_CASE("services: a failed backup says why, and invites a retry only if that can help", "[http]") {
   test_node node;
   node.fakes().documents.reply = error{errc::node_not_ready, "an event is moving"};

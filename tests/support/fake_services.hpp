@@ -37,8 +37,32 @@ struct fake_health final : rpc::health {
   }
 };
 
+/// Stores nothing: the catalogue gets the names of the options.
+struct fake_settings final : rpc::cluster_settings {
+  result<rpc::setting_values> stored{rpc::setting_values{}};
+
+  result<rpc::setting_values> values() const override { return stored; }
+
+  result<domain::share_settings> change(rpc::setting_values wanted) const override {
+    if (!stored)
+      return stored.why();
+    domain::share_settings command;
+    for (const auto& [name, value] : wanted)
+      command.sealed += name + ' ';
+    return command;
+  }
+
+  result<domain::share_settings> renew_authority(bool& is_last) const override {
+    is_last = true;
+    return change({{"ca", ""}});
+  }
+
+  std::string token_suffix() const override { return {}; }
+};
+
 /// A cluster of one node.
 struct fake_cluster final : rpc::cluster_admin {
+  fake_settings shared;
   std::string refusal; // of every action; empty: it succeeds
 
   std::string describe() const override { return "{}"; }
@@ -64,6 +88,8 @@ struct fake_cluster final : rpc::cluster_admin {
   std::string why_not_replace() const override { return refusal; }
 
   void may_remove(node_id, rpc::on_done done) override { done(refusal); }
+
+  const rpc::cluster_settings& settings() const override { return shared; }
 };
 
 /// The services that reply with a document.

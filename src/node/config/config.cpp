@@ -2,7 +2,9 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/host_port.hpp"
+#include "base/core/text/text_id.hpp"
 #include "base/net/health_call.hpp"
+#include "node/config/config_cluster.hpp"
 #include "node/config/config_file.hpp"
 #include "node/config/config_logins.hpp"
 #include "node/config/config_monitoring.hpp"
@@ -17,6 +19,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <iostream>
+#include <span>
 #include <thread>
 
 namespace sluice::node {
@@ -192,16 +195,40 @@ void add_payment_options(CLI::App& app, written_payments& to, std::vector<std::s
                  "File that contains USER:PASSWORD for --outbound-proxy");
 }
 
-} // namespace
-
-std::vector<account_source> payment_accounts(const config& settings) {
-  std::vector<account_source> all{settings.payment.default_account};
-  all.front().settings.url = provider_url(settings.payment_provider);
-  all.insert(all.end(), settings.payment.named_accounts.begin(), settings.payment.named_accounts.end());
-  return all;
+/// Adds the options of the command line, without their dashes.
+std::map<std::string, std::string> with_arguments(std::map<std::string, std::string> written,
+                                                  std::span<const char* const> words) {
+  for (std::size_t i = 1; i < words.size(); ++i)
+    if (std::string word = words[i]; word.starts_with("--")) {
+      auto equals = word.find('=');
+      written[word.substr(2, equals - 2)] = equals != std::string::npos ? word.substr(equals + 1)
+                                            : i + 1 < words.size()      ? words[i + 1]
+                                                                        : "";
+    }
+  return written;
 }
 
-config read_command_line(int argc, char** argv) {
+/// The settings that a start tries, and those that it has rejected.
+settings_in_use choose_settings(const configuration::folder& stored) {
+  settings_in_use chosen;
+  if (const char* rejected = std::getenv(rejection_variable)) {
+    std::string text = rejected;
+    chosen.rejected_id = text.substr(0, text.find(' '));
+    chosen.rejection = text.substr(std::min(text.size(), chosen.rejected_id.size() + 1));
+  }
+  auto next = stored.next();
+  chosen.is_trial = !next.empty() && next != chosen.rejected_id;
+  chosen.id = chosen.is_trial ? next : stored.current();
+  return chosen;
+}
+
+/// A mistake ends the process, except with settings on trial, as `checked_id` is.
+struct rejected_settings {
+  std::string id;
+  std::string why;
+};
+
+config parse_options(std::span<const char* const> words, const std::string& checked_id) {
   config c;
   std::string proxies;
   challenge_options challenges;
@@ -323,15 +350,15 @@ config read_command_line(int argc, char** argv) {
       "--join", c.join,
       "Peer address of any node in the cluster: to join it, and later to find it after its nodes have moved");
   app.add_option("--join-token", c.join_token, "Token printed by `sluicectl cluster token`; needed only once");
+  app.add_flag("--exit-after-join", c.exit_after_join,
+               "Only check the options and, with --join-token, join the cluster; then exit")
+      ->configurable(false);
+  app.add_option("--zone", c.zone, "Rack or zone of this node; a partition's replicas are spread over the zones");
   app.add_option(
          "--memory-limit-mib", c.memory_limit_mib,
          "Memory limit in MiB (0: none). At 80 %, idle sessions are evicted from memory. At 95 %, the node rejects "
          "new queue joins with 503 until usage falls below 90 %")
       ->capture_default_str();
-  app.add_option(
-      "--recover-unsafe", c.recover_unsafe,
-      "After the permanent loss of a majority, make this node a single-node cluster and exit. Takes the cluster ID "
-      "as confirmation. Data that only the lost nodes held is lost");
   recovery.add_to(app);
   monitoring.add_to(app);
   app.add_option("--cluster-ca", c.cluster_tls.ca, "Certificate of the cluster's CA (PEM); enables TLS between nodes");
@@ -391,7 +418,21 @@ config read_command_line(int argc, char** argv) {
                  "URL for verifying CAPTCHA responses (default: the provider's standard endpoint)");
   app.allow_config_extras(CLI::config_extras_mode::error); // reject misspelled options instead of using defaults
   try {
-    app.parse(argc, argv);
+    app.parse(static_cast<int>(words.size()), words.data());
+    for (const auto& flag : account_flags)
+      payment.accounts.push_back(parse_account_flag(flag));
+    for (const auto& flag : login_flags)
+      logins.push_back(parse_account_flag(flag, login_section()));
+    if (role != "gate") {
+      configuration::folder stored{c.data};
+      c.shared = checked_id.empty() ? choose_settings(stored) : settings_in_use{checked_id, true, {}, {}, {}};
+      if (!c.shared.id.empty())
+        c.shared.own = add_cluster_settings({app, with_arguments(file->written(), words), payment.accounts, logins},
+                                            stored, c.shared.id);
+      add_cluster_certificate(c);
+    }
+    if (!c.zone.empty() && !is_valid_name(c.zone))
+      throw option_error{"--zone", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -"};
     settle("--listen", c.listen);
     settle("--peer-listen", c.peer_listen);
     read_proxies(proxies, c.limits.trusted_proxies);
@@ -402,21 +443,45 @@ config read_command_line(int argc, char** argv) {
       throw CLI::ValidationError{"--sale-health", "must be an address such as http://shop.example:8080/healthz, not '" +
                                                       c.sale_health + "'"};
     payment.provider = c.payment_provider;
-    for (const auto& flag : account_flags)
-      payment.accounts.push_back(parse_account_flag(flag));
     c.payment = read_payments(payment);
-    for (const auto& flag : login_flags)
-      logins.push_back(parse_account_flag(flag, login_section()));
     c.logins = read_logins(logins, c.payment.public_url);
     monitoring.read(c);
     recovery.read();
-  } catch (const option_error& e) {
-    std::exit(app.exit(CLI::ValidationError{e.what()}));
-  } catch (const CLI::ParseError& e) {
-    std::exit(app.exit(e));
+  } catch (const std::runtime_error& e) {
+    if (c.shared.is_trial)
+      throw rejected_settings{c.shared.id, e.what()};
+    const auto* mistake = dynamic_cast<const CLI::ParseError*>(&e);
+    std::exit(mistake != nullptr ? app.exit(*mistake) : app.exit(CLI::ValidationError{e.what()}));
   }
   c.bridge = role == "bridge";
   return c;
+}
+
+} // namespace
+
+std::vector<account_source> payment_accounts(const config& settings) {
+  std::vector<account_source> all{settings.payment.default_account};
+  all.front().settings.url = provider_url(settings.payment_provider);
+  all.insert(all.end(), settings.payment.named_accounts.begin(), settings.payment.named_accounts.end());
+  return all;
+}
+
+config read_command_line(int argc, char** argv) {
+  for (;;)
+    try {
+      return parse_options({argv, static_cast<std::size_t>(argc)}, {});
+    } catch (const rejected_settings& e) {
+      ::setenv(rejection_variable, (e.id + ' ' + e.why).c_str(), 1);
+    }
+}
+
+std::string complaint_about_settings(const std::filesystem::path& data, const std::string& id) {
+  try {
+    parse_options(std::array{"sluiced", "--data", data.c_str()}, id);
+    return {};
+  } catch (const rejected_settings& e) {
+    return e.why;
+  }
 }
 
 } // namespace sluice::node

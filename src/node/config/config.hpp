@@ -19,6 +19,18 @@
 
 namespace sluice::node {
 
+/// Which of the cluster's settings a process has started with.
+struct settings_in_use {
+  std::string id;          // empty: none
+  bool is_trial = false;   // no start has succeeded with them yet
+  std::string rejected_id; // of newer ones, with which the start has failed
+  std::string rejection;
+  std::vector<std::string> own; // the options for which this node has another value
+};
+
+/// Passes `rejected_id` and `rejection`, separated by a space, to the start that follows a failed trial.
+constexpr const char* rejection_variable = "SLUICE_REJECTED_SETTINGS";
+
 struct config : control::cluster_options {
   std::string listen = "127.0.0.1:8080";           // for HTTP; port 0: any free one
   std::string payment_provider = "127.0.0.1:8090"; // HOST:PORT or a URL; by default the sandbox
@@ -27,17 +39,22 @@ struct config : control::cluster_options {
   std::string http_address;         // shown to operators; empty: listen
   std::size_t memory_limit_mib = 0; // 0: none. From 80 % on idle sessions are passivated, from 95 % on joins refused
   std::string recover_unsafe;       // the cluster's id, as a confirmation; empty: no recovery
-  std::string backup_folder;        // empty: backups/ in the data folder
-  std::string restore;              // a backup to found a cluster from; needs an empty data folder
-  std::string restore_in_file;      // `restore` of the configuration file, which never restores
-  std::string restore_identity;     // age's private key, for an encrypted backup
+  std::vector<std::filesystem::path> recover_survivors;
+  bool recover_accepts_loss = false;
+  std::string backup_folder;    // empty: backups/ in the data folder
+  std::string restore;          // a backup to found a cluster from; needs an empty data folder
+  std::string restore_in_file;  // `restore` of the configuration file, which never restores
+  std::string restore_identity; // age's private key, for an encrypted backup
   bool exit_after_restore = false;
+  bool restores_clone = false;
+  bool exit_after_join = false;
+  settings_in_use shared;
   std::chrono::seconds backup_every{0}; // 0: no scheduled backups
   std::size_t backups_kept = 0;
   std::vector<std::string> backup_recipients;      // age's public keys; empty: no encryption
   backup::destination_settings backup_destination; // without a location: no continuous backup
   std::chrono::seconds backup_retention{0};
-  backup::destination_settings restore_source; // of --restore or --verify-backup
+  backup::destination_settings restore_source; // of --restore, --verify-backup or --recover-backup
   std::optional<wall_time> restore_until;
   bool verifies_backup = false; // instead of running a node
   std::map<partition_id, log_index> forced_suspensions;
@@ -73,7 +90,11 @@ inline delivery::outbound_settings outbound_of(const config& c) {
 /// All payment accounts, the default one first.
 std::vector<account_source> payment_accounts(const config& settings);
 
-/// Reads the command line and the file named by --config. After --help, --version or a mistake it prints and exits.
+/// Reads the command line, the file named by --config, and the cluster's settings in the data folder; the first that has an option
+/// counts. After --help, --version or a mistake it prints and exits.
 config read_command_line(int argc, char** argv);
+
+/// Why a node could not start with these settings, which are unpacked in the data folder. Empty: it could.
+std::string complaint_about_settings(const std::filesystem::path& data, const std::string& id);
 
 } // namespace sluice::node

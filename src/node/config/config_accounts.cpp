@@ -6,6 +6,7 @@
 #include "base/core/text/near_word.hpp"
 #include "base/core/text/web_address.hpp"
 #include "base/net/client_address.hpp"
+#include "platform/configuration/shared_options.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -263,8 +264,7 @@ const section_kind& payment_section() {
                                  "--payment-account",
                                  "shop,provider=stripe,secret-file=FILE",
                                  "secret-file or webhook-secret-file",
-                                 {"provider", "secret-file", "webhook-secret-file", "url", "ca-file", "proxy",
-                                  "calls-per-second", "endpoint-calls-per-second", "list-lag", "mode"}};
+                                 configuration::section_options("payment")};
   return kind;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/config/config_accounts.hpp"
+#include "platform/configuration/config_lines.hpp"
 
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
@@ -30,6 +31,9 @@ public:
 
   std::vector<CLI::ConfigItem> from_config(std::istream& input) const override;
 
+  /// The options outside sections, as the file has them.
+  const std::map<std::string, std::string>& written() const { return written_; }
+
 private:
   struct section_list {
     const section_kind* kind;
@@ -37,13 +41,14 @@ private:
   };
 
   /// Appends the section that this header begins. Null: no kind has such a header.
-  const section_list* begin_section(const std::string& line, const std::string& origin) const;
+  const section_list* begin_section(const configuration::config_line& line, const std::string& origin) const;
   /// `within` is null outside a section.
   std::string complaint_about_unknown(const std::string& name, const section_list* within) const;
 
   const CLI::App& app_;
   std::map<std::string, std::string*> diverted_;
   std::vector<section_list> sections_;
+  mutable std::map<std::string, std::string> written_;
 };
 
 } // namespace sluice::node

@@ -2,6 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "node/config/config_options.hpp"
+#include "platform/configuration/shared_options.hpp"
 #include "services/login/oidc_messages.hpp"
 
 #include <charconv>
@@ -72,8 +73,7 @@ const section_kind& login_section() {
                                  "--login",
                                  "campus,issuer=URL,client-id=ID,client-secret-file=FILE",
                                  "client-secret-file",
-                                 {"issuer", "client-id", "client-secret-file", "label", "scope", "user-claim",
-                                  "ca-file", "console-url", "userinfo", "lifetime", "trust-email", "list-claims"}};
+                                 configuration::section_options("login")};
   return kind;
 }
 

@@ -172,6 +172,8 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.backups = parts_.backups();
   o.continuous_backup = parts_.log_backup.observe();
   o.missing_time_zones = missing_time_zones();
+  o.distrustful_peers = parts_.peers.lines().distrustful_peers();
+  o.own_settings = parts_.settings.shared.own;
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {
@@ -346,6 +348,8 @@ proto::NodeStatus health_monitor::status() const {
   status.set_reports_health(true);
   parts_.payments.report(status);
   parts_.alerts.report(status);
+  parts_.shared.report(status);
+  parts_.log_backup.report(*status.mutable_backup());
   auto fresh = parts_.peers.observer().fresh_statuses();
   for (auto peer : parts_.peers.connected_nodes())
     if (fresh.contains(peer))

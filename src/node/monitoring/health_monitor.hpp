@@ -12,6 +12,7 @@
 #include "node/services/http_server.hpp"
 #include "node/services/login_service.hpp"
 #include "node/services/payment_service.hpp"
+#include "node/services/settings_service.hpp"
 #include "platform/diagnosis/debouncer.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/finding_tracker.hpp"
@@ -48,6 +49,7 @@ public:
     std::function<diagnosis::backup_observation()> backups;
     const continuous_backup& log_backup;
     const login_service& logins;
+    const settings_service& shared;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };

@@ -55,6 +55,10 @@ void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observati
     out.provider_away_since = json::to_text(wall_time_from_ms(since));
   if (status.reports_health())
     out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
+  if (status.has_backup())
+    out.backup_destination = status.backup().destination();
+  out.awaits_restart = status.awaits_restart();
+  out.settings_error = status.settings_error();
   for (const auto& setting : status.settings())
     out.settings[setting.name()] = setting.value();
   for (const auto& account : status.accounts())
@@ -96,11 +100,14 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
                        .version = n.version,
                        .is_member = n.role == domain::node_role::member,
                        .is_draining = n.state == domain::node_state::draining,
-                       .is_reachable = control::is_responsive(view, n.id)});
+                       .is_reachable = control::is_responsive(view, n.id),
+                       .is_dead = n.liveness == domain::liveness::dead});
     auto status = statuses.find(n.id);
     if (status == statuses.end())
       continue;
     read_peer_status(*status->second, o.nodes.back());
+    if (auto stored = status->second->settings_revision(); stored != 0 && stored < view.catalogue->settings_revision)
+      o.nodes.back().settings_error.clear(); // it concerns earlier settings
     if (n.id != view.self)
       o.nodes.back().reported = reported_findings(n.name, *status->second);
   }

@@ -3,7 +3,9 @@
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 #include "node/replicas/replica_recovery.hpp"
+#include "platform/configuration/folder.hpp"
 #include "services/backup/discarded_changes.hpp"
+#include "services/backup/recovery.hpp"
 #include "services/backup/restore.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
@@ -19,6 +21,20 @@ namespace sluice::node {
 namespace {
 
 constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_comparison` for the next start
+
+/// A clone that reached its original's provider would cancel and refund real payments. `source` is where its backup was.
+void check_clone(const config& settings, const std::string& source) {
+  for (const auto& account : payment_accounts(settings))
+    if (const auto& a = account.settings;
+        a.mode != domain::account_mode::test &&
+        (a.mode == domain::account_mode::live || a.url != provider_url(config{}.payment_provider)))
+      throw control::start_failure{
+          "this cluster is a clone, so it needs payment accounts for tests. " +
+          (a.name.empty() ? "If payment-provider charges no real money, set payment-mode = \"test\""
+                          : "Give [payment." + a.name + "] a test key or a test provider with mode = \"test\"")};
+  if (const auto& own = settings.backup_destination.location; !own.empty() && (source + '/').starts_with(own + '/'))
+    throw control::start_failure{"this cluster is a clone, so it needs another backup-destination than its original"};
+}
 
 } // namespace
 
@@ -44,8 +60,20 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
   std::filesystem::remove(settings_.data / control::restore_begun, ignored);
   if (settings_.exit_after_restore)
     throw control::finished{restored};
-  if (!settings_.recover_unsafe.empty())
-    control::recover_unsafe(*store_, settings_.recover_unsafe); // always throws, so the node does not go on to serve
+  if (!restored.empty() && !configuration::folder{settings_.data}.current().empty())
+    throw control::restart_needed{};
+  if (!settings_.recover_unsafe.empty()) // always throws, so the node does not go on to serve
+    backup::recover_cluster(
+        {settings_.recover_unsafe, settings_.recover_survivors,
+         settings_.restore_source.location.empty() ? std::nullopt : std::optional{restore_options()},
+         settings_.recover_accepts_loss},
+        *store_, settings_.data);
+  if (auto source = store_->get_fact(control::clone_fact).value_or(""); !source.empty())
+    check_clone(settings_, source);
+}
+
+backup::restore_options data_folder::restore_options() const {
+  return {settings_.restore_source, settings_.restore_identity, settings_.restore_until, settings_.restores_clone};
 }
 
 void data_folder::check_access() const {
@@ -105,9 +133,7 @@ std::string data_folder::restore() {
 std::string data_folder::restore_continuous() {
   constexpr std::size_t shown_max = 10;
   logging::info("restore.began from={}", settings_.restore);
-  auto outcome =
-      backup::restore_cluster({settings_.restore_source, settings_.restore_identity, settings_.restore_until}, *store_,
-                              settings_.data, settings_.name);
+  auto outcome = backup::restore_cluster(restore_options(), *store_, settings_.data, settings_.name);
   for (const auto& damage : std::span{outcome.damage}.first(std::min(outcome.damage.size(), shown_max)))
     logging::warn("restore.file-skipped: {}", damage);
   for (const auto& warning : outcome.warnings)
@@ -120,6 +146,8 @@ std::string data_folder::restore_continuous() {
   logging::warn(
       "node.restored from={} data={} reached={} entries={} repeated-erasures={}: this is a new cluster, with a new admin key",
       settings_.restore, settings_.data.string(), reached, outcome.entries, outcome.repeated_erasures);
+  if (settings_.restores_clone)
+    return "cloned as of " + reached + ": start the node with payment accounts for tests";
   return "restored up to " + reached +
          (outcome.is_complete
               ? ", the end of the log. If the old cluster sold for more than a few seconds after that, its backup was behind: restore again into an empty folder with `--until now`, so that the sales wait for you. Otherwise start the node as usual"
@@ -130,7 +158,11 @@ std::string data_folder::restore_snapshot() {
   if (settings_.restore_until)
     throw std::runtime_error{"--until needs the destination of a continuous backup, which " + settings_.restore +
                              " is not"};
-  control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity);
+  control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity,
+                          settings_.restores_clone);
+  control::write_seal_key(settings_.data, control::new_seal_key()); // shows sluicectl that the folder is a node's
+  if (settings_.restores_clone)
+    return "cloned: start the node with payment accounts for tests";
   logging::warn(
       "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
       "What was paid for after the backup is asked of the payment provider (sluicectl reconcile); free bookings made since are lost",
@@ -140,6 +172,8 @@ std::string data_folder::restore_snapshot() {
 
 control::identity data_folder::claim(control::cluster& peers, const std::string& http_address) {
   auto who = control::load_identity(*store_, settings_, peers.peer_address(), http_address);
+  if (settings_.exit_after_join)
+    throw control::restart_needed{};
   if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
     store_->put_fact(uncompared_fact, "1");
     clear_derived_data(*store_);

@@ -3,6 +3,7 @@
 
 #include "base/storage/rocks_store.hpp"
 #include "node/config/config.hpp"
+#include "services/backup/opened_backup.hpp"
 #include "services/control/cluster.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
@@ -43,6 +44,7 @@ public:
 private:
   void check_access() const;
   void check_identity_survived();
+  backup::restore_options restore_options() const;
   std::string restore();
   std::string restore_continuous();
   std::string restore_snapshot();

@@ -1,40 +1,13 @@
 #include "node/services/backup_service.hpp"
 
 #include "actors/cluster_router.hpp"
-#include "base/json/document.hpp"
-#include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "node/services/backup_coverage.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"
 
 namespace sluice::node {
-
-namespace {
-
-std::string describe_continuous(const diagnosis::continuous_backup_observation& seen) {
-  std::string text;
-  if (seen.destination.empty())
-    return text;
-  json::json_writer w{text};
-  w.begin_object().field("destination", seen.destination);
-  for (const auto& [name, time] : {std::pair{"restorableFrom", seen.restorable_from},
-                                   {"copiedUntil", seen.copied_until},
-                                   {"baseBackupAt", seen.latest_base},
-                                   {"verifiedAt", seen.verified}})
-    if (time)
-      w.field(name, json::to_text(*time));
-  w.key("failures").begin_array();
-  for (const auto& failure :
-       {seen.failure, seen.maintenance_failure,
-        seen.verification_failure.empty() ? "" : "the verification failed: " + seen.verification_failure})
-    if (!failure.empty())
-      w.string(failure);
-  w.end_array().end_object();
-  return text;
-}
-
-} // namespace
 
 backup_service::backup_service(parts p) : parts_{std::move(p)} {
   parts_.calls.answer_with<rpc::calls::begin_backup>(
@@ -103,7 +76,8 @@ void backup_service::finish(result<std::string> outcome) {
 
 result<std::string> backup_service::read_list() const {
   try {
-    return control::list_backups(parts_.folder, describe_continuous(parts_.continuous.observe()));
+    return control::list_backups(parts_.folder,
+                                 describe_continuous_backup(parts_.peers.observer(), parts_.who.partitions));
   } catch (const control::backup_storage_error& e) {
     return storage_failure(e);
   }

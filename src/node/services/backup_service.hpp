@@ -3,7 +3,6 @@
 
 #include "actors/node_pools.hpp"
 #include "actors/partition_status_table.hpp"
-#include "node/services/continuous_backup.hpp"
 #include "platform/rpc/backups.hpp"
 #include "platform/rpc/rpc_channel.hpp"
 #include "services/control/backup_run.hpp"
@@ -25,7 +24,6 @@ public:
     actors::partition_status_table& statuses;
     rpc::rpc_channel& calls;
     actors::node_pools& pools;
-    const continuous_backup& continuous;
   };
 
   explicit backup_service(parts p);

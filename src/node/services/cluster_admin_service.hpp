@@ -18,6 +18,7 @@ public:
     const rpc::backups& backups;
     const rpc::health& health;
     const suspension_service& suspensions;
+    const rpc::cluster_settings& shared;
     metrics::registry& metrics;
   };
 
@@ -48,6 +49,8 @@ public:
   std::string why_not_replace() const override { return parts_.peers.why_not_replace(); }
 
   void may_remove(node_id id, rpc::on_done done) override { parts_.peers.may_remove(id, std::move(done)); }
+
+  const rpc::cluster_settings& settings() const override { return parts_.shared; }
 
 private:
   parts parts_;

@@ -225,6 +225,22 @@ diagnosis::continuous_backup_observation continuous_backup::observe() const {
           .is_on_data_disk = is_on_data_disk_};
 }
 
+void continuous_backup::report(proto::NodeStatus::Backup& out) const {
+  if (!is_enabled())
+    return;
+  auto s = status();
+  out.set_destination(parts_.settings.backup_destination.location);
+  out.set_restorable_from_ms(to_ms(s.restorable_from.value_or(wall_time{})));
+  out.set_copied_until_ms(to_ms(s.copied_until.value_or(wall_time{})));
+  out.set_base_ms(to_ms(s.latest_base.value_or(wall_time{})));
+  out.set_verified_ms(s.verification ? s.verification->time_ms() : 0);
+  bool is_unverified = s.verification && !s.verification->failure().empty();
+  for (const auto& failure :
+       {s.failure, s.maintenance_failure, is_unverified ? "the verification failed: " + s.verification->failure() : ""})
+    if (!failure.empty())
+      out.add_failures(failure);
+}
+
 void continuous_backup::write_metrics(metrics::scrape& out) const {
   auto seen = observe();
   out.gauge("sluice_backup_lag_seconds", "how much a restore from this node's continuous backup would lose",

@@ -37,6 +37,7 @@ public:
   void stop();
 
   diagnosis::continuous_backup_observation observe() const;
+  void report(proto::NodeStatus::Backup& out) const;
 
 private:
   partition::status replica_of(partition_id partition) override;

@@ -85,11 +85,36 @@ std::string how_to_add_members(const cluster_observation& o) {
 
 // ---- nodes ----------------------------------------------------------------------------------------------------------
 
+bool lacks_leader(const partition_observation& p) {
+  return p.leader == 0;
+}
+
+void check_unreachable(const cluster_observation& o, const peer_observation& n, findings& out) {
+  std::string what = "cannot be reached";
+  std::string fix = "start it or check the network; ";
+  if (std::ranges::any_of(o.partitions, lacks_leader)) { // replacing and removing it would be refused
+    fix += "if too many nodes are lost for good, see: sluicectl cluster recover --help";
+  } else if (n.is_dead && partitions_held(o, n.id) == 0) {
+    what += ", and other members have rebuilt its replicas";
+    fix += "if it is lost for good: sluicectl cluster drain " + n.name + " && sluicectl cluster remove " + n.name;
+  } else {
+    fix += "if its disk is lost, replace it with: sluicectl cluster replace " + n.name;
+  }
+  add_for(out, n, code::node_unreachable, what, std::move(fix)).detail = n.address;
+}
+
 void check_peer(const cluster_observation& o, const peer_observation& n, findings& out) {
   if (!n.is_reachable && !is_drained(o, n))
-    add_for(out, n, code::node_unreachable, "cannot be reached",
-            "start it or check the network; if its disk is lost, replace it with: sluicectl cluster replace " + n.name)
-        .detail = n.address;
+    check_unreachable(o, n, out);
+  if (!n.settings_error.empty()) {
+    auto& f = add_for(out, n, code::settings_not_applied,
+                      "cannot use the cluster's settings, so all nodes that wait keep the previous ones",
+                      "correct them with: sluicectl cluster settings FILE; or remove the cause and restart that node");
+    f.scope = scope::cluster;
+    f.detail = n.settings_error;
+  } else if (n.awaits_restart) {
+    add_for(out, n, code::restart_pending, "waits for its turn to restart with the cluster's new settings");
+  }
   if (n.is_disk_low || n.is_disk_full)
     add_for(out, n, code::disk_low,
             "has " + std::to_string(n.disk_free >> 20) + " MiB left on its disk" +
@@ -261,6 +286,34 @@ void check_replication(const cluster_observation& o, findings& out) {
         "the cluster adds replicas by itself once it has enough members");
 }
 
+/// A node that does not report its backup may have one.
+void check_backups(const cluster_observation& o, findings& out) {
+  auto lacks_backup = [&](node_number id) {
+    const auto* n = find_peer(o, id);
+    return n != nullptr && n->backup_destination == "";
+  };
+  auto missing = partitions_where(
+      o, [&](const auto& p) { return !p.voters.empty() && std::ranges::all_of(p.voters, lacks_backup); });
+  node_names without;
+  for (const auto& n : o.nodes)
+    if (n.is_member && lacks_backup(n.id))
+      without.push_back(n.name);
+  if (!missing.empty() &&
+      std::ranges::any_of(o.nodes, [](const auto& n) { return !n.backup_destination.value_or("").empty(); }))
+    add(out, code::backup_incomplete,
+        "the continuous backup lacks " + named_partitions(missing) + ", so it cannot be restored to the present",
+        "set backup-destination on " + named("node", without));
+}
+
+/// Without a leader of partition 0, every command that changes the cluster is refused.
+void defer_changes(const cluster_observation& o, findings& out) {
+  if (o.partitions.empty() || !lacks_leader(o.partitions.front()))
+    return;
+  for (auto& f : out)
+    if (f.fix.find("sluicectl cluster ") != std::string::npos && f.fix.find("cluster recover") == std::string::npos)
+      f.fix = "first bring back a majority of the nodes; then " + f.fix;
+}
+
 // ---- notices --------------------------------------------------------------------------------------------------------
 
 void note_drain(const cluster_observation& o, const peer_observation& n, findings& out) {
@@ -346,10 +399,12 @@ findings diagnose_cluster(const cluster_observation& o) {
   for (const auto& n : o.nodes)
     check_replicas(o, n, out);
   check_replication(o, out);
+  check_backups(o, out);
   for (const auto& n : o.nodes)
     note_drain(o, n, out);
   note_versions(o, out);
   note_replicas(o, out);
+  defer_changes(o, out);
   return out;
 }
 

@@ -163,6 +163,16 @@ findings diagnose_node(const node_observation& o) {
                   "node's cluster, both sell the same seats");
     f.subject = peer.substr(0, peer.find(':'));
   }
+  if (!o.distrustful_peers.empty())
+    add(out, code::certificate_not_accepted,
+        "with its reloaded certificates, this node cannot connect to " + named("node", o.distrustful_peers) +
+            ", so it would be cut off after a restart",
+        "restart no node; give this one a certificate from the cluster's CA, and all nodes a ca.crt that lists it");
+  if (!o.own_settings.empty())
+    add(out, code::settings_not_applied,
+        "this node's own configuration overrides the cluster's settings: " + listed(o.own_settings),
+        "move these options to the cluster's settings or delete them, and restart the node")
+        .subject = "own configuration";
   for (const auto& certificate : o.certificates)
     check_certificate(certificate, o.now, out);
   check_connections(o.connections, out);

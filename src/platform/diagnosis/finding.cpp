@@ -40,6 +40,7 @@ constexpr std::array code_table{
     entry(code::certificate_expired, "CERTIFICATE_EXPIRED", severity::critical, scope::node),
     // A renewal writes the certificate and its key one after the other.
     entry(code::certificate_not_loaded, "CERTIFICATE_NOT_LOADED", severity::warning, scope::node, 5),
+    entry(code::certificate_not_accepted, "CERTIFICATE_NOT_ACCEPTED", severity::warning, scope::node, 5),
     entry(code::descriptor_limit_reached, "DESCRIPTOR_LIMIT_REACHED", severity::critical, scope::node),
     entry(code::connection_limit_reached, "CONNECTION_LIMIT_REACHED", severity::critical, scope::node),
     entry(code::handshakes_dropped, "HANDSHAKES_DROPPED", severity::warning, scope::node),
@@ -60,6 +61,7 @@ constexpr std::array code_table{
     entry(code::replica_stalled, "REPLICA_STALLED", severity::warning, scope::cluster), // progress_watch delays it
     entry(code::replica_lagging, "REPLICA_LAGGING", severity::warning, scope::cluster),
     entry(code::setting_differs, "SETTING_DIFFERS", severity::warning, scope::sale),
+    entry(code::settings_not_applied, "SETTINGS_NOT_APPLIED", severity::warning, scope::node),
     entry(code::payment_account_missing, "PAYMENT_ACCOUNT_MISSING", severity::critical, scope::sale),
     entry(code::public_url_missing, "PUBLIC_URL_MISSING", severity::critical, scope::sale),
     // In a busy sale, the next call soon shows whether a refusal was about one payment only.
@@ -84,6 +86,7 @@ constexpr std::array code_table{
     entry(code::backup_unverified, "BACKUP_UNVERIFIED", severity::warning, scope::sale),
     entry(code::backup_not_continuous, "BACKUP_NOT_CONTINUOUS", severity::warning, scope::sale),
     entry(code::backup_on_data_disk, "BACKUP_ON_DATA_DISK", severity::warning, scope::sale),
+    entry(code::backup_incomplete, "BACKUP_INCOMPLETE", severity::critical, scope::cluster),
     entry(code::entry_failing, "ENTRY_FAILING", severity::critical, scope::node),
     // Its fix can be a rolling upgrade, which a finding about the cluster would hold up.
     entry(code::event_suspended, "EVENT_SUSPENDED", severity::critical, scope::sale),
@@ -101,13 +104,14 @@ constexpr std::array code_table{
     entry(code::replica_copying, "REPLICA_COPYING", severity::notice, scope::cluster),
     entry(code::replica_rejoining, "REPLICA_REJOINING", severity::notice, scope::cluster),
     entry(code::single_replica, "SINGLE_REPLICA", severity::notice, scope::cluster),
+    entry(code::restart_pending, "RESTART_PENDING", severity::notice, scope::cluster),
 };
 
 constexpr bool is_indexed_by_code() {
   for (std::size_t i = 0; i < code_table.size(); ++i)
     if (static_cast<std::size_t>(code_table[i].id) != i)
       return false;
-  return code_table.back().id == code::single_replica;
+  return code_table.back().id == code::restart_pending;
 }
 
 static_assert(is_indexed_by_code(), "list every code, in the order of the enumeration");

@@ -46,6 +46,7 @@ enum class code : std::uint8_t {
   certificate_expiring,
   certificate_expired,
   certificate_not_loaded,
+  certificate_not_accepted,
   descriptor_limit_reached,
   connection_limit_reached,
   handshakes_dropped,
@@ -65,6 +66,7 @@ enum class code : std::uint8_t {
   replica_stalled,
   replica_lagging,
   setting_differs,
+  settings_not_applied,
   payment_account_missing,
   public_url_missing,
   payment_calls_refused,
@@ -88,6 +90,7 @@ enum class code : std::uint8_t {
   backup_unverified,
   backup_not_continuous,
   backup_on_data_disk,
+  backup_incomplete,
   entry_failing,
   event_suspended,
   erasure_overdue,
@@ -103,6 +106,7 @@ enum class code : std::uint8_t {
   replica_copying,
   replica_rejoining,
   single_replica,
+  restart_pending,
 };
 
 /// What all findings with one code have in common.

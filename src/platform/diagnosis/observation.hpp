@@ -106,7 +106,9 @@ struct node_observation {
   backup_observation backups{};
   continuous_backup_observation continuous_backup{};
   std::vector<fault_observation> stalls{};
-  std::set<std::string> missing_time_zones{}; // of events
+  std::set<std::string> missing_time_zones{};   // of events
+  std::vector<std::string> distrustful_peers{}; // connected, but a new connection fails with the reloaded certificates
+  std::vector<std::string> own_settings{};      // options whose value differs from the cluster's settings
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
@@ -181,6 +183,7 @@ struct peer_observation {
   bool is_member = true; // otherwise a bridge
   bool is_draining = false;
   bool is_reachable = true; // from the observing node
+  bool is_dead = false;     // other members take its replicas
   std::uint32_t feature_level = 0;
   std::uint64_t disk_free = 0; // in bytes
   bool is_disk_low = false;
@@ -191,6 +194,9 @@ struct peer_observation {
   std::map<std::string, std::string> settings{};    // those that must agree
   findings reported{};                              // what it found about itself; none for the observing node
   std::vector<account_observation> accounts{};
+  std::optional<std::string> backup_destination{}; // empty: not reported; "": it has none
+  bool awaits_restart = false;                     // to use the cluster's settings
+  std::string settings_error{};                    // why it cannot
 };
 
 struct replica_observation {

@@ -2,9 +2,12 @@
 #pragma once
 
 #include "base/core/ids.hpp"
+#include "base/core/result.hpp"
+#include "domain/catalogue/catalogue_messages.hpp"
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -20,6 +23,24 @@ struct event_place {
   partition_id partition;
   std::string leader;                    // name of the node that leads the partition
   std::optional<partition_id> moving_to; // set during a move, while the event is paused
+};
+
+/// By option name. See settings::values.
+using setting_values = std::map<std::string, std::string>;
+
+/// The cluster's settings, and the CA that is stored with them. Each call fails if the cluster has none. Thread-safe.
+class cluster_settings {
+public:
+  virtual ~cluster_settings() = default;
+
+  /// Without the content of files.
+  virtual result<setting_values> values() const = 0;
+  /// The command that replaces them, once they are checked. An empty file keeps its content. Writes to the disk.
+  virtual result<domain::share_settings> change(setting_values wanted) const = 0;
+  /// The next step of replacing the CA; `is_last` says that only the new one is left after it.
+  virtual result<domain::share_settings> renew_authority(bool& is_last) const = 0;
+  /// What a join token ends with; empty if the cluster has no CA.
+  virtual std::string token_suffix() const = 0;
 };
 
 /// Thread-safe.
@@ -46,6 +67,7 @@ public:
   virtual std::string why_not_replace() const = 0;
   /// Succeeds if the draining node has no replica left.
   virtual void may_remove(node_id node, on_done done) = 0;
+  virtual const cluster_settings& settings() const = 0;
 };
 
 } // namespace sluice::rpc

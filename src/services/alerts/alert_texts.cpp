@@ -73,6 +73,10 @@ constexpr std::array alert_texts{
                {"A new certificate cannot be loaded", "새 인증서를 불러올 수 없습니다"},
                {"Correct the certificate or its key.", "인증서나 키 파일을 고치세요."}},
     alert_text{
+        "CERTIFICATE_NOT_ACCEPTED",
+        {"Other nodes do not accept a node's new certificate", "노드의 새 인증서를 다른 노드가 받아들이지 않습니다"},
+        {"Correct the certificates before you restart any node.", "노드를 재시작하기 전에 인증서를 고치세요."}},
+    alert_text{
         "DESCRIPTOR_LIMIT_REACHED",
         {"A node is out of file descriptors", "노드의 파일 디스크립터가 부족합니다"},
         {"Raise the limit on open files, or add a bridge.", "열린 파일 수 제한을 늘리거나 브리지를 추가하세요."}},
@@ -134,6 +138,10 @@ constexpr std::array alert_texts{
     alert_text{"SETTING_DIFFERS",
                {"The nodes differ in a setting", "노드마다 설정이 다릅니다"},
                {"Give all nodes the same value.", "모든 노드에 같은 값을 설정하세요."}},
+    alert_text{"SETTINGS_NOT_APPLIED",
+               {"A node does not use the cluster's settings", "노드가 클러스터 설정을 사용하지 않습니다"},
+               {"Correct the settings or the node's own configuration.",
+                "클러스터 설정이나 해당 노드의 설정 파일을 고치세요."}},
     alert_text{
         "PAYMENT_ACCOUNT_MISSING",
         {"A payment account is missing", "결제 계정이 없습니다"},
@@ -206,6 +214,9 @@ constexpr std::array alert_texts{
     alert_text{"BACKUP_ON_DATA_DISK",
                {"The backup is on the same disk as the data", "백업이 데이터와 같은 디스크에 있습니다"},
                {"Move it to another disk or to a bucket.", "백업을 다른 디스크나 버킷으로 옮기세요."}},
+    alert_text{"BACKUP_INCOMPLETE",
+               {"The continuous backup lacks partitions", "연속 백업에서 일부 파티션이 빠져 있습니다"},
+               {"Set a backup destination on every member.", "모든 멤버 노드에 백업 저장소를 설정하세요."}},
     alert_text{"BACKUP_NOT_CONTINUOUS",
                {"Live payments have no continuous backup", "연속 백업 없이 실제 결제를 받고 있습니다"},
                {"Set a backup destination on every member.", "모든 멤버 노드에 백업 저장소를 설정하세요."}},

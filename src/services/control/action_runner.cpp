@@ -8,6 +8,7 @@
 #include "domain/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/version/version.hpp"
+#include "services/control/backup.hpp"
 #include "services/control/local_partitions.hpp"
 
 #include <chrono>
@@ -31,6 +32,7 @@ policies action_runner::load_policies() const {
                            .current = {who.cluster, who.epoch},
                            .feature_level = who.feature_level};
   stored.address = parts_.network.address();
+  stored.zone = parts_.zone;
   for (const auto& p : who.peers)
     stored.peers.push_back({p.node, p.name, p.address, p.disk});
   std::set<partition_id> departed;
@@ -88,9 +90,10 @@ void action_runner::run(const propose_bootstrap& a, const controller_ref& reply_
     command.admin_key_hash = crypto::sha256_hex(who.admin_key);
   command.epoch = who.founding_epoch;
   command.recovered = parts_.store.get_fact("recovered").value_or(std::string{});
+  command.is_clone = !parts_.store.get_fact(clone_fact).value_or("").empty() && command.recovered.empty();
   if (!command.recovered.empty())
     command.keys = domain::old_keys::prevail;
-  else if (who.founding_epoch > 1 && !(inherited && inherited->is_to_end))
+  else if (who.founding_epoch > 1 && (command.is_clone || !(inherited && inherited->is_to_end)))
     command.keys = domain::old_keys::end;
   domain::node_entry first;
   first.id = who.self;
@@ -117,6 +120,8 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
   command.role = parts_.is_bridge ? domain::node_role::bridge : domain::node_role::member;
   command.version = version::program_version();
   command.feature_level = domain::feature_level();
+  if (parts_.published.feature_level() >= domain::repair_level)
+    command.zone = parts_.zone;
   auto on_reply = [reply_to, self = who.self](const std::optional<domain::reply>& reply) {
     const auto* no = reply ? std::get_if<domain::refusal>(&*reply) : nullptr;
     if (no != nullptr && (no->why == errc::disk_retired || no->why == errc::version_too_old))
@@ -177,6 +182,13 @@ void action_runner::run(const send_status&) {
 
 void action_runner::run(const change_replicas& a) {
   tell_partition(parts_.routes, a.partition, actors::replicate_on{a.target});
+}
+
+void action_runner::run(const propose_liveness& a) {
+  if (a.liveness == domain::liveness::dead)
+    logging::warn("cluster.member-dead name={}: other members take its replicas", parts_.observer.name_of(a.node));
+  // The detector repeats it in its next round, if it still holds.
+  parts_.catalogue.propose(domain::set_liveness{a.node, a.liveness}, replica_placer::interval, [](const auto&) {});
 }
 
 void action_runner::run(const store_departure& a) {

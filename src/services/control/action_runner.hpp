@@ -23,6 +23,7 @@ public:
     identity who; // as of the start
     bool is_bridge = false;
     std::string http_address;
+    std::string zone;
     storage::log_store& store;
     peer_network& network;
     actors::peer_desk& transport;
@@ -57,6 +58,7 @@ private:
   void run(const store_removal& a);
   void run(const send_status& a);
   void run(const change_replicas& a);
+  void run(const propose_liveness& a);
   void run(const store_departure& a);
   void run(const delete_replica& a);
   void run(const transfer_leadership& a);

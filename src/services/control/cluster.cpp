@@ -56,6 +56,7 @@ void cluster::start() {
   runner_ = std::make_unique<action_runner>(action_runner::parts{.who = *parts_.who,
                                                                  .is_bridge = settings_.bridge,
                                                                  .http_address = parts_.http_address,
+                                                                 .zone = settings_.zone,
                                                                  .store = store_,
                                                                  .network = network_,
                                                                  .transport = *desk_,

@@ -91,6 +91,9 @@ public:
   /// Reloads the CA, the certificate and the key for new connections. Returns the error, if any.
   std::string renew_tls() { return network_.links().renew_tls(); }
 
+  /// Whether a joining node may connect without a certificate, to ask for one.
+  void set_issues_certificates(bool does) { network_.links().set_issues_certificates(does); }
+
   /// The nodes whose connections are being refused, with the reasons.
   std::vector<std::string> turned_away() const { return lines().turned_away(); }
 

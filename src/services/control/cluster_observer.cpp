@@ -31,6 +31,9 @@ node_health health_from(const proto::NodeStatus& status) {
 node_report report_from(const proto::NodeStatus& status) {
   node_report report{.serving = status.serving(), .disk_full = status.disk_full(), .memory_full = status.memory_full()};
   report.provider_away = status.payments_away_since_ms() != 0;
+  report.settings_revision = status.settings_revision();
+  report.awaits_restart = status.awaits_restart();
+  report.rejects_settings = !status.settings_error().empty();
   if (status.reports_health())
     report.health = health_from(status);
   for (const auto& r : status.replicas()) {

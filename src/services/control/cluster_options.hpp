@@ -18,6 +18,8 @@ struct cluster_options {
   std::string peer_address;                // where the other nodes reach this one; empty: peer_listen
   std::string join; // peer address of any node of the cluster; for a member, one more address to try
   std::string join_token;
+  std::string authority_fingerprint; // from the join token, if the node is to get its certificate from the cluster
+  std::string zone;
   link::tls_files cluster_tls;
   bool insecure_peers = false; // allows other machines to connect as nodes without TLS
 };

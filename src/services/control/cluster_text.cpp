@@ -28,6 +28,10 @@ void write_node(json::json_writer& w, const domain::node_entry& n, const node_st
   w.field("role", n.role == domain::node_role::bridge ? "BRIDGE" : "MEMBER").field("state", word(n.state));
   w.field("peerAddress", n.peer_address).field("httpAddress", n.http_address).field("version", n.version);
   w.field("generation", n.generation).field("reachable", reachable);
+  if (!n.zone.empty())
+    w.field("zone", n.zone);
+  if (n.has_data() && n.liveness == domain::liveness::dead)
+    w.field("dead", true);
   if (said != known.end()) {
     const auto& s = *said->second;
     std::size_t leads = 0;
@@ -37,6 +41,8 @@ void write_node(json::json_writer& w, const domain::node_entry& n, const node_st
     w.field("diskUsedBytes", s.disk_used()).field("memoryBytes", s.memory()).field("connections", s.connections());
     w.field("loadPercent", s.load_percent()).field("memoryFull", s.memory_full());
     w.field("featureLevel", s.feature_level());
+    if (s.settings_revision() > 0 && !s.awaits_restart())
+      w.field("settingsRevision", s.settings_revision());
     if (s.payments_away_since_ms() > 0)
       w.field("paymentProviderAwaySince", json::to_text(wall_time_from_ms(s.payments_away_since_ms())));
   }
@@ -76,6 +82,10 @@ std::string cluster::describe(std::string_view findings_json) const {
   w.begin_object().field("clusterId", catalogue->cluster_id).field("epoch", catalogue->epoch);
   w.field("version", version::program_version()).field("replication", catalogue->replication);
   w.field("featureLevel", catalogue->feature_level).field("answeredBy", parts_.who->name);
+  if (catalogue->feature_level >= domain::repair_level)
+    w.field("repairAfterSeconds", catalogue->repair_after_seconds);
+  if (!catalogue->sealed_settings.empty())
+    w.field("settingsRevision", catalogue->settings_revision);
   w.key("nodes").begin_array();
   for (const auto& n : catalogue->nodes)
     write_node(w, n, known, is_responsive(view, n.id));

@@ -79,7 +79,10 @@ void run_round(controller_pointer self, const Policy& decide) {
 }
 
 void place_replicas(controller_pointer self) {
-  run_round(self, replica_placer::place);
+  run_round(self, [self](const observation& seen, actions& out) {
+    self->state.policy.detector.step(seen, out);
+    replica_placer::place(seen, out);
+  });
   self->scheduled_send(self, actors::aligned_due(self->clock().now(), replica_placer::interval), time_to_place{});
 }
 

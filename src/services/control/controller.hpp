@@ -2,6 +2,7 @@
 #pragma once
 
 #include "services/control/policy/actions.hpp"
+#include "services/control/policy/failure_detector.hpp"
 #include "services/control/policy/heartbeat.hpp"
 #include "services/control/policy/leader_balancer.hpp"
 #include "services/control/policy/leader_monitor.hpp"
@@ -122,6 +123,7 @@ struct policies {
   control::membership membership{stored_membership{}};
   control::heartbeat heartbeat{};
   replica_placer placer{};
+  failure_detector detector{};
   leader_balancer balancer{};
   leader_monitor monitor{};
   provider_guard guard{};

@@ -1,10 +1,12 @@
 #include "services/control/identity.hpp"
 
 #include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
 #include "domain/feature_level.hpp"
 #include "formats/codec/message.hpp"
+#include "platform/configuration/folder.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/incarnation.hpp"
@@ -51,19 +53,10 @@ std::optional<std::string> read_secret(const std::filesystem::path& file) {
 } // namespace
 
 void write_secret(const std::filesystem::path& file, const std::string& text) {
-  auto temporary = file.string() + ".new";
-  int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  if (fd < 0)
-    stop("cannot write " + temporary + ": " + std::strerror(errno));
-  auto line = text + "\n";
-  bool ok = ::write(fd, line.data(), line.size()) == static_cast<ssize_t>(line.size()) && ::fsync(fd) == 0;
-  ::close(fd);
-  if (!ok || ::rename(temporary.c_str(), file.c_str()) != 0)
-    stop("cannot write " + file.string() + ": " + std::strerror(errno));
-  int folder = ::open(file.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder >= 0) {
-    ::fsync(folder);
-    ::close(folder);
+  try {
+    configuration::write_file(file, text + "\n");
+  } catch (const std::runtime_error& e) {
+    stop(e.what());
   }
 }
 
@@ -90,9 +83,8 @@ void read_seal_key(const std::filesystem::path& data, identity& id) {
          " is missing; without it the signing keys cannot be read: restore it from your backup, or copy it from "
          "another node");
   } else {
-    auto bytes = crypto::random_bytes<32>();
-    write_secret(file, hex(bytes));
-    id.seal_key.assign(bytes.begin(), bytes.end());
+    id.seal_key = new_seal_key();
+    write_seal_key(data, id.seal_key);
   }
 }
 
@@ -117,8 +109,9 @@ std::vector<link::peer> peers_from(const google::protobuf::RepeatedPtrField<prot
   return peers;
 }
 
+/// With `public_key`, only asks for a certificate.
 proto::Joined ask_cluster(const cluster_options& settings, const identity& id, const std::string& peer_address,
-                          const std::string& http_address) {
+                          const std::string& http_address, const std::string& public_key = {}) {
   domain::join_cluster request;
   request.token_hash = crypto::sha256_hex(settings.join_token);
   request.name = id.name;
@@ -132,23 +125,25 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
   hello.set_protocol(1);
   hello.set_name(id.name);
   hello.set_join(codec::encode(request)); // older programs read only this, with the token's hash
-  if (settings.join_token.empty())
-    throw start_failure{
-        "cannot join the cluster at " + settings.join +
-        ": --join-token is missing; `sluicectl cluster token` prints one on any node of the cluster. If this node "
-        "belongs to it already, its data folder is missing: check --data, and whether the disk is mounted; a lost "
-        "disk is replaced with `sluicectl cluster replace " +
-        settings.name + "`"};
   hello.set_join_token(settings.join_token);
   hello.set_answers_probe(true); // see peer_network's constructor
+  hello.set_public_key(public_key);
   proto::Joined joined;
   try {
-    auto bytes =
-        link::ask_to_join(settings.join, settings.cluster_tls, hello.SerializeAsString(), std::chrono::seconds{15});
-    if (!joined.ParseFromString(bytes) || joined.node() == 0 || joined.seal_key().size() != 32)
+    auto tls = public_key.empty() ? link::make_tls(settings.cluster_tls)
+                                  : link::make_pinned_tls(settings.authority_fingerprint);
+    auto bytes = link::ask_to_join(settings.join, tls, hello.SerializeAsString(), std::chrono::seconds{15});
+    if (!joined.ParseFromString(bytes) ||
+        (public_key.empty() ? joined.node() == 0 || joined.seal_key().size() != 32 : joined.certificate().empty()))
       throw start_failure{"the answer is invalid; check that --join is the peer address of a node"};
   } catch (const std::runtime_error& e) {
-    throw start_failure{"cannot join the cluster at " + settings.join + ": " + e.what()};
+    bool is_other_cluster =
+        !public_key.empty() && std::string_view{e.what()}.ends_with("certificate verify failed (SSL routines)");
+    throw start_failure{
+        "cannot join the cluster at " + settings.join + ": " +
+        (is_other_cluster
+             ? "its certificate is not from the CA that the token names, or this machine's clock is wrong. The token was not sent; create one on that cluster"
+             : e.what())};
   }
   return joined;
 }
@@ -159,15 +154,47 @@ void join(storage::log_store& store, const cluster_options& settings, identity& 
           const std::string& http_address) {
   auto joined = ask_cluster(settings, id, peer_address, http_address);
   write_seal_key(settings.data, joined.seal_key());
+  auto shared = configuration::unseal_bundle(joined.seal_key(), joined.sealed_settings());
+  if (shared)
+    install_settings(settings.data, *shared, id.name);
   store.put_fact("partitions", std::to_string(joined.partitions()));
   store.put_fact("generation", std::to_string(joined.generation()));
   remember_peers(store, peers_from(joined.nodes()));
   remember_cluster(store, joined.cluster(), joined.epoch());
   store.put_fact("node", std::to_string(joined.node()));
   logging::info("cluster.joined id={} node={} name={}", joined.cluster(), joined.node(), id.name);
+  if (shared)
+    throw restart_needed{};
 }
 
 } // namespace
+
+void install_settings(const std::filesystem::path& data, const configuration::bundle& shared, const std::string& name) {
+  try {
+    configuration::folder{data}.install(shared, name, wall_now());
+  } catch (const std::runtime_error& e) {
+    stop(e.what());
+  }
+}
+
+void require_join_token(const cluster_options& settings) {
+  if (settings.join_token.empty())
+    throw start_failure{
+        "cannot join the cluster at " + settings.join +
+        ": --join-token is missing; `sluicectl cluster token` prints one on any node of the cluster. If this node "
+        "belongs to it already, its data folder is missing: check --data, and whether the disk is mounted; a lost "
+        "disk is replaced with `sluicectl cluster replace " +
+        settings.name + "`"};
+}
+
+void request_certificate(storage::log_store& store, const cluster_options& settings) {
+  identity id;
+  id.name = settings.name;
+  id.disk = disk_id(store);
+  auto key = crypto::new_private_key();
+  auto issued = ask_cluster(settings, id, {}, {}, crypto::public_key_of(key));
+  configuration::folder{settings.data}.write_certificate(issued.authorities(), key + issued.certificate());
+}
 
 std::string too_old_for(std::uint32_t level) {
   if (level <= domain::feature_level())
@@ -210,7 +237,8 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
     store.put_fact("founder", "1");
     store.put_fact("node", "1");
   }
-  if (was_here && !settings.join.empty() && store.get_fact("founder") && fact(store, "peers").empty())
+  if (was_here && !settings.join.empty() && settings.join != peer_address && store.get_fact("founder") &&
+      fact(store, "peers").empty())
     logging::warn(
         "node.join-ignored join={}: this folder belongs to the cluster {} already, which it founded; to join another one, "
         "use an empty folder",
@@ -276,6 +304,11 @@ std::optional<inherited_founding> load_inherited(storage::log_store& store, std:
                             number_fact(store, "inherited-index", 0),
                             number_fact(store, "heartbeats-seen", 0),
                             wall_time_from_ms(static_cast<std::int64_t>(number_fact(store, "restored-until", 0)))};
+}
+
+std::string new_seal_key() {
+  auto bytes = crypto::random_bytes<32>();
+  return {bytes.begin(), bytes.end()};
 }
 
 void write_seal_key(const std::filesystem::path& data, const std::string& key) {

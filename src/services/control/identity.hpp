@@ -5,6 +5,7 @@
 #include "base/core/time/time.hpp"
 #include "base/storage/log_store.hpp"
 #include "cluster/link/links.hpp"
+#include "platform/configuration/bundle.hpp"
 #include "services/control/cluster_options.hpp"
 
 #include <cstdint>
@@ -36,9 +37,16 @@ struct identity {
 
 /// Reads the folder's identity. The first start creates it: as the founder of a cluster, or with `join` by asking a
 /// cluster to admit this node under `peer_address` and `http_address`. Throws start_failure if that fails, or if anyone
-/// but its owner can read a key file.
+/// but its owner can read a key file. Throws restart_needed after joining a cluster that has settings.
 identity load_identity(storage::log_store& store, const cluster_options& settings, const std::string& peer_address,
                        const std::string& http_address);
+
+/// For a new node with `join`. Throws start_failure.
+void require_join_token(const cluster_options& settings);
+/// Makes a new node's key, and has the cluster certify it. The token stays valid. Throws std::runtime_error.
+void request_certificate(storage::log_store& store, const cluster_options& settings);
+/// For a node that has just joined or was restored. Throws start_failure.
+void install_settings(const std::filesystem::path& data, const configuration::bundle& shared, const std::string& name);
 
 /// The random id of the data folder. The first call creates it.
 std::uint64_t disk_id(storage::log_store& store);
@@ -64,6 +72,7 @@ void remember_inherited(storage::log_store& store, std::uint32_t epoch, const in
 /// Empty if this epoch has another origin.
 std::optional<inherited_founding> load_inherited(storage::log_store& store, std::uint32_t epoch);
 
+std::string new_seal_key();
 /// Writes cluster.key. Throws start_failure.
 void write_seal_key(const std::filesystem::path& data, const std::string& key);
 

@@ -32,23 +32,27 @@ bool is_loopback(const std::string& address) {
 peer_network::peer_network(const cluster_options& settings, storage::log_store& store)
     : settings_{settings}, store_{store}, address_{settings.peer_address}, is_removed_{store.get_fact(removed_fact) ==
                                                                                        "1"} {
+  bool is_new = !store_.get_fact("node") && !store_.get_fact("partitions");
+  if (is_new && !settings_.join.empty())
+    require_join_token(settings_);
   if (settings_.cluster_tls.empty() && !is_loopback(settings_.peer_listen)) {
     if (!settings_.insecure_peers)
       throw start_failure{
-          "nodes on different machines need TLS: give --cluster-ca, --cluster-cert and --cluster-key "
+          "nodes on different machines need TLS: run `sluicectl cluster setup`, or give --cluster-ca, --cluster-cert and --cluster-key "
           "(`sluicectl cluster certs` makes them), or allow unencrypted connections with --insecure-peers"};
     logging::warn("peer.insecure listen={}: anyone who reaches this port can read and change everything; protect it "
                   "with --cluster-ca, --cluster-cert and --cluster-key",
                   settings_.peer_listen);
   }
   try {
+    if (is_new && !settings_.join.empty() && !settings_.authority_fingerprint.empty())
+      request_certificate(store_, settings_);
     bind();
   } catch (const std::runtime_error& e) {
     throw start_failure{e.what()};
   }
   if (address_.empty())
     address_ = settings_.peer_listen.substr(0, settings_.peer_listen.rfind(':') + 1) + std::to_string(links_->port());
-  bool is_new = !store_.get_fact("node") && !store_.get_fact("partitions");
   check_address(is_new);
   // The member that is asked to admit this node probes its address first. Without a cluster id, the links refuse peers.
   if (is_new && !settings_.join.empty()) {

@@ -14,8 +14,10 @@ namespace sluice::http::routes {
 
 namespace {
 
-constexpr std::int64_t token_ttl_default = 3'600;       // seconds
-constexpr std::int64_t token_ttl_most = 7 * 24 * 3'600; // seconds
+constexpr std::int64_t token_ttl_default = 3'600;         // seconds
+constexpr std::int64_t token_ttl_most = 7 * 24 * 3'600;   // seconds
+constexpr std::uint32_t repair_after_min = 10;            // seconds
+constexpr std::int64_t repair_after_max = 7 * 24 * 3'600; // seconds
 
 void read_node_name(json::object_reader& r, std::string_view field, std::string& name, bool required) {
   const auto* text = r.take(field, json::document::kind::string, required);
@@ -49,7 +51,7 @@ std::vector<std::string> peer_addresses(bridge& b, const std::string& replaces) 
 
 /// Creates a join token and answers with it once the log has its hash. The token itself is not stored.
 void make_token(bridge& b, const call_ptr& c, std::int64_t ttl_seconds, const std::string& replaces) {
-  auto token = "slj_" + base32(crypto::random_bytes<16>());
+  auto token = "slj_" + base32(crypto::random_bytes<16>()) + b.services().node.cluster->settings().token_suffix();
   auto expires = b.clock().wall() + std::chrono::seconds{ttl_seconds};
   b.partitions().propose(
       entity_ref::of_catalogue(),
@@ -152,6 +154,76 @@ void change_replication(bridge& b, const call_ptr& c) {
   b.partitions().propose(entity_ref::of_catalogue(),
                          domain::set_replication{factor, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+void change_repair(bridge& b, const call_ptr& c) {
+  domain::set_repair command{0, c->key_name, rpc::new_request_id()};
+  auto fields = [&](json::object_reader& r) {
+    r.read("afterSeconds", command.after_seconds, 0, repair_after_max, true);
+    if (command.after_seconds > 0 && command.after_seconds < repair_after_min)
+      r.fail("afterSeconds",
+             "must be 0 or at least " + std::to_string(repair_after_min) + ", or a restart would start a repair");
+  };
+  if (read_body(b, c, false, fields) && b.is_active(c, command.level()))
+    b.partitions().propose(entity_ref::of_catalogue(), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+}
+
+void show_settings(bridge& b, const call_ptr& c) {
+  auto values = b.services().node.cluster->settings().values();
+  if (!values)
+    return b.fail(c, values.why());
+  std::string text;
+  json::json_writer w{text};
+  w.begin_object().key("settings").begin_array();
+  for (const auto& [name, value] : *values)
+    w.begin_object().field("name", name).field("value", value).end_object();
+  w.end_array().end_object();
+  b.answer_json(c, 200, std::move(text));
+}
+
+/// Answers with the new revision, and with `is_done` if it is given.
+void share(bridge& b, const call_ptr& c, result<domain::share_settings> command, std::optional<bool> is_done) {
+  if (!command)
+    return b.fail(c, command.why());
+  command->by = c->key_name;
+  command->request_id = rpc::new_request_id();
+  b.partitions().propose(
+      entity_ref::of_catalogue(), *command,
+      [&b, c, revision = command->replaced_revision + 1, is_done](const domain::reply& reply, log_index) {
+        if (const auto* why = std::get_if<domain::refusal>(&reply))
+          return b.fail(c, *why);
+        std::string text;
+        json::json_writer w{text};
+        w.begin_object().field("settingsRevision", revision);
+        if (is_done)
+          w.field("done", *is_done);
+        w.end_object();
+        b.answer_json(c, 200, std::move(text));
+      });
+}
+
+void change_settings(bridge& b, const call_ptr& c) {
+  rpc::setting_values wanted;
+  auto fields = [&](json::object_reader& r) {
+    const auto* list = r.take("settings", json::document::kind::array, true);
+    for (const auto& one : list != nullptr ? std::span{list->items} : std::span<const json::document>{}) {
+      const auto* value = one.find("value");
+      if (one.fields.size() != 2 || one.text_of("name").empty() || value == nullptr ||
+          value->is != json::document::kind::string || !wanted.emplace(one.text_of("name"), value->text).second)
+        return r.fail("settings", "must be objects with the texts `name` and `value`, each name once");
+    }
+  };
+  if (read_body(b, c, false, fields) && b.is_active(c, domain::share_settings::level()))
+    share(b, c, b.services().node.cluster->settings().change(std::move(wanted)), std::nullopt);
+}
+
+void renew_authority(bridge& b, const call_ptr& c) {
+  if (!read_body(b, c, true, [](json::object_reader&) {}) || !b.is_active(c, domain::share_settings::level()))
+    return;
+  bool is_last = false;
+  auto command = b.services().node.cluster->settings().renew_authority(is_last);
+  share(b, c, std::move(command), is_last);
 }
 
 void raise_feature_level(bridge& b, const call_ptr& c) {
@@ -308,6 +380,10 @@ std::vector<route> cluster_routes() {
       {post, "/admin/v1/cluster/actions/activate", kind::json, admin, activate_node},
       {post, "/admin/v1/cluster/actions/remove", kind::json, admin, remove_node},
       {post, "/admin/v1/cluster/actions/replication", kind::json, admin, change_replication},
+      {post, "/admin/v1/cluster/actions/repair", kind::json, admin, change_repair},
+      {get, "/admin/v1/cluster/settings", kind::none, admin, show_settings},
+      {put, "/admin/v1/cluster/settings", kind::json, admin, change_settings},
+      {post, "/admin/v1/cluster/actions/renew-ca", kind::optional_json, admin, renew_authority},
       {post, "/admin/v1/cluster/actions/activate-feature", kind::json, admin, raise_feature_level},
       {post, "/admin/v1/cluster/actions/transfer", kind::json, admin, transfer_leader},
       {post, "/admin/v1/cluster/actions/move", kind::json, admin, move_event},

@@ -1,0 +1,70 @@
+// Keeps the node in line with its cluster's settings and CA: stores them, renews the node's certificate and its admin key, and
+// restarts the node when it is its turn.
+#pragma once
+
+#include "actors/job_scheduler.hpp"
+#include "node/config/config.hpp"
+#include "platform/configuration/folder.hpp"
+#include "services/control/cluster.hpp"
+#include "services/control/policy/restart_planner.hpp"
+
+#include <mutex>
+
+namespace sluice::node {
+
+/// Thread-safe. In a cluster without settings it does nothing.
+class settings_service final : public rpc::cluster_settings {
+public:
+  struct parts {
+    const config& settings;
+    const control::identity& who;
+    control::cluster& peers;
+    const views::read_models& models;
+    actors::router& routes;
+    actors::job_scheduler& jobs;
+    actors::node_pools& pools;
+    std::function<void()> restart;
+  };
+
+  explicit settings_service(const parts& p);
+
+  void stop() { queue_.stop(); }
+
+  void report(proto::NodeStatus& status) const;
+
+  result<rpc::setting_values> values() const override;
+  result<domain::share_settings> change(rpc::setting_values wanted) const override;
+  result<domain::share_settings> renew_authority(bool& is_last) const override;
+  std::string token_suffix() const override;
+
+private:
+  struct progress {
+    std::uint32_t revision = 0; // that is stored
+    bool awaits_restart = false;
+    std::string error;
+  };
+
+  void step(actors::job_scheduler::time_point now);
+  void follow(const domain::catalogue_update& catalogue, bool checks_certificate);
+  void keep_node_key(const domain::catalogue_update& catalogue);
+  /// Does nothing while an earlier proposal is open.
+  template <class Command>
+  void propose(const Command& command);
+  result<configuration::bundle> bundle_in(const domain::catalogue_update& catalogue) const;
+
+  parts parts_;
+  const configuration::folder folder_;
+  rpc::catalogue_port catalogue_;
+  // On `queue_` only:
+  control::restart_planner planner_;
+  bool is_committed_;
+  std::string node_key_; // made by this process, and not yet in the catalogue
+  actors::job_scheduler::time_point next_certificate_check_{};
+  actors::job_scheduler::time_point next_proposal_{};
+
+  mutable std::mutex lock_;
+  progress progress_;
+  actors::task_queue queue_{parts_.pools.system};
+};
+
+} // namespace sluice::node
