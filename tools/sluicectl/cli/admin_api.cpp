@@ -1,10 +1,15 @@
 #include "sluicectl/cli/admin_api.hpp"
 
+#include "base/core/text/edited_text.hpp"
+#include "platform/configuration/folder.hpp"
+
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
+#include <sstream>
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 namespace sluice::ctl {
 
@@ -19,6 +24,24 @@ node_address address_or_throw(const std::string& url) {
   if (!address)
     throw failure{exit_code::usage, "--url must look like http://127.0.0.1:8080 or https://shop.example.org:8443"};
   return *address;
+}
+
+/// Of several URLs the first whose node is ready, or else the first that answers.
+node_address choose_node(const settings& s) {
+  std::vector<node_address> all;
+  std::istringstream urls{s.url + ','};
+  for (std::string url; std::getline(urls, url, ',');)
+    all.push_back(address_or_throw(trimmed(url)));
+  std::optional<node_address> answering;
+  for (const auto& address : all.size() > 1 ? all : std::vector<node_address>{})
+    try {
+      if (http_client{address, s.trust}.send({verb::get, "/readyz", {}, {}, std::chrono::seconds{2}}).status == 200)
+        return address;
+      answering = answering.value_or(address);
+    } catch (const failure&) {
+      continue; // if none answers, the request to the first one says why
+    }
+  return answering.value_or(all.front());
 }
 
 std::string checked_key(std::string key, const std::string& from) {
@@ -77,8 +100,14 @@ found_key find_admin_key(const settings& s, const node_address& node, const fs::
   for (const auto& entry : fs::directory_iterator{folder / "var", ec})
     if (fs::is_regular_file(entry.path() / "admin.key", ec))
       found.push_back(fs::path{"var"} / entry.path().filename() / "admin.key");
+  if (auto own = fs::path{"/var/lib/sluice"} / configuration::node_key_file;
+      found.empty() && ::access(own.c_str(), R_OK) == 0)
+    return {read_key(own), {}};
   if (found.empty())
-    return {{}, std::string{name_one} + " (the first node of a cluster writes one to admin.key in its data folder)"};
+    return {
+        {},
+        std::string{name_one} +
+            " (the first node of a cluster writes one to admin.key in its data folder; after `cluster setup`, root needs none)"};
   if (found.size() > 1)
     return {{},
             std::string{name_one} + " (found " + std::to_string(found.size()) + " keys below var/, such as " +
@@ -87,8 +116,7 @@ found_key find_admin_key(const settings& s, const node_address& node, const fs::
 }
 
 admin_api::admin_api(const settings& s)
-    : settings_{s}, client_{address_or_throw(s.url), s.trust}, key_{find_admin_key(s, client_.address(),
-                                                                                   fs::current_path())} {}
+    : settings_{s}, client_{choose_node(s), s.trust}, key_{find_admin_key(s, client_.address(), fs::current_path())} {}
 
 admin_api::answer admin_api::exchange(verb method, const std::string& target, const std::string& body,
                                       const std::string& doing, bool slow) {
@@ -132,10 +160,15 @@ admin_api::answer admin_api::receive(verb method, const std::string& target, con
   auto seconds = settings_.timeout_seconds != 0 ? settings_.timeout_seconds : slow ? 600u : 30u;
   progress shown{!settings_.json && !doing.empty()};
   auto began = std::chrono::steady_clock::now();
+  if (std::exchange(has_lost_node_, true) && settings_.url.find(',') != std::string::npos) {
+    client_ = http_client{choose_node(settings_), settings_.trust};
+    key_ = find_admin_key(settings_, client_.address(), fs::current_path());
+  }
   auto got = client_.send({method, target, body, key_.text, std::chrono::seconds{seconds}, idempotency_key_}, [&] {
     auto took = std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - began);
     shown.show(doing + " … " + std::to_string(took.count()) + " s");
   });
+  has_lost_node_ = false;
   answer a;
   a.status = got.status;
   a.text = std::move(got.body);

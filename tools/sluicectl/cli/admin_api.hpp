@@ -30,7 +30,7 @@ struct found_key {
 };
 
 /// Finds the key: --key-file, else SLUICE_ADMIN_KEY, else the file SLUICE_ADMIN_KEY_FILE. For a node on this machine also
-/// var/admin.key below `folder`, else the only var/*/admin.key. No option takes the key itself: other users can see a
+/// var/admin.key below `folder`, else the only var/*/admin.key, else that of the package's node. No option takes the key itself: other users can see a
 /// command line.
 found_key find_admin_key(const settings& s, const node_address& node, const std::filesystem::path& folder);
 
@@ -75,6 +75,7 @@ private:
   http_client client_;
   found_key key_;
   std::string idempotency_key_;
+  bool has_lost_node_ = false; // the last request got no answer
 };
 
 /// Of a node's problem, or of a refusal or warning in its response.

@@ -19,6 +19,7 @@
 #include "sluicectl/cluster/client_commands.hpp"
 #include "sluicectl/cluster/key_commands.hpp"
 #include "sluicectl/cluster/monitoring_commands.hpp"
+#include "sluicectl/cluster/setup_commands.hpp"
 #include "sluicectl/events/event_export.hpp"
 #include "sluicectl/events/event_series.hpp"
 #include "sluicectl/events/forecast_command.hpp"
@@ -48,6 +49,7 @@ constexpr const char* footer =
   2. the environment variable SLUICE_ADMIN_KEY
   3. the file named by the environment variable SLUICE_ADMIN_KEY_FILE
   4. var/admin.key in the current directory, or var/*/admin.key if there is exactly one (local nodes only)
+  5. /var/lib/sluice/node-admin.key, which root can read on every member after `cluster setup` (local nodes only)
 
 Exit codes:
   0  success
@@ -84,6 +86,39 @@ const CLI::Validator is_text{[](std::string& text) {
                                return odd ? complaint_about(*odd) : std::string{};
                              },
                              "TEXT"};
+
+/// "90s", "30m", "1h30m", "2 hours" or "1w" into seconds.
+std::optional<std::uint64_t> seconds_in(std::string_view text) {
+  constexpr std::pair<std::string_view, std::uint64_t> units[] = {
+      {"s", 1},        {"sec", 1},     {"seconds", 1},     {"m", 60},        {"min", 60},   {"minutes", 60},
+      {"minute", 60},  {"h", 3'600},   {"hours", 3'600},   {"hour", 3'600},  {"d", 86'400}, {"days", 86'400},
+      {"day", 86'400}, {"w", 604'800}, {"weeks", 604'800}, {"week", 604'800}};
+  constexpr std::uint64_t year = 366 * 86'400;
+  std::uint64_t sum = 0;
+  while (!text.empty()) {
+    std::uint64_t value = 0;
+    auto number = std::from_chars(text.data(), text.data() + text.size(), value);
+    text.remove_prefix(static_cast<std::size_t>(number.ptr - text.data()));
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    auto word = text.substr(0, std::min(text.find_first_of("0123456789 "), text.size()));
+    text.remove_prefix(word.size());
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    const auto* unit = std::find_if(std::begin(units), std::end(units), [&](const auto& u) { return u.first == word; });
+    if (number.ec != std::errc{} || unit == std::end(units) || value > year / unit->second)
+      return std::nullopt;
+    sum += value * unit->second;
+  }
+  return sum > 0 && sum <= year ? std::optional{sum} : std::nullopt;
+}
+
+const CLI::Validator is_duration{[](std::string& text) {
+                                   auto seconds = seconds_in(text);
+                                   if (!seconds)
+                                     return std::string{"must be a duration such as 30m, 2h or 7d, at most a year"};
+                                   text = std::to_string(*seconds);
+                                   return std::string{};
+                                 },
+                                 "TIME"};
 
 /// "--active-ttl" for "activeTtlSeconds": what is counted, and in which unit, the help says.
 std::string option_for(std::string_view setting, bool is_brief) {
@@ -368,18 +403,21 @@ void add_token_ttl(CLI::App* command, arguments& a) {
       ->capture_default_str();
 }
 
-/// Handed on to sluiced.
+/// Hands each value of the option on to sluiced's `target`.
+CLI::Option* pass_on(CLI::App* command, arguments& a, const char* option, const char* target, const char* help) {
+  return command
+      ->add_option_function<std::string>(
+          option,
+          [&a, target](const std::string& value) {
+            a.node_options.insert(a.node_options.end(), {target, value});
+          },
+          help)
+      ->trigger_on_parse();
+}
+
 void add_node_options(CLI::App* command, arguments& a, std::initializer_list<const char*> options) {
   for (const auto* option : options)
-    command
-        ->add_option_function<std::string>(
-            option,
-            [&a, option](const std::string& value) {
-              a.node_options.emplace_back(option);
-              a.node_options.push_back(value);
-            },
-            "Passed to sluiced; see sluiced --help")
-        ->type_name("");
+    pass_on(command, a, option, option, "Passed to sluiced; see sluiced --help")->type_name("");
 }
 
 void add_founding_commands(CLI::App& cluster, arguments& a) {
@@ -391,16 +429,26 @@ void add_founding_commands(CLI::App& cluster, arguments& a) {
                     "--cluster-ca", "--cluster-cert", "--cluster-key", "--webhook-allow"});
   auto* recover = add(cluster, a, "recover",
                       "Recover from the permanent loss of a majority: make this stopped node a single-node cluster",
-                      [&a] { recover_cluster(a.output, a.text, a.force); });
+                      [&a] { recover_cluster(a.output, a.text, a.force, a.node_options); });
   recover->add_option("id", a.text, "Cluster ID, as confirmation")->required()->type_name("CLUSTER-ID");
   recover->add_option("--data", a.output, "Data directory of this node")->required()->type_name("DIR");
   recover->add_flag("--unsafe", a.force,
                     "Confirm that the other nodes, and any data that only they held, are permanently lost");
+  pass_on(recover, a, "--survivor", "--recover-survivor",
+          "Data directory of another surviving node, or a copy of it; repeatable")
+      ->type_name("DIR");
+  pass_on(recover, a, "--from", "--recover-backup", "Destination of the continuous backup, to use it too")
+      ->type_name("DESTINATION");
+  recover->add_flag_callback(
+      "--accept-loss", [&a] { a.node_options.emplace_back("--recover-accept-loss"); },
+      "Recover although the listed events lose data");
+  add_node_options(recover, a, {"--restore-identity", "--backup-login-file", "--backup-region", "--backup-ca-file"});
 }
 
 void add_cluster_commands(CLI::App& app, arguments& a) {
   auto& cluster = *app.add_subcommand("cluster", "Manage nodes, replicas and partition leaders");
   cluster.require_subcommand(1);
+  add_setup_commands(cluster, a.common, a.run, is_id, is_duration);
   add_founding_commands(cluster, a);
 
   auto* status =
@@ -515,39 +563,6 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
   certs->add_option("name", a.nodes, "Node names")->required()->check(is_id)->type_name("");
 }
 
-/// "90s", "30m", "1h30m", "2 hours" or "1w" into seconds.
-std::optional<std::uint64_t> seconds_in(std::string_view text) {
-  constexpr std::pair<std::string_view, std::uint64_t> units[] = {
-      {"s", 1},        {"sec", 1},     {"seconds", 1},     {"m", 60},        {"min", 60},   {"minutes", 60},
-      {"minute", 60},  {"h", 3'600},   {"hours", 3'600},   {"hour", 3'600},  {"d", 86'400}, {"days", 86'400},
-      {"day", 86'400}, {"w", 604'800}, {"weeks", 604'800}, {"week", 604'800}};
-  constexpr std::uint64_t year = 366 * 86'400;
-  std::uint64_t sum = 0;
-  while (!text.empty()) {
-    std::uint64_t value = 0;
-    auto number = std::from_chars(text.data(), text.data() + text.size(), value);
-    text.remove_prefix(static_cast<std::size_t>(number.ptr - text.data()));
-    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-    auto word = text.substr(0, std::min(text.find_first_of("0123456789 "), text.size()));
-    text.remove_prefix(word.size());
-    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-    const auto* unit = std::find_if(std::begin(units), std::end(units), [&](const auto& u) { return u.first == word; });
-    if (number.ec != std::errc{} || unit == std::end(units) || value > year / unit->second)
-      return std::nullopt;
-    sum += value * unit->second;
-  }
-  return sum > 0 && sum <= year ? std::optional{sum} : std::nullopt;
-}
-
-const CLI::Validator is_duration{[](std::string& text) {
-                                   auto seconds = seconds_in(text);
-                                   if (!seconds)
-                                     return std::string{"must be a duration such as 30m, 2h or 7d, at most a year"};
-                                   text = std::to_string(*seconds);
-                                   return std::string{};
-                                 },
-                                 "TIME"};
-
 void add_edge_commands(CLI::App& app, arguments& a) {
   auto& edge = *app.add_subcommand("edge", "Inspect rate limits and bot challenges, and block or remove clients");
   edge.require_subcommand(1);
@@ -597,7 +612,7 @@ void add_backup_commands(CLI::App& app, arguments& a) {
   backup.require_subcommand(1);
   add(backup, a, "create", "Back up every partition, with checksums, to the node at --url",
       [&a] { create_backup(a.common); });
-  add(backup, a, "list", "Show the continuous backup and list the snapshots of the node at --url",
+  add(backup, a, "list", "Show the cluster's continuous backup, and the snapshots of the node at --url",
       [&a] { list_backups(a.common); });
   auto* restore = add(backup, a, "restore", "Restore a backup as a new cluster and run its first node",
                       [&a] { restore_backup(a.common, a.text, a.output, a.node_options); });
@@ -607,6 +622,8 @@ void add_backup_commands(CLI::App& app, arguments& a) {
   restore->add_option("--data", a.output, "Data directory of the new node; must be empty")
       ->required()
       ->type_name("DIR");
+  restore->add_flag_callback(
+      "--clone", [&a] { a.node_options.emplace_back("--clone"); }, "Restore a test system, with new keys and secrets");
   add_node_options(restore, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow",
                     "--restore-identity", "--until", "--backup-login-file", "--backup-region", "--backup-ca-file"});
@@ -703,7 +720,8 @@ exit_code run_command_line(int argc, const char* const* argv) {
   app.set_version_flag("--version", version::version_text());
   app.set_help_all_flag("--help-all", "Print help for all subcommands and exit");
   app.require_subcommand(1);
-  app.add_option("--url", a.common.url, "URL of the node")
+  app.add_option("--url", a.common.url,
+                 "URL of the node; of several, separated by commas, the first that is ready is used")
       ->envname("SLUICE_URL")
       ->capture_default_str()
       ->type_name("URL");

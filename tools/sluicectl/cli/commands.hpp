@@ -135,7 +135,8 @@ void make_certificates(const settings& s, const std::filesystem::path& folder, c
 void become_sluiced(std::vector<std::string> words, const std::vector<std::string>& more);
 void init_cluster(const std::filesystem::path& data, const std::vector<std::string>& options);
 /// Makes the folder's node the whole cluster. `cluster`: the cluster's id, typed as a confirmation.
-void recover_cluster(const std::filesystem::path& data, const std::string& cluster, bool unsafe);
+void recover_cluster(const std::filesystem::path& data, const std::string& cluster, bool unsafe,
+                     const std::vector<std::string>& options);
 
 // the edge (edge_commands.cpp)
 /// With so many of each node's busiest clients.

@@ -26,6 +26,33 @@ void show_continuous(const json::document& backup) {
     put_line("failure            " + printable(failure.text));
 }
 
+void show_backups(const json::document& told) {
+  table t{{"BACKUP", "CREATED", "EPOCH", "PARTITIONS", "BYTES", "SCHEDULED", "ENCRYPTED"}};
+  for (const auto& b : list_in(told, "backups"))
+    add_row(t, b);
+  if (const auto* continuous = told.find("continuous")) {
+    show_continuous(*continuous);
+    if (t.size() == 0)
+      return;
+    put_line("");
+  }
+  if (t.size() == 0)
+    return put_line("no backups in " + printable(text_in(told, "folder")) +
+                    " of this node; backups are stored per node, so select another node with --url");
+  t.print();
+}
+
+void check_complete(const json::document& continuous) {
+  std::string missing;
+  for (const auto& partition : list_in(continuous, "missingPartitions"))
+    missing.append(missing.empty() ? "" : ", ").append(std::to_string(partition.integer));
+  if (!missing.empty())
+    throw failure{exit_code::refused, "the continuous backup is incomplete: no running member copies partitions " +
+                                          missing + "; start all members, and give each the backup-destination"};
+  if (continuous.find("restorableFrom") == nullptr && !list_in(continuous, "failures").empty())
+    throw failure{exit_code::refused, "the continuous backup cannot be restored yet; see its failures"};
+}
+
 /// sluiced finds out whether it can be restored.
 bool may_be_backup(const std::filesystem::path& from) {
   auto is_cluster = [](const std::filesystem::path& p) { return p.filename().string().starts_with("sluice-"); };
@@ -49,23 +76,10 @@ void create_backup(const settings& s) {
 }
 
 void list_backups(const settings& s) {
-  admin_api api{s};
-  auto told = api.get("/admin/v1/backups");
-  if (s.json)
-    return put_line(told.text);
-  table t{{"BACKUP", "CREATED", "EPOCH", "PARTITIONS", "BYTES", "SCHEDULED", "ENCRYPTED"}};
-  for (const auto& b : list_in(told.body, "backups"))
-    add_row(t, b);
-  if (const auto* continuous = told.body.find("continuous")) {
-    show_continuous(*continuous);
-    if (t.size() == 0)
-      return;
-    put_line("");
-  }
-  if (t.size() == 0)
-    return put_line("no backups in " + printable(text_in(told.body, "folder")) +
-                    " of this node; backups are stored per node, so select another node with --url");
-  t.print();
+  auto told = admin_api{s}.get("/admin/v1/backups");
+  s.json ? put_line(told.text) : show_backups(told.body);
+  if (const auto* continuous = told.body.find("continuous"))
+    check_complete(*continuous);
 }
 
 void restore_backup(const settings&, const std::filesystem::path& backup, const std::filesystem::path& data,

@@ -1,5 +1,4 @@
-// Certificates for connections between nodes: one authority per cluster, one certificate per node, valid as client and
-// server. The subject is the node's name, which nodes check against their list; the address does not matter.
+// Certificate files for a cluster whose operator keeps the CA.
 #pragma once
 
 #include <filesystem>

@@ -70,14 +70,16 @@ void make_join_token(const settings& s, const std::string& replaces, std::uint32
     return put_line(text);
   }
   put_line("token    " + printable(token) + "\nexpires  " + printable(text_in(made.body, "expiresAt")) + "\n\n" +
-           (replaces.empty() ? "Run this on the new node, with its own name, folder and addresses:"
+           (replaces.empty() ? names_authority(token)
+                                   ? "Install the package on the new machine, and run this there as root:"
+                                   : "Run this on the new node, with its own name, folder and addresses:"
                              : "Run this on the node, with an empty folder in place of the lost one:") +
            "\n\n  " + printable(command) + "\n");
   if (peers.empty())
     say("sluicectl: the cluster reported no peer address; replace PEER-ADDRESS with the --peer-listen of a running "
         "node");
-  say("sluicectl: the token admits one node, once, and is not shown again. If the nodes use TLS, add --cluster-ca, "
-      "--cluster-cert and --cluster-key");
+  say(std::string{"sluicectl: the token admits one node, once, and is not shown again"} +
+      (names_authority(token) ? "" : ". If the nodes use TLS, add --cluster-ca, --cluster-cert and --cluster-key"));
 }
 
 void drain_node(const settings& s, const std::string& node, unsigned wait_seconds) {

@@ -88,12 +88,21 @@ std::string size_text(std::int64_t bytes) {
 }
 
 void add_nodes(std::vector<std::string>& lines, const node_list& nodes) {
-  table t{{"NODE", "ID", "ROLE", "STATE", "REACHABLE", "PEER ADDRESS", "HTTP ADDRESS", "VERSION", "DISK FREE"}};
+  bool has_zones = std::ranges::any_of(nodes.all(), [](const auto& n) { return n.second->find("zone") != nullptr; });
+  auto with_zone = [has_zones](std::vector<std::string> row, std::string zone) {
+    if (has_zones)
+      row.push_back(std::move(zone));
+    return row;
+  };
+  table t{with_zone(
+      {"NODE", "ID", "ROLE", "STATE", "REACHABLE", "PEER ADDRESS", "HTTP ADDRESS", "VERSION", "DISK FREE"}, "ZONE")};
   for (const auto& [id, node] : nodes.all()) {
     const auto* disk = node->find("diskFreeBytes");
-    t.add({nodes.name_of(id), std::to_string(id), ascii_lower_case(text_in(*node, "role")),
-           ascii_lower_case(text_in(*node, "state")), reachable(*node) ? "yes" : "NO", text_in(*node, "peerAddress"),
-           text_in(*node, "httpAddress"), text_in(*node, "version"), disk ? size_text(disk->integer) : std::string{}});
+    t.add(with_zone({nodes.name_of(id), std::to_string(id), ascii_lower_case(text_in(*node, "role")),
+                     ascii_lower_case(text_in(*node, "state")), reachable(*node) ? "yes" : "NO",
+                     text_in(*node, "peerAddress"), text_in(*node, "httpAddress"), text_in(*node, "version"),
+                     disk ? size_text(disk->integer) : std::string{}},
+                    text_in(*node, "zone")));
   }
   for (auto& line : t.lines())
     lines.push_back(std::move(line));
@@ -174,6 +183,13 @@ std::vector<std::string> finding_texts(const document& cluster, const Predicate&
 
 } // namespace
 
+std::string repair_text(std::int64_t after_seconds) {
+  if (after_seconds == 0)
+    return "off";
+  return "after " +
+         (after_seconds % 60 == 0 ? std::to_string(after_seconds / 60) + " min" : std::to_string(after_seconds) + " s");
+}
+
 std::vector<std::string> cluster_lines(const document& cluster) {
   node_list nodes{cluster};
   std::vector<std::string> lines;
@@ -185,6 +201,8 @@ std::vector<std::string> cluster_lines(const document& cluster) {
     lines.push_back("replication  " + figure_in(cluster, "replication"));
   if (number_in(cluster, "featureLevel") > 0)
     lines.push_back("features     level " + figure_in(cluster, "featureLevel"));
+  if (cluster.find("repairAfterSeconds") != nullptr)
+    lines.push_back("repair       " + repair_text(number_in(cluster, "repairAfterSeconds")));
   lines.emplace_back();
   add_nodes(lines, nodes);
   lines.emplace_back();
@@ -264,7 +282,8 @@ bool is_settled(const document& cluster) {
   using diagnosis::code;
   for (const auto& f : cluster_findings(cluster))
     if (diagnosis::is_cluster_problem(f) || diagnosis::is(f, code::replica_copying) ||
-        diagnosis::is(f, code::replica_rejoining) || diagnosis::is(f, code::replica_surplus))
+        diagnosis::is(f, code::replica_rejoining) || diagnosis::is(f, code::replica_surplus) ||
+        diagnosis::is(f, code::restart_pending))
       return false;
   node_list nodes{cluster};
   return std::all_of(nodes.all().begin(), nodes.all().end(),
@@ -280,9 +299,13 @@ std::size_t held_by(const document& cluster, const std::string& name) {
 }
 
 std::string join_command(const std::string& token, const std::vector<std::string>& peers, const std::string& name) {
+  auto peer = peers.empty() ? "PEER-ADDRESS" : peers.front();
+  if (names_authority(token))
+    return "sluicectl cluster setup " + (name.empty() ? "" : "--name " + name + " ") + "--join " + peer + " --token " +
+           token;
   return "sluiced --name " + (name.empty() ? "NAME" : name) +
-         " --data DIR --listen ADDRESS:8080 --peer-listen ADDRESS:7080 --payment-provider ADDRESS:8090 --join " +
-         (peers.empty() ? "PEER-ADDRESS" : peers.front()) + " --join-token " + token;
+         " --data DIR --listen ADDRESS:8080 --peer-listen ADDRESS:7080 --payment-provider ADDRESS:8090 --join " + peer +
+         " --join-token " + token;
 }
 
 } // namespace sluice::ctl

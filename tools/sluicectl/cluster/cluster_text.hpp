@@ -60,6 +60,14 @@ std::string thin_replication(const json::document& cluster);
 /// Number of partitions that the node with this name leads or holds a replica of.
 std::size_t held_by(const json::document& cluster, const std::string& name);
 
+/// "after 5 min" or "off".
+std::string repair_text(std::int64_t after_seconds);
+
+/// Whether the join token ends with the fingerprint of the cluster's CA.
+inline bool names_authority(const std::string& token) {
+  return token.find('_') != token.rfind('_');
+}
+
 /// The command to run on a new node. If `peers` is empty, it contains the placeholder PEER-ADDRESS.
 std::string join_command(const std::string& token, const std::vector<std::string>& peers, const std::string& name);
 

@@ -44,7 +44,8 @@ void init_cluster(const std::filesystem::path& data, const std::vector<std::stri
   become_sluiced({"--data", data.string()}, options);
 }
 
-void recover_cluster(const std::filesystem::path& data, const std::string& cluster, bool unsafe) {
+void recover_cluster(const std::filesystem::path& data, const std::string& cluster, bool unsafe,
+                     const std::vector<std::string>& options) {
   if (!unsafe)
     throw failure{
         exit_code::usage,
@@ -53,7 +54,7 @@ void recover_cluster(const std::filesystem::path& data, const std::string& clust
   if (!std::filesystem::exists(data / "rocks"))
     throw failure{exit_code::refused, data.string() + " is not a node's data folder"};
   // A recovery serves nobody, so it must not depend on the default port being free.
-  become_sluiced({"--data", data.string(), "--listen", "127.0.0.1:0", "--recover-unsafe", cluster}, {});
+  become_sluiced({"--data", data.string(), "--listen", "127.0.0.1:0", "--recover-unsafe", cluster}, options);
 }
 
 } // namespace sluice::ctl

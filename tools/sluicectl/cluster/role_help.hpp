@@ -59,14 +59,16 @@ admin: All of operator. Delete an event. List admin keys, without their secrets.
   key; it is shown only once. Delete an admin key. Create a join token for one new node. Create a
   token with which a node with a new disk replaces the node of that name. Move leaders and replicas
   away from a node. Return a drained node to service. Remove a drained node permanently. Set the
-  replication factor. Activate a feature level: older versions can no longer join, and it cannot be
-  undone. Transfer leadership of a partition to another replica. Resume an event that was suspended
-  after a fault. Move an event to another partition; repeat the call until it has arrived.
-  Distribute leaders evenly. Rotate the token signing keys. Cancel an event and refund every
-  booking. Delete an exported event, if that is safe. Change the log level of all reachable nodes.
-  Erase one customer, or everybody in an event. Back up every partition to files on this node. List
-  who may sign in to the console. Give a role to a person or a group. Take a role away. Sign tickets
-  and booking links with a new secret. Refuse tickets and booking links of earlier secrets. Sign a
-  member of staff out everywhere.)";
+  replication factor. Set how long a member may be unreachable before other members rebuild its
+  replicas. Get the settings that all nodes share. Replace the settings that all nodes share. Take
+  the next step of replacing the cluster's CA; repeat the call until it is done. Activate a feature
+  level: older versions can no longer join, and it cannot be undone. Transfer leadership of a
+  partition to another replica. Resume an event that was suspended after a fault. Move an event to
+  another partition; repeat the call until it has arrived. Distribute leaders evenly. Rotate the
+  token signing keys. Cancel an event and refund every booking. Delete an exported event, if that is
+  safe. Change the log level of all reachable nodes. Erase one customer, or everybody in an event.
+  Back up every partition to files on this node. List who may sign in to the console. Give a role to
+  a person or a group. Take a role away. Sign tickets and booking links with a new secret. Refuse
+  tickets and booking links of earlier secrets. Sign a member of staff out everywhere.)";
 
 } // namespace sluice::ctl

@@ -29,7 +29,7 @@ load_plan plan_for(const settings& s, const load_arguments& a) {
   plan.shape = a.shape == "gradual"  ? load_shape::gradual
                : a.shape == "sudden" ? load_shape::sudden
                                      : load_shape::sustained;
-  const auto& url = a.gate.empty() ? s.url : a.gate;
+  auto url = a.gate.empty() ? s.url.substr(0, s.url.find(',')) : a.gate;
   auto address = address_from(url);
   if (!address)
     throw failure{exit_code::usage,
