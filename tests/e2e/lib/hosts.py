@@ -138,6 +138,7 @@ class Host(Machine):
         self.run("sh", "-ec", FRESH_INSTALLATION)
         names = {"localhost": "127.0.0.1", **self.network.names}
         self.path("/etc/hosts").write_text("".join(f"{address} {name}\n" for name, address in names.items()))
+        self.path("/etc/hostname").write_text(self.name + "\n")
         # Each systemd needs its own cgroup, or the hosts would stop each other's services.
         cgroups = [pathlib.Path(parent) / self.port for parent in os.environ[CGROUPS].split(":")]
         for cgroup in cgroups:

@@ -6,11 +6,12 @@ import textwrap
 from programs import REPOSITORY
 
 GUIDE = REPOSITORY / "cluster" / "samples" / "README.md"
+RELEASED_GUIDE = REPOSITORY / "tests" / "e2e" / "released_samples" / "a38c6ecf" / "guide.txt"
 README_DEBIAN = REPOSITORY / "tools" / "packaging" / "README.Debian"
 
 # The placeholders whose values an operator copies from an earlier command's output.
 PRINTED = {"TOKEN": r"^token +(\S+)", "BACKUP": r"^backup +(\S+)", "CLUSTER_ID": r"^cluster +([^\s,]+)", "LEVEL": r"activate-feature (\d+)"}
-PLACEHOLDER = re.compile(rf"\b({'|'.join(['NODE', 'ADDRESS', 'OLD_ADDRESS', 'SAMPLE', 'PEER', 'EVENT', *PRINTED])})\b")
+PLACEHOLDER = re.compile(rf"\b({'|'.join(['NODE', 'ADDRESS', 'OLD_ADDRESS', 'SAMPLE', 'PEER', 'EVENT', 'ZONE', 'DESTINATION', *PRINTED])})\b")
 MAY_FAIL = "# may exit with code 1"
 
 Block = collections.namedtuple("Block", "machine commands")
@@ -50,7 +51,7 @@ def parse_plain(text):
 
 class Manual:
     def __init__(self, file):
-        self.sections = (parse_markdown if file.suffix == ".md" else parse_plain)(file.read_text())
+        self.sections = (parse_plain if file == README_DEBIAN else parse_markdown)(file.read_text())
 
     def blocks(self, section):
         assert self.sections.get(section), f"no commands under the heading '{section}'"

@@ -53,10 +53,10 @@ class MemoryBucket(http.server.ThreadingHTTPServer):
     """`refuse(kind)` may return a status and an error code."""
     request_queue_size = 128
 
-    def __init__(self):
-        super().__init__(("127.0.0.1", 0), Handler)
+    def __init__(self, host="127.0.0.1"):
+        super().__init__((host, 0), Handler)
         self.objects, self.access_key, self.refuse = {}, "first", lambda kind: None
-        self.url = f"http://127.0.0.1:{self.server_port}/bucket"
+        self.url = f"http://{host}:{self.server_port}/bucket"
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def end(self):

@@ -418,7 +418,6 @@ class HowTo(Case):
     def cluster(self):
         cluster_id = re.search(r"(?m)^cluster +([^\s,]+)", self.sh("sluicectl cluster status --wait 20"))[1]
         self.page.run("Move an event to another partition")
-        self.page.run("Move an event to another partition")
         self.node.stop()
         self.page.run("Recover from the loss of a majority", {"DIR": self.node.data, "CLUSTER-ID": cluster_id})
 
@@ -427,10 +426,7 @@ class HowTo(Case):
         self.page.run("Try a cluster on one machine", {"up 3": f"up 3 --port {port} --partitions 4"})
         self.sh(f"tools/cluster start 2; export SLUICE_URL=http://127.0.0.1:{port} SLUICE_ADMIN_KEY_FILE=var/cluster/admin.key")
         self.sh("sluicectl cluster status --wait 120")
-        for _ in range(3):
-            self.page.run("Set up a cluster")
-        self.sh("rm tls/b.* && sluicectl cluster replication 1")  # b is new again, and a node can be spared
-        self.page.run("Remove a node", {"NODE": "n3"})
+        self.sh("sluicectl cluster replication 1")  # so that a node can be spared
         self.page.run("Remove a node", {"NODE": "n3"})
         self.sh("sluicectl cluster status --wait 120")
         self.page.values["NODE"] = "n2"

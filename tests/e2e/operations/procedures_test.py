@@ -1,9 +1,11 @@
 """The commands of cluster/samples/README.md and README.Debian, run as written against the Debian package on test hosts. A failure
 keeps `transcript.log` and each host's journal."""
 import base64
+import datetime
 import json
 import os
 import pathlib
+import re
 import shutil
 import socket
 import ssl
@@ -11,14 +13,19 @@ import tempfile
 import types
 import unittest
 
+from backups import make_key
 from debian_package import make_package, repack, why_no_package
 from harness import Case, Client, Customer, definition, main, wait_for
 from hosts import Network, isolate
-from installation import BUYERS, EVENT, PRICE, PROXY, SITE, Installation, put_package
+from installation import BUYERS, EVENT, PRICE, PROVIDER, PROXY, SITE, Installation, ReleasedInstallation, put_package
 from manual import README_DEBIAN, Manual, Operator
+from memory_bucket import MemoryBucket
 from released import LEVEL_4
 
 UPGRADE_SECTIONS = {"Upgrade each node", "Activate the feature level"}
+CONVERSION = "Convert a cluster that has its own certificates"
+# All of the test's buyers have one address, and it verifies no backup.
+TRUE_WARNINGS = (f"event {EVENT} has one address or network", "the continuous backup was never verified")
 packages = types.SimpleNamespace(current=None, released=None)
 
 
@@ -40,8 +47,8 @@ class Story(Case):
 
 class ClusterStory(Story):
     @classmethod
-    def install(cls, package):
-        cls.site = Installation(cls.folder, package)
+    def install(cls, package, kind=Installation):
+        cls.site = kind(cls.folder, package)
         cls.addClassCleanup(cls.site.close)
 
     def assert_sells(self, *names):
@@ -49,9 +56,10 @@ class ClusterStory(Story):
         site = self.site
         site.shop.buy()
         self.assertEqual(sorted(site.nodes), sorted(names))
-        for host in site.nodes.values():
-            self.assertRegex(host.shell("sluicectl cluster status --wait 60").stdout, r"(?m)^all is well$")
-        views = [site.describe(host) for host in site.nodes.values()]
+        for host in site.members():
+            warnings = re.findall(r"(?m)^! (.*)", host.shell("sluicectl cluster status --wait 60").stdout)
+            self.assertEqual([warning for warning in warnings if not warning.startswith(TRUE_WARNINGS)], [])
+        views = [site.describe(host) for host in site.members()]
         self.assertEqual(len({(view["clusterId"], view["epoch"]) for view in views}), 1)
         self.assertEqual({n["name"]: n["peerAddress"] for n in views[0]["nodes"] if n["state"] != "REMOVED"},
                          {name: f"{host.address}:7080" for name, host in site.nodes.items()})
@@ -59,6 +67,10 @@ class ClusterStory(Story):
         wait_for(lambda: site.shop.shown_as_sold() == site.shop.sold, 30, "the seat map shows exactly what was sold", 0.2)
         self.assertEqual(site.provider.totals()["captured"]["amounts"], {"EUR": PRICE * len(site.shop.sold)})
         site.nodes["n1"].shell(f"sluicectl verify {EVENT}")
+
+    def greet_as_peer(self, host, authority):
+        with socket.create_connection((host.address, 7080), 30) as connection:
+            ssl.create_default_context(cafile=authority).wrap_socket(connection, server_hostname=host.name).close()
 
 
 class Cluster(ClusterStory):
@@ -68,7 +80,12 @@ class Cluster(ClusterStory):
         cls.install(packages.current)
 
     def test_01_set_up(self):
-        self.site.set_up()
+        site = self.site
+        site.form()
+        commands = re.findall(r"(?m)^n\d# (.*)", (self.folder / "transcript.log").read_text())
+        self.assertEqual(len([command for command in commands if not command.startswith("rm -f sluice_")]), 6, commands)
+        self.assertRegex(site.nodes["n3"].shell("sluicectl cluster status --wait 60").stdout, r"(?s)replication  3.*\nall is well\n")
+        site.open_shop()
         self.assert_sells("n1", "n2", "n3")
 
     def test_02_a_websocket_passes_the_proxy(self):
@@ -95,16 +112,14 @@ class Cluster(ClusterStory):
         wait_for(lambda: joins() == {""}, 30, "every node admits it again", 0.3)
 
     def test_04_only_operators_read_the_feed(self):
-        output = self.site.add_operator_bridge()
-        self.assertIn('"reservation.confirmed"', output, "from sluicectl")
-        self.assertIn('"ticket.joined"', output, "from curl")
-        key = self.site.admin.file("/root/reader.key").read_text().strip()
+        self.assertIn('"reservation.confirmed"', self.site.add_operator_bridge())
+        key = self.site.nodes["n1"].file("/root/reader.key").read_text().strip()
         self.assertEqual(self.site.shop.client().get("/api/v1/feed", key).status, 404)
         self.assertEqual(Client(8080, key, host=self.site.nodes["n1"].address).get("/api/v1/feed").code, "TLS_REQUIRED")
         self.assert_sells("n1", "n2", "n3", "ops")
 
     def test_05_replace_a_disk(self):
-        self.replace_crashed_disk(self.site.nodes["n3"])
+        self.replace_crashed_disk(self.site.nodes["n1"])
         self.assert_sells("n1", "n2", "n3", "ops")
 
     def replace_crashed_disk(self, host):
@@ -116,63 +131,130 @@ class Cluster(ClusterStory):
         site.shop.buy()
         site.replace_disk(host)
 
-    def test_06_change_the_ca(self):
-        with self.site.shop.busy():
-            self.site.change_authority()
-        old, new = (self.site.admin.file(f"/root/{folder}/ca.crt") for folder in ("tls-old", "tls"))
-        for host in self.site.nodes.values():
-            self.assertEqual(host.file("/etc/sluice/tls/ca.crt").read_text(), new.read_text())
-            self.greet_as_peer(host, new)
-            self.assertRaises(ssl.SSLCertVerificationError, self.greet_as_peer, host, old)
-        self.site.admin.shell("sluicectl --key-file reader.key feed --type reservation")
-        self.assert_sells("n1", "n2", "n3", "ops")
+    def placement(self):
+        """For each partition, the zones of its voters by name."""
+        view = self.site.describe(self.site.nodes["n1"])
+        nodes = {n["id"]: n for n in view["nodes"]}
+        return [{nodes[id]["name"]: nodes[id].get("zone") for id in p["voters"]} for p in view["partitions"]]
 
-    def greet_as_peer(self, host, authority):
-        with socket.create_connection((host.address, 7080), 30) as connection:
-            ssl.create_default_context(cafile=authority).wrap_socket(connection, server_hostname=host.name).close()
+    def await_placement(self, without=""):
+        def is_right(voters):
+            return len(voters) == 3 and set(voters.values()) == {"a", "b"} and without not in voters
+        wait_for(lambda: all(map(is_right, self.placement())), 450, lambda: f"the replicas are on {self.placement()}", 2)
 
-    def test_07_restore_and_then_replace_a_disk(self):
-        site = self.site
-        site.follow("Create a backup", site.nodes["n2"])
-        sold_after_the_backup = site.shop.buy()
-        for host in site.nodes.values():
-            site.crash(host)
-        site.restore()
-        self.assert_sells("n1", "n2", "n3", "ops")
-        self.replace_crashed_disk(site.nodes["n1"])
-        self.assert_sells("n1", "n2", "n3", "ops")
-        late = Customer(site.shop, EVENT).enter()
-        self.assert_problem(late.try_hold({"seats": [sold_after_the_backup]}), 409, "SEAT_NOT_AVAILABLE")
-
-    def test_08_recover_from_a_lost_majority(self):
-        for name in ("n2", "n3"):
-            self.site.crash(self.site.nodes[name])
-        self.site.recover(self.site.nodes["n1"])
-        self.assert_sells("n1", "n2", "n3", "ops")
-
-    def test_09_add_and_remove_nodes(self):
+    def test_06_grow_to_five_in_two_zones(self):
         site = self.site
         with site.shop.busy():
-            site.add("n4")
-            bridge = site.add("b1")
-            site.remove(site.nodes["n3"])
+            for name, zone in (("n1", "a"), ("n2", "a"), ("n3", "b")):
+                site.follow("Name a node's zone", site.nodes[name], ZONE=zone)
+            site.add("n4", " --zone a")
+            site.add("n5", " --zone b")
+            self.await_placement()
+        self.assert_sells("n1", "n2", "n3", "n4", "n5", "ops")
+
+    def test_07_lose_a_machine_and_repair(self):
+        site, lost = self.site, self.site.nodes["n3"]
+        site.nodes["n1"].shell("sluicectl cluster repair 20s")
+        site.crash(lost)
+        wait_for(lambda: all(p["leader"] for p in site.describe(site.nodes["n1"])["partitions"]), 60, "the others take over", 0.5)
+        with site.shop.busy():
+            self.await_placement(without="n3")
+            site.remove(lost)
+        self.assert_sells("n1", "n2", "n4", "n5", "ops")
+
+    def test_08_renew_all_certificates(self):
+        site = self.site
+        old = shutil.copy(site.nodes["n1"].file("/var/lib/sluice/cluster/ca.crt"), self.folder)
+        with site.shop.busy():
+            site.follow("Replace the CA")
+        for host in site.nodes.values():
+            self.greet_as_peer(host, site.nodes["n1"].file("/var/lib/sluice/cluster/ca.crt"))
+            self.assertRaises(ssl.SSLCertVerificationError, self.greet_as_peer, host, old)
+        self.assert_sells("n1", "n2", "n4", "n5", "ops")
+
+    def test_09_recover_from_a_lost_majority(self):
+        site = self.site
+        site.nodes["n1"].shell("sluicectl cluster status")
+        site.operator.printed["CLUSTER_ID"] = site.describe(site.nodes["n1"])["clusterId"]
+        for name in ("n4", "n5"):
+            site.crash(site.nodes[name])
+        site.recover(site.nodes["n1"], site.nodes["n2"])
+        self.assert_sells("n1", "n2", "n4", "n5", "ops")
+
+    def test_10_restore_and_then_replace_a_disk(self):
+        site, first = self.site, self.site.nodes["n1"]
+        bucket = MemoryBucket(PROVIDER)
+        self.programs.append(bucket)
+        key = self.folder / "backup.key"
+        first.shell(f"""echo first:secret >/srv/login; printf '%s\\n' 'backup-destination = "{bucket.url}"' 'backup-recipient = "{make_key(key)}"' \\
+                        'backup-login-file = "/srv/login"' >>settings.toml; sluicectl cluster settings settings.toml""")
+        site.shop.buy()
+        sold_at = datetime.datetime.now(datetime.UTC).isoformat()
+        wait_for(lambda: json.loads(first.shell("sluicectl --json backup list").stdout)["continuous"].get("copiedUntil", "") > sold_at, 60, "it is copied", 1)
+        for host in site.nodes.values():
+            site.crash(host)
+        site.restore(f"{bucket.url} --backup-login-file /srv/login", key)
+        self.assert_sells("n1", "n2", "n4", "n5", "ops")
+        self.replace_crashed_disk(site.nodes["n1"])
+        self.assert_sells("n1", "n2", "n4", "n5", "ops")
+
+    def test_11_add_and_remove_nodes(self):
+        site = self.site
+        with site.shop.busy():
+            bridge = site.add("b1", " --role bridge")
+            site.remove(site.nodes["n5"])
         self.assert_sells("n1", "n2", "n4", "b1", "ops")
         self.assertEqual(site.proxy.shell("grep -c 'server 10.0.0.1[47]:8080' /etc/nginx/nginx.conf").stdout, "4\n")
         with site.shop.busy():
             site.remove(bridge)
         self.assert_sells("n1", "n2", "n4", "ops")
 
-    def test_10_move_one_node(self):
+    def test_12_move_one_node(self):
         with self.site.shop.busy():
             self.site.move({self.site.nodes["n2"]: "10.0.0.32"})
         self.assert_sells("n1", "n2", "n4", "ops")
 
-    def test_11_move_all_nodes(self):
+    def test_13_move_all_nodes(self):
         self.site.move({host: f"10.0.0.{number}" for number, host in enumerate(self.site.nodes.values(), 41)})
+        for host in self.site.members():
+            host.shell("sluicectl status --wait 60")
         self.assert_sells("n1", "n2", "n4", "ops")
 
     def test_99_every_command_was_run(self):
-        self.assertEqual(self.site.operator.unfinished(), UPGRADE_SECTIONS)
+        self.assertEqual(self.site.operator.unfinished(), UPGRADE_SECTIONS | {CONVERSION})
+
+
+class OwnCertificates(ClusterStory):
+    """A cluster that was set up by the guide of 1.0."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.install(packages.current, ReleasedInstallation)
+
+    def test_1_set_up(self):
+        self.site.form()
+        self.site.open_shop()
+        self.assertIn('"ticket.joined"', self.site.shop.buy() and self.site.add_operator_bridge())
+        self.assert_sells("n1", "n2", "n3", "ops")
+
+    def test_2_change_the_ca(self):
+        with self.site.shop.busy():
+            self.site.change_authority()
+        old, new = (self.site.admin.file(f"/root/{folder}/ca.crt") for folder in ("tls-old", "tls"))
+        for host in self.site.nodes.values():
+            self.greet_as_peer(host, new)
+            self.assertRaises(ssl.SSLCertVerificationError, self.greet_as_peer, host, old)
+        self.site.admin.shell("sluicectl --key-file reader.key feed --type reservation")
+        self.assert_sells("n1", "n2", "n3", "ops")
+
+    def test_3_convert_it(self):
+        site = self.site
+        with site.shop.busy():
+            site.convert()
+            site.add("n4")
+            site.follow("Replace the CA")
+        self.assert_sells("n1", "n2", "n3", "n4", "ops")
 
 
 @unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
@@ -180,20 +262,22 @@ class ClusterUpgrade(ClusterStory):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.install(packages.released)
+        cls.install(packages.released, ReleasedInstallation)
 
     def levels(self):
         view = self.site.describe(self.site.nodes["n1"])
         return view["featureLevel"], [n["featureLevel"] for n in view["nodes"]]
 
     def test_1_set_up_the_last_release(self):
-        self.site.set_up()
+        self.site.form()
+        self.site.open_shop()
         self.assert_sells("n1", "n2", "n3")
         self.assertEqual(self.levels(), (LEVEL_4.level, [LEVEL_4.level] * 3))
 
     def test_2_upgrade_with_a_rollback(self):
         site = self.site
         site.follow("Create a backup", site.nodes["n1"])
+        site.guide_of_today()
         with site.shop.busy():
             site.upgrade(site.nodes["n2"], packages.current)
             site.upgrade(site.nodes["n2"], packages.released)

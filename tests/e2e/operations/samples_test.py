@@ -1,4 +1,4 @@
-"""The sample clusters: their files make clusters, and the commands of their README do what it says."""
+"""The sample clusters: their files make clusters, and the commands of the released guide still work."""
 import os
 import re
 import shutil
@@ -6,7 +6,7 @@ import subprocess
 import tomllib
 
 from harness import Case, Customer, definition, main, wait_for
-from manual import GUIDE, Manual, fill
+from manual import RELEASED_GUIDE, Manual, fill
 from programs import PROGRAMS
 from samples import RELEASED_SAMPLES, SAMPLES, Sample, SampleNode
 
@@ -14,8 +14,8 @@ SIZES = {"three-nodes": 3, "five-nodes": 5}
 
 
 def commands(section, **values):
-    """The arguments of each sluicectl command in that section of the README."""
-    lines = [command for block in Manual(GUIDE).blocks(section) for command in block.commands]
+    """The arguments of each sluicectl command in that section of the released guide."""
+    lines = [command for block in Manual(RELEASED_GUIDE).blocks(section) for command in block.commands]
     return [fill(line, values).split()[1:] for line in lines if line.startswith("sluicectl ")]
 
 
@@ -74,7 +74,7 @@ class Released(Case):
                 started |= {root / name / "n1.toml", *files.values()}
                 for node in (sample[1], *files):
                     node.kill()
-            self.assertEqual(started, set(root.rglob("*.toml")))
+            self.assertEqual(started, set(root.rglob("*.toml")) - {root / "operator-bridge.toml"})  # procedures_test.py starts that
 
     def start_bridge(self, sample):
         try:
@@ -102,7 +102,7 @@ class Released(Case):
 
 
 class Story(Case):
-    """The README's sluicectl commands, with five nodes on this machine. procedures_test.py runs all its commands on test hosts."""
+    """The sluicectl commands of the guide of 1.0, with five nodes on this machine."""
 
     @classmethod
     def setUpClass(cls):
