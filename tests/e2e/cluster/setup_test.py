@@ -44,7 +44,8 @@ class NewCluster(SetupCase):
     def restarts_in_turn(self):
         known = [len(node.log_text()) for node in self.nodes]
         yield
-        steps = sorted(step for node, old in zip(self.nodes, known) for step in re.findall(r"(?m)^(\S+) info (n\d node.(?:stopping|ready))", node.log_text()[old:]))
+        logs = "".join(node.log_text()[old:] for node, old in zip(self.nodes, known))
+        steps = sorted(re.findall(r"(?m)^(\S+) info (n\d node.(?:stopping|ready))", logs))
         self.assertEqual([what for _, what in steps], [f"{node.title} node.{what}" for node in self.nodes for what in ("stopping", "ready")])
 
     def test_01_a_mistake_changes_nothing(self):

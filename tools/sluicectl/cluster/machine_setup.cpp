@@ -257,8 +257,10 @@ private:
 
   bool is_ready() const {
     try {
-      bool has_key = own_.value_of("role") == "bridge" || fs::exists(data_ / configuration::node_key_file);
-      return has_key && admin_api{local_api()}.try_get("/readyz").status == 200;
+      bool has_key = fs::exists(data_ / configuration::node_key_file); // after a recovery, at first an invalid one
+      admin_api api{local_api()};
+      return api.try_get("/readyz").status == 200 &&
+             (own_.value_of("role") == "bridge" || (has_key && api.try_get("/admin/v1/cluster").status == 200));
     } catch (const failure& why) {
       if (!why.is_temporary())
         throw;
