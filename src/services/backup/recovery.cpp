@@ -1,5 +1,6 @@
 #include "services/backup/recovery.hpp"
 
+#include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 #include "base/storage/rocks_store.hpp"
 #include "services/backup/engine/offline_replica.hpp"
@@ -46,27 +47,38 @@ partition::state state_after_log(const control::survivor& from, storage::log_sto
   return state;
 }
 
+domain::catalogue_update catalogue_of(const control::survivor& from, storage::log_store& scratch,
+                                      const partition_map& assigned) {
+  return stored_catalogue(scratch, state_after_log(from, scratch, {0}, assigned).last);
+}
+
+/// A node that the cluster has given up still takes itself for a voter.
+bool is_given_up(storage::log_store& store, const domain::catalogue_update& catalogue) {
+  return std::ranges::any_of(catalogue.nodes, [&](const domain::node_entry& n) {
+    return store.get_fact("node") == std::to_string(n.id.value) &&
+           (!n.has_data() || n.liveness != domain::liveness::alive || store.get_fact("disk") != std::to_string(n.disk));
+  });
+}
+
 /// The events without a current copy, in sentences. Empty: there are none.
-std::string describe_losses(const std::vector<control::recovery_choice>& copies, const std::filesystem::path& data) {
+std::string describe_losses(const std::vector<control::recovery_choice>& copies,
+                            const domain::catalogue_update& catalogue, storage::log_store& scratch,
+                            wall_time backup_end) {
   if (std::ranges::all_of(copies, [](const auto& c) { return c.kind == replica_kind::member; }))
     return {};
-  scratch_store scratch{data};
   partition_map assigned{static_cast<std::uint32_t>(copies.size())};
-  std::vector<domain::catalogue_entry> events;
   std::map<std::string, replica_kind> kept; // by slug
   for (partition_id partition{0}; partition.value < copies.size(); ++partition.value) {
     const auto& copy = copies[partition.value];
     if (copy.from == nullptr)
       continue;
-    auto state = state_after_log(*copy.from, scratch.store, partition, assigned);
-    if (partition.value == 0)
-      events = stored_catalogue(scratch.store, state.last).events;
-    for (const auto& e : events)
+    auto state = state_after_log(*copy.from, scratch, partition, assigned);
+    for (const auto& e : catalogue.events)
       if (e.defined)
         kept[e.slug] = std::max(kept[e.slug], state.knows(e.number) ? copy.kind : replica_kind::none);
   }
   std::string text;
-  auto add = [&](replica_kind kind, const char* what) {
+  auto add = [&](replica_kind kind, const std::string& what) {
     std::string names;
     for (const auto& [slug, has] : kept)
       if (has == kind)
@@ -76,19 +88,22 @@ std::string describe_losses(const std::vector<control::recovery_choice>& copies,
   };
   add(replica_kind::none, "everything, since there is no copy of them");
   add(replica_kind::former, "all changes since they moved to other nodes");
-  add(replica_kind::behind, "their latest changes, since their copy was behind");
-  if (copies.front().kind == replica_kind::behind)
-    text += "The latest events and keys may be missing, since the copy of partition 0 was behind. ";
+  add(replica_kind::behind, "their latest changes, since their copy was not up to date");
+  add(replica_kind::backup, "any change after " + json::to_text(backup_end) + ", where the backup ends");
+  if (copies.front().kind != replica_kind::member)
+    text += "The latest events and keys may be missing, since no node has a current copy of partition 0. ";
   return text;
 }
 
-control::survivor replay_into(storage::log_store& store, const restore_options& options, const std::string& cluster) {
+control::survivor replay_into(storage::log_store& store, const restore_options& options, const std::string& cluster,
+                              wall_time& end) {
   try {
     opened_backup backup{options};
     if (backup.source.cluster != cluster)
       throw std::runtime_error{"it is of cluster " + backup.source.cluster + ", not " + cluster};
     auto replayed = replay_backup(backup.files, backup.source, store);
-    return {"the backup", &store, replayed.indexes, !replayed.is_complete};
+    end = replayed.reached;
+    return {"the backup", &store, replayed.indexes};
   } catch (const std::runtime_error& e) {
     throw start_failure{"cannot use the backup: " + std::string{e.what()} + "; nothing was changed"};
   }
@@ -105,6 +120,8 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
       throw start_failure{"cannot use " + wrong + "; give that copy to the owner of this node's data folder"};
     if (!std::filesystem::exists(folder / "rocks"))
       throw start_failure{folder.string() + " is not a node's data folder"};
+    if (std::filesystem::equivalent(folder, data))
+      continue;
     auto& other = others.emplace_back(folder).store;
     control::check_survivor(other, folder.string(), request.cluster);
     if (other.has_lost_records())
@@ -112,20 +129,27 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
     survivors.push_back({folder.string(), &other});
   }
   std::optional<scratch_store> restored;
+  wall_time backup_end{};
   if (request.backup)
-    survivors.push_back(replay_into(restored.emplace(data).store, *request.backup, request.cluster));
+    survivors.push_back(replay_into(restored.emplace(data).store, *request.backup, request.cluster, backup_end));
   auto copies = control::choose_copies(survivors);
   std::string losses;
   try {
-    losses = describe_losses(copies, data);
+    scratch_store scratch{data};
+    auto catalogue =
+        catalogue_of(*copies.front().from, scratch.store, partition_map{static_cast<std::uint32_t>(copies.size())});
+    for (auto& s : survivors)
+      s.is_behind = s.is_behind || is_given_up(*s.store, catalogue);
+    copies = control::choose_copies(survivors);
+    losses = describe_losses(copies, catalogue, scratch.store, backup_end);
   } catch (const std::runtime_error& e) {
-    losses = "Some partitions have no current copy, and their events cannot be listed: " + std::string{e.what()} + ". ";
+    losses = "The events that would lose something cannot be listed: " + std::string{e.what()} + ". ";
   }
   if (!losses.empty() && !request.accepts_loss)
-    throw start_failure{
-        losses +
-        "Nothing was changed. Give `sluicectl cluster recover` the data folders of the other surviving nodes with "
-        "--survivor, or the continuous backup with --from. If there are none, confirm with --accept-loss"};
+    throw start_failure{losses +
+                        "Nothing was changed. Add the data folder of any other surviving node with --survivor" +
+                        (request.backup ? "" : ", or the continuous backup with --from") +
+                        ". If there is none, confirm with --accept-loss"};
   if (!losses.empty())
     logging::warn("recover.loss: {}", losses);
   control::recover_unsafe(store, copies);

@@ -3,6 +3,7 @@
 #include "actors/partition.hpp"
 #include "base/logging/logging.hpp"
 #include "base/storage/rejoin.hpp"
+#include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/feature_level.hpp"
 #include "services/control/backup.hpp"
@@ -11,7 +12,6 @@
 #include "services/control/twin.hpp"
 
 #include <algorithm>
-#include <tuple>
 
 namespace sluice::control {
 
@@ -51,21 +51,62 @@ node_id node_of(storage::log_store& store) {
   return {static_cast<std::uint32_t>(std::stoul(store.get_fact("node").value_or("0")))};
 }
 
+std::uint32_t next_epoch(storage::log_store& store) {
+  return static_cast<std::uint32_t>(std::stoul(store.get_fact("epoch").value_or("1")) + 1);
+}
+
 struct surviving_copy {
   recovery_choice choice;
-  node_id node;
-  std::set<node_id> voters;
-  std::tuple<bool, log_term, log_index> rank; // whether its state agreed with the other voters', and where its log ends
+  std::pair<log_term, log_index> end; // of its log
+  bool has_diverged = false;          // from the other voters' state
+  node_id node = {};                  // 0: it is the backup's
+  std::set<node_id> voters = {};
+  log_index settled = 0; // every running voter has the log up to here
 };
 
-replica_kind kind_of(storage::log_store& store, partition_id partition, const storage::recovered& found,
+replica_kind kind_of(const survivor& s, partition_id partition, const storage::recovered& found,
                      const raft::membership& members) {
-  if (store.get_fact(left_fact(partition)) == "1")
+  if (s.store->get_fact(left_fact(partition)) == "1")
     return replica_kind::former;
   // A rejoining replica is behind whatever its members say: while it is refilled, it may have a very old membership.
-  if (members.learners.contains(node_of(store)) || (found.vote && found.vote->rejoining))
+  if (members.learners.contains(node_of(*s.store)) || (found.vote && found.vote->rejoining))
     return replica_kind::behind;
-  return members.voters.contains(node_of(store)) ? replica_kind::member : replica_kind::former;
+  if (!members.voters.contains(node_of(*s.store)))
+    return replica_kind::former;
+  return s.is_behind || s.store->get_fact(outdated_fact) == "1" ? replica_kind::behind : replica_kind::member;
+}
+
+/// Ignores the entries of an earlier `take_alone`: only they start a term with a membership.
+std::pair<log_term, log_index> end_of(const storage::recovered& found) {
+  auto end =
+      found.checkpoint ? std::pair{found.checkpoint->term, found.checkpoint->index} : std::pair<log_term, log_index>{};
+  for (const auto& entry : found.log)
+    if (entry.term == end.first || entry.kind != static_cast<std::uint8_t>(raft::entry_kind::members))
+      end = {entry.term, entry.index};
+  return end;
+}
+
+/// A leader without a majority goes on appending for a moment, so the last entries prove nothing.
+log_index settled_index(const storage::recovered& found) {
+  constexpr std::chrono::seconds moment{2};
+  std::optional<log_time> last;
+  for (auto entry = found.log.rbegin(); entry != found.log.rend(); ++entry) {
+    if (entry->kind != static_cast<std::uint8_t>(raft::entry_kind::commands))
+      continue;
+    auto decoded = partition::decode_entry(entry->payload);
+    if (decoded && last && *last - decoded->now.log >= moment)
+      return entry->index;
+    if (decoded && !last)
+      last = decoded->now.log;
+  }
+  return found.checkpoint ? found.checkpoint->index : 0;
+}
+
+/// Whether an earlier recovery, which no founding has followed, gave the partition up. It may have started empty since.
+bool was_given_up(storage::log_store& store, partition_id partition) {
+  return store.get_fact("founding-epoch") == std::to_string(next_epoch(store)) &&
+         (' ' + store.get_fact("lost").value_or("") + ',').find(' ' + std::to_string(partition.value) + ',') !=
+             std::string::npos;
 }
 
 /// A damaged copy is left out, and throws start_failure if there is no other.
@@ -81,35 +122,45 @@ std::vector<surviving_copy> copies_of(const std::vector<survivor>& survivors, pa
       continue;
     }
     auto members = actors::members_of(actors::start_from(found, {}, true).consensus);
-    if (members.voters.empty())
+    if (members.voters.empty() || was_given_up(*s.store, partition))
       continue;
-    auto term = found.log.empty() ? found.checkpoint->term : found.log.back().term;
     if (s.backup_indexes.empty())
-      copies.push_back({{&s, kind_of(*s.store, partition, found, members)},
-                        node_of(*s.store),
-                        members.voters,
-                        {s.store->get_fact(actors::untrue_fact(partition)) != "1", term, found.last_index()}});
+      copies.push_back({.choice = {&s, kind_of(s, partition, found, members)},
+                        .end = end_of(found),
+                        .has_diverged = s.store->get_fact(actors::untrue_fact(partition)) == "1",
+                        .node = node_of(*s.store),
+                        .voters = members.voters,
+                        .settled = settled_index(found)});
     else
-      copies.push_back({{&s, s.is_incomplete ? replica_kind::behind : replica_kind::member},
-                        {},
-                        {},
-                        {true, term, s.backup_indexes.at(partition.value)}});
+      copies.push_back(
+          {.choice = {&s, replica_kind::backup}, .end = {end_of(found).first, s.backup_indexes.at(partition.value)}});
   }
   if (copies.empty() && !damage.empty())
     throw start_failure{damage + "; nothing was changed"};
   return copies;
 }
 
-/// The newest log has every committed entry that any survivor has. It counts as current if a voter or a complete backup has
-/// nothing newer.
-recovery_choice best_of(const std::vector<surviving_copy>& copies) {
+/// A voter that has missed settled entries or its own replacement was down while the cluster ran on.
+bool was_down(const surviving_copy& copy, const surviving_copy& other) {
+  return copy.choice.kind == replica_kind::member && other.node && copy.end < other.end &&
+         (copy.end.second < other.settled || !other.voters.contains(copy.node));
+}
+
+/// The newest log has every committed entry that any survivor has, so it is as complete as the most complete of them.
+recovery_choice best_of(const std::vector<surviving_copy>& copies, const std::set<const survivor*>& down) {
   if (copies.empty())
     return {};
-  const auto& best = *std::ranges::max_element(copies, {}, &surviving_copy::rank);
-  bool is_current = std::ranges::any_of(copies, [&](const surviving_copy& c) {
-    return c.choice.kind == replica_kind::member && (!c.node || !best.node || best.voters.contains(c.node));
+  const auto& best = *std::ranges::max_element(copies, {}, [](const auto& c) {
+    return std::pair{!c.has_diverged, c.end};
   });
-  return {best.choice.from, is_current ? replica_kind::member : best.choice.kind};
+  auto kind = replica_kind::none;
+  for (const auto& c : copies)
+    if (&c == &best || best.node)
+      kind =
+          std::max(kind, down.contains(c.choice.from) ? std::min(c.choice.kind, replica_kind::behind) : c.choice.kind);
+  if (std::ranges::any_of(copies, [&](const auto& c) { return c.end > best.end; }))
+    kind = std::min(kind, replica_kind::behind);
+  return {best.choice.from, kind};
 }
 
 /// The partitions with that kind of replica, as in "3, 5".
@@ -166,9 +217,17 @@ void check_survivor(storage::log_store& store, const std::string& title, const s
 }
 
 std::vector<recovery_choice> choose_copies(const std::vector<survivor>& survivors) {
-  std::vector<recovery_choice> all(std::stoul(survivors.front().store->get_fact("partitions").value()));
-  for (std::uint32_t p = 0; p < all.size(); ++p)
-    all[p] = best_of(copies_of(survivors, {p}));
+  std::vector<std::vector<surviving_copy>> partitions(
+      std::stoul(survivors.front().store->get_fact("partitions").value()));
+  std::set<const survivor*> down;
+  for (std::uint32_t p = 0; p < partitions.size(); ++p) {
+    partitions[p] = copies_of(survivors, {p});
+    for (const auto& copy : partitions[p])
+      if (std::ranges::any_of(partitions[p], [&](const auto& other) { return was_down(copy, other); }))
+        down.insert(copy.choice.from);
+  }
+  std::vector<recovery_choice> all(partitions.size());
+  std::ranges::transform(partitions, all.begin(), [&](const auto& copies) { return best_of(copies, down); });
   if (all[catalogue_partition.value].kind < replica_kind::behind)
     throw start_failure{"there is no current copy of partition 0, which lists all events, nodes and keys; nothing was "
                         "changed. Add a surviving node that has one, or the continuous backup"};
@@ -217,15 +276,12 @@ void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice
   auto lost = list_of(copies, replica_kind::none);
   auto old = list_of(copies, replica_kind::former);
   auto behind = list_of(copies, replica_kind::behind);
-  auto epoch = std::stoul(store.get_fact("epoch").value_or("1")) + 1;
-  if (auto before = store.get_fact("lost").value_or("");
-      !before.empty() && store.get_fact("founding-epoch") == std::to_string(epoch))
-    lost = before + (lost.empty() ? "" : ", " + lost); // an earlier recovery that no founding followed
-  store.put_fact(outdated_fact, "");                   // even an outdated copy is all there is
-  store.put_fact("founder", "1");                      // lets partitions without a replica here start empty
+  auto epoch = next_epoch(store);
+  store.put_fact(outdated_fact, ""); // even an outdated copy is all there is
+  store.put_fact("founder", "1");    // lets partitions without a replica here start empty
   if (std::stoul(store.get_fact("feature-level").value_or("1")) < domain::listed_payments_level)
     store.put_fact(unlisted_fact, "1");
-  remember_inherited(store, static_cast<std::uint32_t>(epoch),
+  remember_inherited(store, epoch,
                      {.cluster = new_cluster_id(),
                       .predecessor = cluster,
                       .catalogue_index = store.recover(catalogue_partition).last_index()});
@@ -237,16 +293,19 @@ void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice
   if (!old.empty())
     gone += "OLD, as they were before they moved to other nodes: partitions " + old + ". ";
   if (!behind.empty())
-    gone += "BEHIND, because the recovered node was still copying them: partitions " + behind + ". ";
+    gone += "BEHIND, because their copy was not up to date: partitions " + behind + ". ";
+  if (auto copied = list_of(copies, replica_kind::backup); !copied.empty())
+    gone += "FROM THE BACKUP: partitions " + copied + ". ";
   store.put_fact("recovered", gone.empty() ? "the recovered node had a copy of every partition" : gone);
   logging::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={}", cluster, self.value,
                 epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
                 behind.empty() ? "none" : behind);
   throw finished{
-      "recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) +
-      ". If a continuous backup has later changes, restore that instead. Otherwise start it as usual, and add others as new nodes with empty folders. " +
-      (gone.empty() ? "It had a copy of every partition."
-                    : gone + "Lost events are removed from the list: apply their definitions again")};
+      "recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) + ". " +
+      (gone.empty() ? "It had a copy of every partition. " : gone) +
+      (lost.empty() ? "" : "Lost events are removed from the list: apply their definitions again. ") +
+      "If you have left out a survivor or the continuous backup, run this again with it. Otherwise start the "
+      "node, which gives the cluster a new id, and add others as new nodes with empty folders"};
 }
 
 } // namespace sluice::control

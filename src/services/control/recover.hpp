@@ -14,11 +14,12 @@ struct survivor {
   std::string title;
   storage::log_store* store = nullptr;
   std::vector<log_index> backup_indexes = {}; // of a backup: where each partition's log ends
-  bool is_incomplete = false;                 // of a backup
+  bool is_behind = false;                     // the cluster has run on without it
 };
 
-/// none: no data. former: outdated, since the partition was moved away. behind: it was still being copied.
-enum class replica_kind : std::uint8_t { none, former, behind, member };
+/// none: no data. former: outdated, since the partition was moved away. behind: it was still being copied, or its node
+/// was down. backup: it lacks what the backup had not copied yet.
+enum class replica_kind : std::uint8_t { none, former, behind, backup, member };
 
 struct recovery_choice {
   const survivor* from = nullptr; // null: there is no copy

@@ -2,6 +2,7 @@
 import re
 import shutil
 import subprocess
+import time
 
 from backups import Destination, await_copied
 from cluster import PARTITIONS, ClusterCase
@@ -194,7 +195,7 @@ class SeveralSources(ClusterCase):
                 cluster.restart_all()
         cluster.await_equal_states()
         held = {node: {p["id"] for p in cluster.describe()["partitions"] if node.id in p["voters"]} for node in cluster.nodes}
-        first = min(cluster.nodes, key=lambda n: len(held[n]))
+        first = min((n for n in cluster.nodes if 0 in held[n]), key=lambda n: len(held[n]))
         return cluster.describe()["clusterId"], first, next(n for n in cluster.nodes if len(held[n] | held[first]) == PARTITIONS)
 
     def assert_whole(self, node):
@@ -214,9 +215,24 @@ class SeveralSources(ClusterCase):
         self.assertIn("another sluiced is using it", recover(first, id, "--unsafe", "--survivor", other.data).stderr)
         other.kill()
         self.assertIn("is not a node's data folder", recover(first, id, "--unsafe", "--survivor", other.data.parent).stderr)
+        self.assertIn("LOST", recover(first, id, "--unsafe", "--accept-loss").stderr)  # in haste
         told = recover(first, id, "--unsafe", "--survivor", other.data)
         self.assertIn("It had a copy of every partition", told.stderr)
         self.assert_whole(first)
+
+    def test_a_survivor_that_was_down_is_not_taken_for_current(self):
+        id, first, other = self.prepare("was-down")
+        only_there = {p["id"] for p in first.describe()["partitions"] if first.id not in p["voters"]}
+        other.stop()
+        for seat, pause in (("A-1-3", 2.5), ("A-1-4", 0)):  # longer than a leader goes on without a majority
+            for event in self.sold:
+                Customer(first, event).enter().buy(seat)
+            time.sleep(pause)
+        for node in self.cluster.nodes:
+            node.kill()
+        told = recover(first, id, "--unsafe", "--survivor", other.data)
+        self.assertEqual(told.returncode, 1, told)
+        self.assertEqual(set(re.findall(r"show-\d+", told.stderr)), {e for e, home in self.cluster.homes.items() if home in only_there})
 
     def test_the_backup_has_the_rest(self):
         backup = Destination(self.make_folder("backup"))
@@ -224,8 +240,9 @@ class SeveralSources(ClusterCase):
         await_copied(first)
         for node in self.cluster.nodes:
             node.kill()
-        told = recover(first, id, "--unsafe", "--from", backup.location, "--restore-identity", backup.key)
-        self.assertIn("It had a copy of every partition", told.stderr)
+        sources = ("--unsafe", "--from", backup.location, "--restore-identity", backup.key)
+        self.assertRegex(recover(first, id, *sources).stderr, r"lose any change after 20\S+, where the backup ends: show-")
+        self.assertIn("FROM THE BACKUP", recover(first, id, *sources, "--accept-loss").stderr)
         self.assert_whole(first)
 
 
