@@ -1,5 +1,6 @@
 #include "node/services/backup_coverage.hpp"
 
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
 #include "services/control/partition_summary.hpp"
@@ -12,6 +13,7 @@ namespace sluice::node {
 namespace {
 
 constexpr auto not_restorable = std::numeric_limits<std::int64_t>::max();
+constexpr std::chrono::seconds lag_max{15};
 
 /// Times in milliseconds; 0: not yet.
 struct backup_span {
@@ -22,7 +24,8 @@ struct backup_span {
 
 struct backup_coverage {
   std::optional<backup_span> common;
-  std::set<std::uint32_t> missing;
+  std::set<std::uint32_t> missing; // no running voter has a backup
+  std::set<std::uint32_t> stalled;
 };
 
 backup_coverage coverage_of(const control::node_statuses& statuses, std::uint32_t partitions) {
@@ -44,6 +47,8 @@ backup_coverage coverage_of(const control::node_statuses& statuses, std::uint32_
               std::max(other.until, b.copied_until_ms()), std::max(other.base, b.base_ms())};
     }
     if (best) {
+      if (best->until != 0 && wall_time_from_ms(best->until) + lag_max < wall_now())
+        all.stalled.insert(p.id);
       auto other = all.common.value_or(*best);
       all.common = {std::max(other.from, best->from), std::min(other.until, best->until),
                     std::min(other.base, best->base)};
@@ -84,6 +89,7 @@ std::string describe_continuous_backup(const control::cluster_observer& observer
   for (const auto& [failure, nodes] : failures)
     w.string(statuses.size() > 1 ? std::string{failure}.append(" (on ").append(nodes).append(")") : failure);
   w.end_array().key("missingPartitions").begin_array();
+  coverage.missing.merge(coverage.stalled);
   for (auto partition : coverage.missing)
     w.number(partition);
   w.end_array().end_object();

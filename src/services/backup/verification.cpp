@@ -61,7 +61,8 @@ std::vector<std::string> rehearse(opened_backup& backup, std::ostream& report) {
       report << "warning  " << warning << '\n';
     if (replayed.is_behind)
       failures.push_back("the backup is incomplete: some partition was copied only until " +
-                         json::to_text(replayed.reached) + "; see: sluicectl backup list");
+                         json::to_text(replayed.reached) +
+                         ", which is the time that a restore reaches; see: sluicectl backup list");
     for (const auto& damage : replayed.damage)
       failures.push_back(damage + "; a restore works without it");
     return failures;

@@ -16,8 +16,9 @@ void add_row(table& t, const json::document& b) {
 }
 
 void show_continuous(const json::document& backup) {
+  const char* absent = list_in(backup, "missingPartitions").empty() ? "not yet" : "unknown";
   auto time = [&](const char* field) {
-    return backup.find(field) != nullptr ? printable(text_in(backup, field)) : "not yet";
+    return backup.find(field) != nullptr ? printable(text_in(backup, field)) : absent;
   };
   put_line("continuous backup  " + printable(text_in(backup, "destination")) + "\nrestorable from    " +
            time("restorableFrom") + "\ncopied until       " + time("copiedUntil") + "\nbase backup        " +
@@ -47,8 +48,10 @@ void check_complete(const json::document& continuous) {
   for (const auto& partition : list_in(continuous, "missingPartitions"))
     missing.append(missing.empty() ? "" : ", ").append(std::to_string(partition.integer));
   if (!missing.empty())
-    throw failure{exit_code::refused, "the continuous backup is incomplete: no running member copies partitions " +
-                                          missing + "; start all members, and give each the backup-destination"};
+    throw failure{
+        exit_code::refused,
+        "the continuous backup is incomplete: no running member copies partitions " + missing +
+            ". Start all members, and let each reach the backup-destination. What was copied before can still be restored"};
   if (continuous.find("restorableFrom") == nullptr && !list_in(continuous, "failures").empty())
     throw failure{exit_code::refused, "the continuous backup cannot be restored yet; see its failures"};
 }

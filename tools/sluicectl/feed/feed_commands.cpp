@@ -59,7 +59,7 @@ void advise_on(const json::document& hook) {
              "`");
   if (state == "NEEDS_SECRET")
     put_line(name + " has no secret after a restore; set it with `sluicectl webhook set " + name +
-             " --secret-file FILE`");
+             " --secret-file FILE`. In a clone, delete it instead, or it would send to the original's receiver");
   else if (state != "ACTIVE")
     put_line(name + ": no records are lost; `sluicectl webhook resume " + name + "` resumes delivery immediately");
 }
