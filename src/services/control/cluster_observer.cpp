@@ -48,7 +48,8 @@ node_report report_from(const proto::NodeStatus& status) {
                                .commit = r.commit(),
                                .members = std::move(members),
                                .members_index = r.members_index(),
-                               .members_term = r.members_term()});
+                               .members_term = r.members_term(),
+                               .can_vote = !r.rejoining() && !r.halted()});
   }
   return report;
 }

@@ -83,6 +83,16 @@ TEST_CASE("restart_planner: a node that was down before counts only if a majorit
   CHECK(r.restarts_within(60s) == (nodes == 5));
 }
 
+TEST_CASE("restart_planner: a voter whose disk is being refilled makes no majority", "[control][settings]") {
+  rollout r{3};
+  report_of(r.seen, 1).awaits_restart = false;
+  auto& replica = report_of(r.seen, 3).replicas.front();
+  replica.can_vote = false;
+  CHECK_FALSE(r.restarts_within(60s));
+  replica.can_vote = true;
+  CHECK(r.restarts_within(10s));
+}
+
 TEST_CASE("restart_planner: bridges go last", "[control][settings]") {
   rollout r{3};
   edit_catalogue(r.seen.cluster, [](auto& c) { c.nodes[0].role = domain::node_role::bridge; });

@@ -8,13 +8,22 @@ namespace sluice::control {
 
 namespace {
 
+bool can_vote(const cluster_view& view, node_id node, partition_id partition) {
+  return is_linked(view, node) && std::ranges::any_of(fresh_report(view, node)->replicas, [&](const replica_report& r) {
+           return r.partition == partition && r.can_vote;
+         });
+}
+
 /// A partition with one or two voters pauses whenever one of them restarts, so waiting would not help.
 bool keeps_majorities(const cluster_view& view) {
-  return std::ranges::all_of(agreed_members(view), [&](const raft::membership& m) {
-    auto others = std::ranges::count_if(m.voters, [&](node_id n) { return n != view.self && is_linked(view, n); });
-    return !m.voters.contains(view.self) || m.voters.size() < 3 ||
-           2 * static_cast<std::size_t>(others) > m.voters.size();
-  });
+  auto all = agreed_members(view);
+  for (partition_id p{0}; p.value < all.size(); ++p.value) {
+    const auto& voters = all[p.value].voters;
+    auto others = std::ranges::count_if(voters, [&](node_id n) { return n != view.self && can_vote(view, n, p); });
+    if (voters.contains(view.self) && voters.size() >= 3 && 2 * static_cast<std::size_t>(others) <= voters.size())
+      return false;
+  }
+  return true;
 }
 
 /// A node with a new payment provider becomes ready only when most members have that provider.
