@@ -80,7 +80,7 @@ int stand_at_gate(const sluice::gate::settings& settings, const sigset_t& signal
 
 /// Replaces this process with a new one of the same program, even if an upgrade has replaced its file.
 [[noreturn]] void start_again(char** argv) {
-  ::closefrom(3);
+  ::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC); // other threads may still use them
   ::execv("/proc/self/exe", argv);
   std::cerr << "cannot restart: " << std::strerror(errno) << '\n';
   _exit(1);

@@ -85,6 +85,10 @@ TEST_CASE("configuration: a certificate is renewed more than a year before it ex
     CHECK(stored.renew_certificate(shared, name, today + days{3'500}));
     CHECK_FALSE(stored.renew_certificate(shared, name, today + days{3'600}));
   }
+  SECTION("one from a clock that has been set back since is replaced") {
+    CHECK(stored.renew_certificate(shared, name, today));
+    CHECK_FALSE(stored.renew_certificate(shared, name, today));
+  }
   SECTION("a damaged one is replaced") {
     write_file(stored.certificate_file(), "nonsense");
     CHECK(stored.renew_certificate(shared, name, today));

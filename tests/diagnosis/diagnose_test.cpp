@@ -147,6 +147,15 @@ TEST_CASE("readiness: a lone node names the peers that it waits for", "[diagnosi
   o.readiness.connection_errors = "b: connection refused";
   CHECK_THAT(diagnose(o).at(0).fix, Contains("--peer-address 10.0.0.9:7080"));
   CHECK(diagnose(o).at(0).detail == "b: connection refused");
+  o.readiness.connection_errors = "b: certificate verify failed";
+  CHECK_THAT(diagnose(o).at(0).fix, Contains("the cluster's CA") && !Contains("recover"));
+}
+
+TEST_CASE("diagnosis: an unfinished replacement of the CA is reported", "[diagnosis]") {
+  auto o = healthy_observation();
+  o.node.is_ca_renewal_unfinished = true;
+  CHECK(codes_of(diagnose(o)) == texts{"SETTINGS_NOT_APPLIED"});
+  CHECK_THAT(diagnose(o).at(0).fix, Contains("cluster renew-ca"));
 }
 
 TEST_CASE("readiness: a node that is cut off is not ready", "[diagnosis]") {

@@ -496,9 +496,17 @@ TEST_CASE("catalogue: a dry run checks a join, and spends no token", "[domain][c
   auto before = c.machine.state();
   join.is_dry_run = true;
   c.does(join);
-  CHECK(c.machine.state() == before);
+  CHECK(c.machine.state().join_tokens == before.join_tokens);
+  CHECK(c.machine.state().nodes == before.nodes);
   join.name = "a";
   CHECK(c.refuses(join) == errc::node_name_taken);
+  join.name = "b";
+  join.is_dry_run = false;
+  c.joins(join);
+  join.is_dry_run = true;
+  c.does(join); // its answer was lost
+  c.now += std::chrono::days{30};
+  CHECK(c.refuses(join) == errc::join_token_invalid);
 }
 
 TEST_CASE("catalogue: a member's own key ends with its disk", "[domain][catalogue]") {

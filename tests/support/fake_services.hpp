@@ -43,7 +43,11 @@ struct fake_settings final : rpc::cluster_settings {
 
   result<rpc::setting_values> values() const override { return stored; }
 
-  result<domain::share_settings> change(rpc::setting_values wanted) const override {
+  void change(rpc::setting_values wanted, std::function<void(result<domain::share_settings>)> done) override {
+    done(command_for(wanted));
+  }
+
+  result<domain::share_settings> command_for(const rpc::setting_values& wanted) const {
     if (!stored)
       return stored.why();
     domain::share_settings command;
@@ -54,10 +58,10 @@ struct fake_settings final : rpc::cluster_settings {
 
   result<domain::share_settings> renew_authority(bool& is_last) const override {
     is_last = true;
-    return change({{"ca", ""}});
+    return command_for({{"ca", ""}});
   }
 
-  std::string token_suffix() const override { return {}; }
+  std::string complete_token(std::string token) const override { return token; }
 };
 
 /// A cluster of one node.
@@ -89,7 +93,7 @@ struct fake_cluster final : rpc::cluster_admin {
 
   void may_remove(node_id, rpc::on_done done) override { done(refusal); }
 
-  const rpc::cluster_settings& settings() const override { return shared; }
+  rpc::cluster_settings& settings() override { return shared; }
 };
 
 /// The services that reply with a document.

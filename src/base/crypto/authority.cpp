@@ -216,7 +216,7 @@ bool is_renewal_due(const std::string& certificate, const authority& by, const s
   auto own = certificate_in(certificate);
   bool fits = own && X509_verify(own.get(), X509_get0_pubkey(issuer.get())) == 1 && common_name_of(own.get()) == name;
   ERR_clear_error();
-  if (!fits)
+  if (!fits || ASN1_TIME_cmp_time_t(X509_get0_notBefore(own.get()), seconds_of(now)) > 0) // issued by a wrong clock
     return true;
   const auto* end = X509_get0_notAfter(own.get());
   return ASN1_TIME_cmp_time_t(end, seconds_of(now + std::chrono::days{node_days / 2})) < 0 &&

@@ -273,6 +273,7 @@ void catalogue::on(const moment&, const share_settings& c, effects& out) {
   ++state_.settings_revision;
   changed_ = true;
   audit(cluster_changed{"settings changed", {}, c.detail, c.by}, out);
+  raise_replication(out);
   out.emplace_back(answer{done{}});
 }
 

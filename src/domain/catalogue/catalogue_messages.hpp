@@ -102,7 +102,7 @@ struct join_cluster {
   node_role role = node_role::member;
   std::string version;
   std::uint32_t feature_level = 0;
-  bool is_dry_run = false; // only checks that the node may join
+  bool is_dry_run = false; // only checks that the node may join, and so get a certificate
 
   static constexpr std::uint32_t wire_number = 47;
 

@@ -63,11 +63,12 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
   auto* known = present(c.name);
   bool is_repeat = known != nullptr && known->disk == c.disk;
   // Names and disks are no secrets: whoever asks again shows what it was let in with.
-  if (is_repeat && (at.now.level < secrets_level || has_let_in(c))) {
+  if (is_repeat && !c.is_dry_run && (at.now.level < secrets_level || has_let_in(c))) {
     out.push_back(answer{joined_reply{known->id, known->generation, state_.replication}});
     return;
   }
-  if (is_repeat) {
+  // A repeat gets a certificate only until its token expires, since the token stays in the shell's history.
+  if (is_repeat && !(c.is_dry_run && has_let_in(c) && state_.join_tokens.at(c.token_hash).expires > at.now.wall)) {
     out.push_back(answer{refused(errc::join_token_invalid,
                                  "'" + c.name +
                                      "' joined with another token, or that one is forgotten by now; start "
@@ -75,14 +76,15 @@ void catalogue::on(const moment& at, const join_cluster& c, effects& out) {
                                      c.name + "`")});
     return;
   }
-  auto why = unfit(c);
-  if (!why)
+  auto why = is_repeat ? std::nullopt : unfit(c);
+  if (!why && !is_repeat)
     why = bad_token(at, c);
   if (why) {
     out.push_back(answer{std::move(*why)});
     return;
   }
   if (c.is_dry_run) {
+    audit(cluster_changed{"certificate issued", c.name, {}, {}}, out);
     out.emplace_back(answer{done{}});
     return;
   }

@@ -22,6 +22,8 @@
 #include <span>
 #include <thread>
 
+#include <unistd.h>
+
 namespace sluice::node {
 
 namespace {
@@ -222,12 +224,12 @@ settings_in_use choose_settings(const configuration::folder& stored) {
   return chosen;
 }
 
-/// A mistake ends the process, except with settings on trial, as `checked_id` is.
 struct rejected_settings {
   std::string id;
   std::string why;
 };
 
+/// A mistake ends the process. With settings on trial, such as those of `checked_id`, it throws rejected_settings.
 config parse_options(std::span<const char* const> words, const std::string& checked_id) {
   config c;
   std::string proxies;
@@ -448,12 +450,13 @@ config parse_options(std::span<const char* const> words, const std::string& chec
     monitoring.read(c);
     recovery.read();
   } catch (const std::runtime_error& e) {
-    if (c.shared.is_trial)
+    if (c.shared.is_trial || !checked_id.empty())
       throw rejected_settings{c.shared.id, e.what()};
     const auto* mistake = dynamic_cast<const CLI::ParseError*>(&e);
     std::exit(mistake != nullptr ? app.exit(*mistake) : app.exit(CLI::ValidationError{e.what()}));
   }
   c.bridge = role == "bridge";
+  c.shared.command_line.assign(words.begin(), words.end());
   return c;
 }
 
@@ -479,6 +482,21 @@ std::string complaint_about_settings(const std::filesystem::path& data, const st
   try {
     parse_options(std::array{"sluiced", "--data", data.c_str()}, id);
     return {};
+  } catch (const rejected_settings& e) {
+    return e.why;
+  }
+}
+
+std::string complaint_about_restart(const config& running, const std::string& id) {
+  std::vector<const char*> words;
+  std::ranges::transform(running.shared.command_line, std::back_inserter(words), &std::string::c_str);
+  try {
+    auto backup = parse_options(words, id).backup_destination;
+    bool is_new_folder =
+        !backup.is_bucket() && !backup.location.empty() && backup.location != running.backup_destination.location;
+    return is_new_folder && !running.bridge && ::access(backup.location.c_str(), W_OK) != 0
+               ? "--backup-destination: " + backup.location + " does not exist, or the service may not write to it"
+               : "";
   } catch (const rejected_settings& e) {
     return e.why;
   }

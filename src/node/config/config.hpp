@@ -26,6 +26,7 @@ struct settings_in_use {
   std::string rejected_id; // of newer ones, with which the start has failed
   std::string rejection;
   std::vector<std::string> own; // the options for which this node has another value
+  std::vector<std::string> command_line = {};
 };
 
 /// Passes `rejected_id` and `rejection`, separated by a space, to the start that follows a failed trial.
@@ -96,5 +97,7 @@ config read_command_line(int argc, char** argv);
 
 /// Why a node could not start with these settings, which are unpacked in the data folder. Empty: it could.
 std::string complaint_about_settings(const std::filesystem::path& data, const std::string& id);
+/// The same for this node, with its own configuration file as it is now.
+std::string complaint_about_restart(const config& running, const std::string& id);
 
 } // namespace sluice::node

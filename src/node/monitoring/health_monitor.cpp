@@ -174,6 +174,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.missing_time_zones = missing_time_zones();
   o.distrustful_peers = parts_.peers.lines().distrustful_peers();
   o.own_settings = parts_.settings.shared.own;
+  o.is_ca_renewal_unfinished = parts_.shared.is_ca_renewal_unfinished();
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {

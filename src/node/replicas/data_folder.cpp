@@ -68,8 +68,6 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
          settings_.restore_source.location.empty() ? std::nullopt : std::optional{restore_options()},
          settings_.recover_accepts_loss},
         *store_, settings_.data);
-  if (auto source = store_->get_fact(control::clone_fact).value_or(""); !source.empty())
-    check_clone(settings_, source);
 }
 
 backup::restore_options data_folder::restore_options() const {
@@ -174,6 +172,8 @@ control::identity data_folder::claim(control::cluster& peers, const std::string&
   auto who = control::load_identity(*store_, settings_, peers.peer_address(), http_address);
   if (settings_.exit_after_join)
     throw control::restart_needed{};
+  if (!who.clone_of.empty())
+    check_clone(settings_, who.clone_of);
   if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
     store_->put_fact(uncompared_fact, "1");
     clear_derived_data(*store_);

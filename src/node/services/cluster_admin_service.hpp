@@ -18,7 +18,7 @@ public:
     const rpc::backups& backups;
     const rpc::health& health;
     const suspension_service& suspensions;
-    const rpc::cluster_settings& shared;
+    rpc::cluster_settings& shared;
     metrics::registry& metrics;
   };
 
@@ -50,7 +50,7 @@ public:
 
   void may_remove(node_id id, rpc::on_done done) override { parts_.peers.may_remove(id, std::move(done)); }
 
-  const rpc::cluster_settings& settings() const override { return parts_.shared; }
+  rpc::cluster_settings& settings() override { return parts_.shared; }
 
 private:
   parts parts_;

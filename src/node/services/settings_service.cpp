@@ -73,9 +73,13 @@ void settings_service::follow(const domain::catalogue_update& catalogue, bool ch
     parts_.peers.renew_tls(); // before the others learn of it. The certificate watch reports a failure
   next_certificate_check_ = std::chrono::steady_clock::now() + std::chrono::seconds{10};
   const auto& in_use = parts_.settings.shared;
+  auto error = shared->id == in_use.id            ? ""
+               : shared->id == in_use.rejected_id ? in_use.rejection
+                                                  : complaint_about_restart(parts_.settings, shared->id);
   lock.lock();
-  progress_ = {catalogue.settings_revision, shared->id != in_use.id,
-               shared->id == in_use.rejected_id ? in_use.rejection : ""};
+  auto two_cas_since =
+      shared->authorities.size() == 1 ? std::nullopt : std::optional{progress_.two_cas_since.value_or(boot_now())};
+  progress_ = {catalogue.settings_revision, shared->id != in_use.id, error, two_cas_since};
 }
 
 /// A key that an operator has deleted is replaced by a new one.
@@ -111,6 +115,12 @@ void settings_service::report(proto::NodeStatus& status) const {
   status.set_has_own_certificate(parts_.settings.cluster_tls.ca != folder_.authorities_file().string());
 }
 
+bool settings_service::is_ca_renewal_unfinished() const {
+  constexpr std::chrono::seconds usual_time{30};
+  std::lock_guard lock{lock_};
+  return progress_.two_cas_since && boot_now() - *progress_.two_cas_since > usual_time;
+}
+
 // ---- operators' requests ---------------------------------------------------------------------------------------------
 
 result<configuration::bundle> settings_service::bundle_in(const domain::catalogue_update& catalogue) const {
@@ -130,7 +140,13 @@ result<rpc::setting_values> settings_service::values() const {
   return shared->values;
 }
 
-result<domain::share_settings> settings_service::change(rpc::setting_values wanted) const {
+void settings_service::change(rpc::setting_values wanted, std::function<void(result<domain::share_settings>)> done) {
+  constexpr std::size_t waiting_max = 8;
+  if (!queue_.run([this, wanted = std::move(wanted), done] { done(command_for(wanted)); }, waiting_max))
+    done(error{errc::overloaded, "other changes of the settings are being checked; try again"});
+}
+
+result<domain::share_settings> settings_service::command_for(rpc::setting_values wanted) const {
   auto catalogue = parts_.models.catalogue();
   auto shared = bundle_in(*catalogue);
   if (!shared)
@@ -186,9 +202,9 @@ result<domain::share_settings> settings_service::renew_authority(bool& is_last) 
   return domain::share_settings{crypto::seal(parts_.who.seal_key, to_text(next)), catalogue->settings_revision, step};
 }
 
-std::string settings_service::token_suffix() const {
+std::string settings_service::complete_token(std::string token) const {
   auto shared = bundle_in(*parts_.models.catalogue());
-  return shared ? '_' + crypto::fingerprint_of(shared->signer().certificate) : std::string{};
+  return shared ? configuration::signed_token(token, parts_.who.seal_key, *shared) : token;
 }
 
 } // namespace sluice::node

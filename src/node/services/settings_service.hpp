@@ -31,17 +31,19 @@ public:
   void stop() { queue_.stop(); }
 
   void report(proto::NodeStatus& status) const;
+  bool is_ca_renewal_unfinished() const;
 
   result<rpc::setting_values> values() const override;
-  result<domain::share_settings> change(rpc::setting_values wanted) const override;
+  void change(rpc::setting_values wanted, std::function<void(result<domain::share_settings>)> done) override;
   result<domain::share_settings> renew_authority(bool& is_last) const override;
-  std::string token_suffix() const override;
+  std::string complete_token(std::string token) const override;
 
 private:
   struct progress {
     std::uint32_t revision = 0; // that is stored
     bool awaits_restart = false;
     std::string error;
+    std::optional<host_time> two_cas_since;
   };
 
   void step(actors::job_scheduler::time_point now);
@@ -50,6 +52,7 @@ private:
   /// Does nothing while an earlier proposal is open.
   template <class Command>
   void propose(const Command& command);
+  result<domain::share_settings> command_for(rpc::setting_values wanted) const;
   result<configuration::bundle> bundle_in(const domain::catalogue_update& catalogue) const;
 
   parts parts_;

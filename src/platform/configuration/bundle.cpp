@@ -6,6 +6,27 @@
 
 namespace sluice::configuration {
 
+namespace {
+
+constexpr std::size_t signature_bytes = 8;
+
+std::string signature_of(std::string_view token, std::string_view key) {
+  auto signature = crypto::hmac_sha256{key}.sign("join token " + std::string{token});
+  return hex(std::span{reinterpret_cast<const std::uint8_t*>(signature.data()), signature_bytes});
+}
+
+} // namespace
+
+std::string signed_token(const std::string& token, std::string_view key, const bundle& b) {
+  return token + signature_of(token, key) + '_' + crypto::fingerprint_of(b.signer().certificate);
+}
+
+bool is_signed_token(std::string_view token, std::string_view key) {
+  token = token.substr(0, token.rfind('_'));
+  auto split = token.size() - std::min(token.size(), 2 * signature_bytes);
+  return crypto::equal_secrets(token.substr(split), signature_of(token.substr(0, split), key));
+}
+
 std::string bundle::trusted() const {
   std::string all;
   for (const auto& a : authorities)

@@ -26,6 +26,10 @@ std::string new_bundle_id();
 /// distrust the old one. The last restarts the nodes, which closes the connections that the old one has authenticated.
 bundle with_next_authority(bundle b, wall_time now);
 
+/// Appends a signature, by which a node refuses an invented join token without asking the catalogue, and the CA's fingerprint.
+std::string signed_token(const std::string& token, std::string_view key, const bundle& b);
+bool is_signed_token(std::string_view token, std::string_view key);
+
 /// JSON.
 std::string to_text(const bundle& b);
 std::optional<bundle> bundle_from(std::string_view text);

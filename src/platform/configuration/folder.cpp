@@ -40,7 +40,8 @@ std::optional<std::string> read_file(const fs::path& file) {
 
 void write_file(const fs::path& file, std::string_view text) {
   auto temporary = file.string() + ".new";
-  int descriptor = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  ::unlink(temporary.c_str()); // with O_EXCL, no symbolic link is followed
+  int descriptor = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (descriptor < 0)
     throw std::runtime_error{"cannot write " + temporary + ": " + std::strerror(errno)};
   bool is_written = ::write(descriptor, text.data(), text.size()) == std::ssize(text) && ::fsync(descriptor) == 0;

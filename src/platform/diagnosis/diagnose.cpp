@@ -54,6 +54,9 @@ void check_leaders(const readiness_observation& o, findings& out) {
                 "; if they have all moved, set --join to a new address; if they are lost for good, see: sluicectl "
                 "cluster recover --help");
     f.detail = o.connection_errors;
+    if (f.detail.find("certificate") != std::string::npos || f.detail.find("unknown ca") != std::string::npos)
+      f.fix =
+          "a certificate was refused: check that this node's is from the cluster's CA and has not expired, and that all nodes have the same ca.crt";
   }
   auto message = "partition " + std::to_string(awaited.front()) + " has no leader";
   awaited.erase(awaited.begin());
@@ -173,6 +176,11 @@ findings diagnose_node(const node_observation& o) {
         "this node's own configuration overrides the cluster's settings: " + listed(o.own_settings),
         "move these options to the cluster's settings or delete them, and restart the node")
         .subject = "own configuration";
+  if (o.is_ca_renewal_unfinished)
+    add(out, code::settings_not_applied,
+        "the replacement of the CA is unfinished, so this node still trusts the old one",
+        "run again: sluicectl cluster renew-ca")
+        .subject = "CA";
   for (const auto& certificate : o.certificates)
     check_certificate(certificate, o.now, out);
   check_connections(o.connections, out);

@@ -109,6 +109,7 @@ struct node_observation {
   std::set<std::string> missing_time_zones{};   // of events
   std::vector<std::string> distrustful_peers{}; // connected, but a new connection fails with the reloaded certificates
   std::vector<std::string> own_settings{};      // options whose value differs from the cluster's settings
+  bool is_ca_renewal_unfinished = false;
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------

@@ -35,12 +35,12 @@ public:
 
   /// Without the content of files.
   virtual result<setting_values> values() const = 0;
-  /// The command that replaces them, once they are checked. An empty file keeps its content. Writes to the disk.
-  virtual result<domain::share_settings> change(setting_values wanted) const = 0;
+  /// Checks them, and calls `done` on another thread with the command that replaces them. An empty file keeps its content.
+  virtual void change(setting_values wanted, std::function<void(result<domain::share_settings>)> done) = 0;
   /// The next step of replacing the CA; `is_last` says that only the new one is left after it.
   virtual result<domain::share_settings> renew_authority(bool& is_last) const = 0;
-  /// What a join token ends with; empty if the cluster has no CA.
-  virtual std::string token_suffix() const = 0;
+  /// The join token as a node needs it to get a certificate; unchanged if the cluster has no CA.
+  virtual std::string complete_token(std::string token) const = 0;
 };
 
 /// Thread-safe.
@@ -67,7 +67,7 @@ public:
   virtual std::string why_not_replace() const = 0;
   /// Succeeds if the draining node has no replica left.
   virtual void may_remove(node_id node, on_done done) = 0;
-  virtual const cluster_settings& settings() const = 0;
+  virtual cluster_settings& settings() = 0;
 };
 
 } // namespace sluice::rpc

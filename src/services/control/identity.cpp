@@ -8,6 +8,7 @@
 #include "formats/codec/message.hpp"
 #include "platform/configuration/folder.hpp"
 #include "platform/version/version.hpp"
+#include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/incarnation.hpp"
 #include "sluice/peer.pb.h"
@@ -143,7 +144,10 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
         "cannot join the cluster at " + settings.join + ": " +
         (is_other_cluster
              ? "its certificate is not from the CA that the token names, or this machine's clock is wrong. The token was not sent; create one on that cluster"
-             : e.what())};
+             : e.what()) +
+        (std::string_view{e.what()}.ends_with("wrong version number (SSL routines)")
+             ? "; give the peer port, usually 7080"
+             : "")};
   }
   return joined;
 }
@@ -159,6 +163,7 @@ void join(storage::log_store& store, const cluster_options& settings, identity& 
     install_settings(settings.data, *shared, id.name);
   store.put_fact("partitions", std::to_string(joined.partitions()));
   store.put_fact("generation", std::to_string(joined.generation()));
+  store.put_fact(clone_fact, joined.clone_of());
   remember_peers(store, peers_from(joined.nodes()));
   remember_cluster(store, joined.cluster(), joined.epoch());
   store.put_fact("node", std::to_string(joined.node()));
@@ -258,6 +263,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
     id.lost.push_back(partition);
   id.founded = store.get_fact("founded").has_value();
   id.cluster = fact(store, "cluster");
+  id.clone_of = fact(store, clone_fact);
   id.epoch = static_cast<std::uint32_t>(number_fact(store, "epoch", 0));
   id.feature_level = static_cast<std::uint32_t>(number_fact(store, "feature-level", 0));
   proto::Joined known;

@@ -32,6 +32,7 @@ struct identity {
   bool founder = false;             // it founded the cluster, so its replicas started as the only voters
   bool founded = false;             // the cluster is known to be founded
   std::uint32_t feature_level = 0;  // active in the cluster, as far as this folder knows
+  std::string clone_of;             // where the backup was, if the cluster is a clone
   std::vector<link::peer> peers;    // as last seen; used to find the others before the catalogue can be read
 };
 

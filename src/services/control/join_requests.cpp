@@ -33,6 +33,7 @@ std::string welcome_for(const domain::joined_reply& admitted, const join_context
   joined.set_seal_key(context.who.seal_key);
   joined.set_generation(admitted.generation);
   joined.set_sealed_settings(catalogue->sealed_settings);
+  joined.set_clone_of(context.who.clone_of);
   for (const auto& n : catalogue->nodes) {
     if (n.state == domain::node_state::removed || n.id == admitted.node)
       continue;
@@ -65,6 +66,9 @@ void certify(const join_context& context, domain::join_cluster command, const li
   if (!shared)
     return done({},
                 "this cluster issues no certificates; give the node --cluster-ca, --cluster-cert and --cluster-key");
+  if (!configuration::is_signed_token(request.token,
+                                      context.who.seal_key)) // anybody can ask, so it must cost no log entry
+    return done({}, "the join token is unknown; copy it again, or ask for another");
   proto::Joined issued;
   issued.set_authorities(shared->trusted());
   try {

@@ -70,10 +70,17 @@ class NewCluster(SetupCase):
         n4 = self.make_machine(4)
         *join, token = self.n1.join_options()
         self.assertIn("not from the CA that the token names", n4.set_up(*join, token[:-64] + "0" * 64, exits=1))
-        self.assertIn("is incomplete", n4.set_up(*join, token[:-5], exits=1))
-        self.assertIn("token is unknown", n4.set_up(*join, "slj_" + "a" * 26 + token[30:], exits=1))
+        for cut in (5, 65):
+            self.assertIn("is incomplete", n4.set_up(*join, token[:-cut], exits=1))
+        self.assertIn("token is unknown; copy it again", n4.set_up(*join, "slj_" + "a" * 26 + token[30:], exits=1))
         self.assertIn("the name 'n2' is node 2's", n4.set_up(*join, token, "--name", "n2", exits=1))
         self.assertFalse((n4.data / "cluster").exists())
+        unchanged, marker = n4.config.read_text(), n4.config.with_suffix(".toml.joining")
+        begun = marker.read_text()
+        n4.set_up(*join, token, "--role", "bridge")
+        self.assertIn("belongs to a node already", n4.set_up(*join, token, exits=1))
+        n4.config.write_text(unchanged)  # as after Ctrl-C, just when it had joined
+        marker.write_text(begun)
         n4.set_up(*join, token, "--role", "bridge")
         n4.admin_key_of = self.n1
         Customer(n4.start(), "show").enter().buy(next(SEATS))
@@ -108,13 +115,20 @@ class NewCluster(SetupCase):
     def test_06_bad_settings_stop_no_node(self):
         self.assertIn("removing alert-webhook, ", self.n1.run("cluster", "settings", self.settings_file(), exits=2))
         self.assertIn("--public-url: must be a URL", self.n1.run("cluster", "settings", "--yes", self.settings_file('public-url = "x"\n'), exits=1))
-        # Only a start finds out that the data folder of n2 is no place for a backup.
-        before = starts(self.n3)
-        told = self.n1.run("cluster", "settings", self.settings_file(self.alerts + self.backups.replace(str(self.backup.location), str(self.n2.data))),
-                           exits=1)
-        self.assertRegex(told, "node n2 cannot use the cluster's settings.*inside the data directory")
-        self.assertEqual(starts(self.n3), before)
-        self.n2.wait_ready()
+        before = [starts(node) for node in self.nodes]
+        absent = self.backups.replace(str(self.backup.location), str(self.folder / "absent"))
+        self.assertIn("absent does not exist", self.n1.run("cluster", "settings", self.settings_file(self.alerts + absent), exits=1))
+        own = self.n1.config.read_text()
+        self.n1.config.write_text(own + 'log-levl = "debug"\n')
+        self.assertRegex(self.n1.run("cluster", "settings", self.settings_file(self.alerts + self.backups), exits=1), "node n1 cannot use.*log-levl")
+        inside = self.backups.replace(str(self.backup.location), str(self.n2.data))
+        self.n1.run("cluster", "settings", self.settings_file(self.alerts + inside), exits=1)
+        self.n1.config.write_text(own)
+        self.assertEqual([starts(node) for node in self.nodes], before)
+        self.n2.stop()
+        self.n2.start()  # with the previous settings
+        wait_for(lambda: re.search("node n2 cannot use the cluster's settings.*inside the data directory", self.n2.ctl("cluster", "status").stdout),
+                 30, "it says why", 0.2)
         self.n1.run("cluster", "settings", self.settings_file(self.alerts + self.backups))
         self.assert_well()
 

@@ -88,6 +88,13 @@ class Cluster(ClusterStory):
         site.open_shop()
         self.assert_sells("n1", "n2", "n3")
 
+    def test_01a_a_node_that_cannot_start_says_why(self):
+        host = self.site.nodes["n3"]
+        host.shell("systemctl stop sluiced; systemd-run --unit=other --property=Type=forking dropbear -R -s -p 7080 -P /run/other.pid")
+        self.assertIn("Address already in use", host.shell("sluicectl cluster setup", check=False).stdout)
+        host.shell("systemctl stop other; sluicectl cluster setup")
+        self.assert_sells("n1", "n2", "n3")
+
     def test_02_a_websocket_passes_the_proxy(self):
         buyer = Customer(self.site.shop, EVENT)
         buyer.join()

@@ -64,17 +64,19 @@ bool has_systemd() {
   return ::access("/run/systemd/system", F_OK) == 0;
 }
 
-void systemctl(std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), {"systemctl", "--quiet"});
+bool run_program(std::vector<std::string> arguments) {
   std::vector<char*> words(arguments.size() + 1);
   for (std::size_t i = 0; i < arguments.size(); ++i)
     words[i] = arguments[i].data();
-  auto execute = [&] {
+  return run_as({::geteuid(), ::getegid()}, [&] {
     ::execvp(words.front(), words.data());
     throw failure{exit_code::refused, std::strerror(errno)};
-  };
-  if (!run_as({::geteuid(), ::getegid()}, execute))
-    throw failure{exit_code::refused, "systemctl " + arguments[2] + " has failed; see: journalctl -u sluiced"};
+  });
+}
+
+void control_service(const std::string& action) {
+  if (!run_program({"systemctl", "--quiet", action, "sluiced"}))
+    throw failure{exit_code::refused, "systemctl " + action + " has failed; see: journalctl -u sluiced"};
 }
 
 std::string host_name() {

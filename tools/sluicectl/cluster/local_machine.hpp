@@ -27,7 +27,10 @@ unix_user owner_of(const std::filesystem::path& path);
 bool run_as(const unix_user& who, const std::function<void()>& task);
 
 bool has_systemd();
-void systemctl(std::vector<std::string> arguments);
+/// Returns whether it has succeeded.
+bool run_program(std::vector<std::string> arguments);
+/// Runs `systemctl ACTION sluiced`.
+void control_service(const std::string& action);
 
 /// Without its domain.
 std::string host_name();

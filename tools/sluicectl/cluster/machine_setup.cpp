@@ -1,10 +1,12 @@
 // cluster setup: prepares the configuration and the data folder of this machine's node, and starts its service.
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
+#include "base/crypto/crypto.hpp"
 #include "domain/feature_level.hpp"
 #include "platform/configuration/folder.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/cluster/cluster_text.hpp"
 #include "sluicectl/cluster/config_editor.hpp"
 #include "sluicectl/cluster/setup_commands.hpp"
 
@@ -52,10 +54,14 @@ public:
     if (is_package_ && ::geteuid() != 0)
       refuse_setup("run this command as root");
     owner_ = is_package_ ? service_user() : owner_of(data_);
-    is_node_ = fs::exists(data_ / "cluster.key");
+    has_joined_ = fs::exists(data_ / "cluster.key");
+    is_node_ = has_joined_ && configuration::read_file(join_marker()) != crypto::sha256_hex(o.token);
   }
 
   void run() {
+    if (!options_.join.empty() && !names_authority(options_.token))
+      refuse_setup(
+          "the token is incomplete; copy all of it. A cluster with its own certificates needs the command that `cluster token` prints");
     if (!options_.join.empty() && is_node_)
       refuse_setup(
           data_.string() +
@@ -73,14 +79,21 @@ public:
     auto first = choose_settings();
     describe_node();
     prepare_data_folder(first);
+    if (!options_.join.empty())
+      configuration::write_file(join_marker(), crypto::sha256_hex(options_.token));
     accept_configuration(first.has_value());
     if (is_package_ && has_systemd())
       start_service();
     else
-      put_line("start the node with: sluiced --config " + printable(options_.config.string()));
+      put_line(std::string{is_node_ ? "restart" : "start"} + " the node with: sluiced --config " +
+               printable(options_.config.string()));
+    fs::remove(join_marker());
   }
 
 private:
+  /// While it exists, the same command continues an interrupted join.
+  fs::path join_marker() const { return options_.config.string() + ".joining"; }
+
   /// For this machine's node, with its own key if it has one.
   settings local_api() const {
     auto s = common_;
@@ -113,7 +126,7 @@ private:
       if (text_in(node, "state") == "REMOVED" || text_in(node, "name") == text_in(cluster, "answeredBy"))
         continue;
       has_peers_ = true;
-      if (!flag_in(node, "reachable") && !flag_in(node, "dead") && text_in(node, "role") == "MEMBER")
+      if (!flag_in(node, "reachable") && held_by(cluster, text_in(node, "name")) > 0)
         refuse_setup("this node has to restart, but node " + text_in(node, "name") +
                      " cannot be reached; start that one first");
     }
@@ -197,6 +210,8 @@ private:
     auto any = is_loopback_host(at.host) ? at.host : at.host.find(':') != std::string::npos ? "::" : "0.0.0.0";
     if (own_.value_of("peer-listen").empty() || !options_.address.empty())
       own_.set("peer-listen", host_port{any, at.port}.text());
+    if (own_.value_of("join") == own_.value_of("peer-address"))
+      own_.remove("join");
     own_.set("peer-address", at.text());
     if (auto listen = own_.value_of("listen"); !is_node_ && (listen.empty() || listen == "127.0.0.1:8080"))
       own_.set("listen", host_port{any, usual_http_port}.text());
@@ -214,14 +229,14 @@ private:
   void prepare_data_folder(const std::optional<configuration::bundle>& first) const {
     if (!is_node_) {
       if (is_package_ && has_systemd())
-        systemctl({"stop", "sluiced"}); // it may be trying to start on an empty disk
+        control_service("stop"); // it may be trying to start on an empty disk
       fs::create_directories(data_);
       fs::permissions(data_, fs::perms::owner_all);
       if (::chown(data_.c_str(), owner_.user, owner_.group) != 0)
         refuse_setup("cannot give " + data_.string() + " to the node's user");
     }
     auto write = [&] {
-      if (!is_node_)
+      if (!has_joined_)
         fs::remove_all(stored_.path()); // of an earlier attempt
       if (!first)
         return;
@@ -270,17 +285,23 @@ private:
 
   void start_service() const {
     constexpr std::size_t members_wanted = 3;
-    systemctl({"enable", "sluiced"});
-    systemctl({"restart", "sluiced"});
+    control_service("enable");
+    control_service("restart");
     for (auto until = std::chrono::steady_clock::now() + start_timeout; !is_ready();
          std::this_thread::sleep_for(std::chrono::milliseconds{100}))
-      if (std::chrono::steady_clock::now() >= until)
+      if (!run_program({"systemctl", "--quiet", "is-active", "sluiced"})) {
+        run_program({"journalctl", "--unit=sluiced", "--lines=5", "--output=cat", "--no-pager"});
+        throw failure{exit_code::refused,
+                      "the node is set up, but cannot start; remove the cause, and run the command again"};
+      } else if (std::chrono::steady_clock::now() >= until)
         throw failure{exit_code::not_ready,
                       "the node is set up, but not ready yet; see `sluicectl status` and `journalctl -u sluiced`"};
     put_line("node " + own_.value_of("name") + " is ready, and serves buyers on " + own_.value_of("listen"));
-    if (!options_.join.empty() || has_peers_ || own_.value_of("role") == "bridge")
+    if (own_.value_of("role") == "bridge")
       return;
     admin_api api{local_api()};
+    if (auto cluster = api.get("/admin/v1/cluster"); list_in(cluster.body, "nodes").size() > 1)
+      return;
     put_line("\nInstall the package on two more machines, and run one of these on each, within an hour:\n");
     for (std::size_t member = 1; member < members_wanted; ++member) {
       auto token = text_in(api.send(verb::post, "/admin/v1/cluster/actions/join", "{}").body, "token");
@@ -296,7 +317,8 @@ private:
   configuration::folder stored_;
   bool is_package_ = false;
   unix_user owner_;
-  bool is_node_ = false; // the data folder is that of a node
+  bool has_joined_ = false; // the data folder is that of a node
+  bool is_node_ = false;    // and no interrupted run of this command has made it that
   bool has_peers_ = false;
 };
 

@@ -83,14 +83,18 @@ void change_settings(const settings& s, const setup_arguments& a) {
 void renew_authority(const settings& s, const setup_arguments& a) {
   admin_api api{s};
   auto until = std::chrono::steady_clock::now() + std::chrono::seconds{30};
-  for (;; std::this_thread::sleep_for(settings_poll_interval))
+  for (bool has_begun = false;; std::this_thread::sleep_for(settings_poll_interval))
     try {
       if (auto step = api.send(verb::post, "/admin/v1/cluster/actions/renew-ca", "{}"); flag_in(step.body, "done"))
         return finish_change(s, step, a.wait_seconds,
                              "all nodes have certificates from a new CA, and distrust the old one");
+      has_begun = true;
     } catch (const failure& why) {
-      if (cause_in(problem_of(why)) != error_cause::temporary || std::chrono::steady_clock::now() >= until)
-        throw;
+      if (cause_in(problem_of(why)) == error_cause::temporary && std::chrono::steady_clock::now() < until)
+        continue;
+      if (has_begun)
+        say("sluicectl: the renewal is unfinished, and the old CA may still be trusted; run this command again");
+      throw;
     }
 }
 
@@ -153,7 +157,7 @@ json::document await_settings(const settings& s, std::int64_t revision, std::chr
     if (std::chrono::steady_clock::now() >= until)
       throw failure{exit_code::not_ready,
                     "still waiting for " + behind +
-                        ". No node restarts while another is missing; see: sluicectl cluster status"};
+                        ". No node restarts while another is missing or not ready; see: sluicectl cluster status"};
     shown.show("restarting one node at a time; waiting for " + behind);
   }
 }

@@ -51,7 +51,7 @@ std::vector<std::string> peer_addresses(bridge& b, const std::string& replaces) 
 
 /// Creates a join token and answers with it once the log has its hash. The token itself is not stored.
 void make_token(bridge& b, const call_ptr& c, std::int64_t ttl_seconds, const std::string& replaces) {
-  auto token = "slj_" + base32(crypto::random_bytes<16>()) + b.services().node.cluster->settings().token_suffix();
+  auto token = b.services().node.cluster->settings().complete_token("slj_" + base32(crypto::random_bytes<16>()));
   auto expires = b.clock().wall() + std::chrono::seconds{ttl_seconds};
   b.partitions().propose(
       entity_ref::of_catalogue(),
@@ -215,7 +215,9 @@ void change_settings(bridge& b, const call_ptr& c) {
     }
   };
   if (read_body(b, c, false, fields) && b.is_active(c, domain::share_settings::level()))
-    share(b, c, b.services().node.cluster->settings().change(std::move(wanted)), std::nullopt);
+    b.services().node.cluster->settings().change(std::move(wanted), [&b, c](result<domain::share_settings> command) {
+      asio::post(b.context(), [&b, c, command = std::move(command)] { share(b, c, command, std::nullopt); });
+    });
 }
 
 void renew_authority(bridge& b, const call_ptr& c) {
