@@ -208,6 +208,7 @@ class Node(Program):
 
     host = "127.0.0.1"
     provider_host = "127.0.0.1"
+    partitions = "4"
 
     def __init__(self, folder, provider_port, *options):
         super().__init__("sluiced", folder / "sluiced.log")
@@ -223,7 +224,7 @@ class Node(Program):
         knows_lag = self.build == PROGRAMS or has_option(self.build / self.name, "--payment-list-lag")
         no_lag = ("--payment-list-lag", "0") if knows_lag and not has_lag else ()
         self.launch("--data", self.data, "--listen", f"{self.host}:{self.port}", "--payment-provider",
-                    f"{self.provider_host}:{self.provider_port}", "--partitions", "4", *no_lag, *self.options, **launch)
+                    f"{self.provider_host}:{self.provider_port}", "--partitions", self.partitions, *no_lag, *self.options, **launch)
         if wait:
             self.wait_ready()
         return self
