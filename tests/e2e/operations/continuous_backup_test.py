@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import time
 import unittest
+from unittest.mock import ANY
 
 from backups import MINIO, Destination, Minio, await_copied, destroy, make_key, now_text, use_destination
 from cluster import Cluster
@@ -325,7 +326,11 @@ class Mishaps(BackupCase):
         cluster[2].stop()
         cluster[2].options = ()
         cluster[2].start()
-        wait_for(lambda: "the backup was behind" in self.backup.verify(), 90, "the warning", 5)
+        wait_for(lambda: "the backup was behind" in self.backup.verify(exits=ANY), 90, "the warning", 5)
+        self.assertIn("the backup is incomplete", self.backup.verify(exits=1))
+        for node in cluster.nodes:
+            self.assertIn("no running member copies partitions 0, 1, 3", node.ctl("backup", "list").stderr)
+            self.assertIn("the continuous backup lacks", node.ctl("cluster", "status").stdout)
 
     def test_a_drained_member_does_not_lag(self):
         cluster = Cluster(self.make_folder(self.title), self.provider, 2, False, self.backup.options)
