@@ -373,6 +373,14 @@ void stock_checker::check_release(const entry_stamp& at, event_number event, con
   const auto* asked = asked_.hold(hold);
   if (c.begun.contains(hold) || c.lapsed.contains(hold) || asked_.released(hold, asked->user))
     return; // a block refused or lapsed, or its owner wished it
+  auto known = itemized_.find(hold);
+  auto is_its_lost_payment = [&](const hold_id& other) {
+    const auto* payment = asked_.hold(other);
+    return payment->is_restore && other.queue_entry() == hold.queue_entry() &&
+           domain::have_same_items(payment->parts, known == itemized_.end() ? asked->parts : known->second);
+  };
+  if (std::ranges::any_of(c.begun, is_its_lost_payment))
+    may_end(hold); // the buyer has the same items as a booking now
   bool needs_visit = asked->purpose != domain::hold_purpose::offer;
   if (expired_visits_.contains({event, hold.queue_entry()}))
     needs_visit = !promises_.contains(hold) || promises_.at(hold) <= at.log;
