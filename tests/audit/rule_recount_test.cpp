@@ -1,4 +1,5 @@
 // The recount of rules and quotas, on the machines' feeds and on the same feeds under stricter rules.
+#include "base/core/slot.hpp"
 #include "services/audit/verify/rule_recount.hpp"
 #include "support/ruled_sale.hpp"
 
@@ -84,6 +85,24 @@ TEST_CASE("rule recount: follows releases and partial refunds, and accepts a rul
   g.takes("ann", g.art, {"adult"});
   CHECK(g.breaches().empty());
   CHECK(g.breaches([](rule_set& r) { r.types[1].quota = 1; }).size() == 3);
+}
+
+TEST_CASE("rule recount: a rebooking within a full shared capacity adds nobody", "[audit]") {
+  recounted_sale g;
+  g.now.level = group_rules_level;
+  g.file.groups[0].capacity = 2;
+  g.apply();
+  std::array<std::uint8_t, 14> random{1};
+  auto old = make_routed_id<reservation_id>(slot_of(g.number), g.number, random, g.visits.at("ann").ticket);
+  auto hold = g.takes("ann", g.maths, {"adult"}).hold;
+  g.get<reservation_reply>(g.session_of("ann"),
+                           pay_hold{{"pay"}, g.visits.at("ann").id, hold, old, payment_method::free, {}});
+  g.takes("bob", g.lab, {"adult"});
+  auto move = g.wish("ann", {g.typed(group::places(g.lab, 1), {"adult"})});
+  move.replaces = replaced_items{old, g.number, {group::places(g.maths, 1)}};
+  g.get<hold_reply>(g.session_of("ann"), move);
+  CHECK(g.breaches().empty());
+  CHECK(g.breaches([](rule_set& r) { r.groups[0].capacity = 1; }) == texts{"group g"}); // Bob's hold
 }
 
 } // namespace rule_recount_test

@@ -74,12 +74,18 @@ void group_recount::take(const domain::fact& f) {
           [&](const domain::items_held& m) {
             if (has_groups_)
               checked_holds_.insert(m.hold);
+            place_counts given_up;
+            add_places(given_up, m.takes_over ? m.replaces : m.gives);
+            add_places(given_up, m.parts, -1);
+            for (const auto& [block, count] : given_up)
+              leaving_[block] += std::max<std::int64_t>(count, 0);
           },
           [&](const domain::stock_moved& m) {
             using enum domain::stock_move;
             auto sign = m.move == held ? 1 : m.move == released || m.move == lapsed || m.move == returned ? -1 : 0;
             taken_[m.block] += sign * std::int64_t{m.quantity};
             moved_[m.block] += sign * std::int64_t{m.quantity};
+            leaving_[m.block] -= m.move == returned ? m.quantity : 0;
           },
           [&](const domain::reservation_moved& m) {
             if (m.state != domain::reservation_state::confirmed)
@@ -114,6 +120,9 @@ void group_recount::check_capacities(const domain::rule_set& rules, breaches& fo
   for (const auto& [block, count] : moved_)
     for (const auto& kind : kinds_of(rules, block))
       grown[kind] += count;
+  for (const auto& [block, count] : leaving_)
+    for (const auto& kind : kinds_of(rules, block))
+      grown[kind] -= std::max<std::int64_t>(count, 0);
   for (const auto& [id, count] : grown) {
     const auto* group = rules.group(id);
     if (count <= 0 || group == nullptr || !group->capacity)
@@ -138,6 +147,7 @@ group_recount::breaches group_recount::end_entry(const domain::rule_set& rules) 
           found.emplace_back(domain::rule_kind::requirement, required);
   }
   moved_.clear();
+  leaving_.clear();
   before_.clear();
   excused_.clear();
   may_exceed_capacity_ = false;

@@ -33,8 +33,9 @@ private:
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
   std::set<hold_id> checked_holds_;                                  // unbooked, and made under the present rules
   bool has_groups_ = false;
-  // These four are of the current entry.
+  // The rest are of the current entry.
   places moved_;
+  places leaving_; // that its holds replace later: moving from one area of a full room to another adds nobody
   std::map<std::string, places> before_;
   std::set<std::string> excused_;
   bool may_exceed_capacity_ = false;
