@@ -105,7 +105,10 @@ bool rebooking_checker::may_fail(const saga& s, const std::string& failure) cons
       forbids_refunds(old.dispute) ||
       std::ranges::count(old.refunds, domain::refund_source::provider, &domain::refund_record::source) > 0;
   // Parking goes with its seat, pinned or not. `link_checker` judges that removal.
-  bool has_lost_requirement = std::ranges::any_of(old.refunds, &domain::refund_record::is_dependant);
+  bool has_lost_requirement = std::ranges::any_of(old.refunds, [&s](const domain::refund_record& refund) {
+    return refund.is_dependant && std::ranges::find_first_of(refund.parts, s.old.parts, {}, &domain::priced_part::block,
+                                                             &domain::wanted_part::block) != refund.parts.end();
+  });
   return has_lost_requirement || failure == code_of(errc::event_closed) ||
          failure == code_of(errc::reservation_frozen) || failure == code_of(errc::timed_out) ||
          lines_.removed(s.old.event) || !money_.can_find_owner(s.old.reservation) ||
