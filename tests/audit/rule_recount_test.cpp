@@ -87,10 +87,11 @@ TEST_CASE("rule recount: follows releases and partial refunds, and accepts a rul
   CHECK(g.breaches([](rule_set& r) { r.types[1].quota = 1; }).size() == 3);
 }
 
-TEST_CASE("rule recount: a rebooking within a full shared capacity adds nobody", "[audit]") {
+TEST_CASE("rule recount: a rebooking within a shared capacity counts only what it adds", "[audit]") {
   recounted_sale g;
   g.now.level = group_rules_level;
-  g.file.groups[0].capacity = 2;
+  auto wanted = GENERATE(1U, 2U);
+  g.file.groups[0].capacity = 1 + wanted;
   g.apply();
   std::array<std::uint8_t, 14> random{1};
   auto old = make_routed_id<reservation_id>(slot_of(g.number), g.number, random, g.visits.at("ann").ticket);
@@ -98,11 +99,11 @@ TEST_CASE("rule recount: a rebooking within a full shared capacity adds nobody",
   g.get<reservation_reply>(g.session_of("ann"),
                            pay_hold{{"pay"}, g.visits.at("ann").id, hold, old, payment_method::free, {}});
   g.takes("bob", g.lab, {"adult"});
-  auto move = g.wish("ann", {g.typed(group::places(g.lab, 1), {"adult"})});
+  auto move = g.wish("ann", {g.typed(group::places(g.lab, wanted), texts(wanted, "adult"))});
   move.replaces = replaced_items{old, g.number, {group::places(g.maths, 1)}};
   g.get<hold_reply>(g.session_of("ann"), move);
   CHECK(g.breaches().empty());
-  CHECK(g.breaches([](rule_set& r) { r.groups[0].capacity = 1; }) == texts{"group g"}); // Bob's hold
+  CHECK(g.breaches([](rule_set& r) { r.groups[0].capacity = 1; }) == texts(wanted, "group g")); // Bob's hold, and hers
 }
 
 } // namespace rule_recount_test

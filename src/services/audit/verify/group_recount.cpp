@@ -120,18 +120,19 @@ void group_recount::check_capacities(const domain::rule_set& rules, breaches& fo
   for (const auto& [block, count] : moved_)
     for (const auto& kind : kinds_of(rules, block))
       grown[kind] += count;
+  std::map<std::string, std::int64_t> leaving;
   for (const auto& [block, count] : leaving_)
     for (const auto& kind : kinds_of(rules, block))
-      grown[kind] -= std::max<std::int64_t>(count, 0);
+      leaving[kind] += std::max<std::int64_t>(count, 0);
   for (const auto& [id, count] : grown) {
     const auto* group = rules.group(id);
-    if (count <= 0 || group == nullptr || !group->capacity)
+    if (count <= leaving[id] || group == nullptr || !group->capacity)
       continue;
     std::int64_t sum = 0;
     for (const auto& area : rules.areas)
       if (!area.cancelled && taken_.contains(area.block) && std::ranges::count(area.groups, id) > 0)
         sum += taken_.at(area.block);
-    if (sum > *group->capacity)
+    if (sum - leaving[id] > *group->capacity)
       found.emplace_back(domain::rule_kind::group, id);
   }
 }
