@@ -298,6 +298,33 @@ TEST_CASE("extras: parking that is being rebooked goes with its seat, and so doe
   CHECK(s.state(replacement) == "REFUNDED");
 }
 
+TEST_CASE("extras: a seat that was to replace parking stands if that goes during the payment", "[http][rules]") {
+  sale s{
+      R"("identity":"keyed", "keepActiveAfterBooking":true, "groups":[{"id":"cars","extra":true,"requires":["admission"]}],
+            "areas":[{"id":"hall","category":"parking","capacity":2},{"id":"box","category":"parking","capacity":2},
+                     {"id":"parking","category":"free","capacity":9,"groups":["cars"]}])",
+      800};
+  auto ann = s.enter("ann");
+  auto pay = [&](const http_response& held) {
+    return s.send("POST", held.field("Location") + "/payment", R"({"method":"card","card":"4242424242424242"})", ann)
+        .text("/reservationId");
+  };
+  auto seat = pay(s.hold(ann, "hall"));
+  s.node.pass(1s);
+  auto parking = s.book(ann, "parking");
+  auto held = s.send("POST", "/api/v1/events/show/holds",
+                     R"({"items":[{"area":"box"}],"replaces":{"items":[{"area":"parking"}],"reservationId":")" +
+                         parking + "\"}}",
+                     ann);
+  s.node.pause_provider(true);
+  auto box = pay(held);
+  s.drop(ann, seat, "hall");
+  CHECK(s.state(parking) != "CONFIRMED");
+  s.node.pause_provider(false);
+  s.node.pass(3s);
+  CHECK(s.state(box) == "CONFIRMED");
+}
+
 TEST_CASE("extras: sold parking cannot leave the file by force, since it would then admit", "[http][rules]") {
   sale s{concert};
   auto force = [&](const std::string& parking) {
@@ -315,6 +342,25 @@ TEST_CASE("extras: sold parking cannot leave the file by force, since it would t
   s.send("POST", "/admin/v1/reservations/" + id + "/refunds", R"({"reason":"asked","allSeats":true})");
   s.node.pass(1s);
   CHECK(force("").status == 200);
+}
+
+TEST_CASE("areas: a shop can repeat a refund after its area has left the file", "[http][rules]") {
+  std::string settings =
+      R"("identity":"keyed", "payment":"external", "areas":[{"id":"hall","category":"free","capacity":2})";
+  sale s{settings + R"(,{"id":"talk","category":"parking","capacity":2}])", 800};
+  auto hold = s.hold(s.enter("ann"), "talk").field("Location");
+  s.send("POST", hold + "/checkout", "{}");
+  auto id = s.send("POST", hold + "/book", R"({"orderId":"1","amount":800})").text("/reservationId");
+  const auto* body = GENERATE(R"({"items":[{"area":"talk"}]})", R"({"area":"talk","quantity":1})");
+  auto refund = [&](const char* key) {
+    return s.node.send("POST", "/api/v1/events/show/orders/" + id + "/refunds", body, test_node::admin_key,
+                       {{"Idempotency-Key", key}});
+  };
+  REQUIRE(refund("first").status == 200);
+  s.add_event("show", settings + "]", 800);
+  REQUIRE_FALSE(s.node.get("/api/v1/events/show/availability").has("/areas/1"));
+  CHECK(refund("first").status == 200);
+  CHECK(refund("second").status == 409);
 }
 
 TEST_CASE("extras: they have no booking fee", "[http][rules]") {

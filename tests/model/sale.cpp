@@ -48,10 +48,14 @@ bool sale::loses_admission(const booking& b, const ticket_list& given) const {
 void sale::follow_extras() {
   auto has_admission = [this](const auto& of) { return !admissions_among(booked(of.date, of.user)).empty(); };
   for (auto& b : bookings)
-    if (auto& excused = on[b.date].may_lack_admission; has_admission(b))
+    if (auto& excused = on[b.date].may_lack_admission; has_admission(b)) {
       excused.erase(b.user);
-    else if (!excused.contains(b.user) && count(b.tickets, "park") > 0)
+    } else if (!excused.contains(b.user) && count(b.tickets, "park") > 0) {
       b.give_back(matching(b.tickets, "park"));
+      for (auto& h : holds)
+        if (h.replaces == &b && !h.reservation.empty())
+          h.replaced_extras = matching(h.replaced, "park");
+    }
   for (auto& h : holds) {
     h.loses_extras = h.loses_extras || (count(h.tickets, "park") == std::ssize(h.tickets) && !has_admission(h) &&
                                         !on[h.date].may_lack_admission.contains(h.user));
@@ -76,7 +80,8 @@ bool sale::follow_payment(hold& h) {
   if (!cancelled.empty()) {
     made.give_back(h.replaces != nullptr ? made.tickets : cancelled);
   } else if (auto* old = h.replaces) {
-    auto done = old->give_back(without(h.replaced, on[old->date].cancelled_among(h.replaced)));
+    auto left = without(h.replaced, h.replaced_extras);
+    auto done = old->give_back(without(left, on[old->date].cancelled_among(left)));
     expect(std::ranges::none_of(done.gave, &ticket::is_used), "a buyer cannot rebook a used ticket", old->id);
     made.replaced_refund = done.is_known ? std::optional{done.refund} : std::nullopt;
     if (old->date == h.date)

@@ -108,6 +108,7 @@ struct hold {
   int attempts = 0;
   std::int64_t may_return_until = 0; // its buyer left during the payment, so a failure may or may not bring it back
   bool loses_extras = false;         // its buyer's last admission went during the payment
+  ticket_list replaced_extras = {};  // of `replaced`, those that have gone with their buyer's last admission meanwhile
 
   std::string path() const { return "/api/v1/events/" + date + "/holds/" + id; }
 };

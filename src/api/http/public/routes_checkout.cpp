@@ -99,7 +99,7 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
       .reservation = *id, .key = *key, .source = domain::refund_source::shop, .by = c->key_name};
   std::vector<json::document_error> mistakes;
   json::object_reader r{*body, "", mistakes};
-  auto parts = read_order_parts(*c->plan, *body, r, mistakes);
+  auto parts = read_order_parts(*c->plan, *body, r, mistakes, views::removed_areas::passed_on);
   r.read("amount", command.amount, 0, domain::amount_max)
       .read("allSeats", command.all_seats)
       .read("keepOffSale", command.change.keeps_off_sale)

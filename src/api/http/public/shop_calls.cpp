@@ -26,7 +26,8 @@ void read_order_id(json::object_reader& r, std::string& order_id) {
 
 result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view& plan, const json::document& body,
                                                           json::object_reader& r,
-                                                          std::vector<json::document_error>& mistakes) {
+                                                          std::vector<json::document_error>& mistakes,
+                                                          views::removed_areas removed) {
   auto selection = views::in_request_form(body);
   constexpr std::string_view names[] = {"seats", "area", "quantity", "items"};
   for (auto name : names)
@@ -34,7 +35,7 @@ result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view
   std::erase_if(selection.fields, [&](const auto& f) { return std::ranges::find(names, f.name) == std::end(names); });
   if (selection.fields.empty())
     return std::vector<domain::wanted_part>{};
-  return views::wanted_parts(plan, selection, mistakes);
+  return views::wanted_parts(plan, selection, mistakes, removed);
 }
 
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/http/routes.hpp"
+#include "platform/views/json/wanted_items.hpp"
 
 namespace sluice::http::routes {
 
@@ -14,7 +15,8 @@ void read_order_id(json::object_reader& r, std::string& order_id);
 /// Reads `seats`, or `area` and `quantity`, from a body that has other fields too. Empty if it has none of them.
 result<std::vector<domain::wanted_part>> read_order_parts(const views::plan_view& plan, const json::document& body,
                                                           json::object_reader& r,
-                                                          std::vector<json::document_error>& mistakes);
+                                                          std::vector<json::document_error>& mistakes,
+                                                          views::removed_areas removed = {});
 
 /// Answers with the reservation and its buyer, or with the refusal.
 void answer_shop(bridge& b, const call_ptr& c, const std::string& user, const domain::reply& reply);

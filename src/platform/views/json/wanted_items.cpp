@@ -60,13 +60,15 @@ void read_best_types(const domain::event_definition& d, const json::document& co
     r.fail("ticketTypes", "must add up to the quantity");
 }
 
-const domain::placed_block* removed_area(const plan_view& plan, const std::string& id) {
+} // namespace
+
+const domain::placed_block* find_area(const plan_view& plan, const std::string& id, removed_areas removed) {
+  if (const auto* place = plan.find_place(id); place != nullptr || removed == removed_areas::refused)
+    return place != nullptr && place->area ? place : nullptr;
   const auto& blocks = plan.placed().blocks;
   auto found = std::find_if(blocks.rbegin(), blocks.rend(), [&id](const auto& b) { return b.area && b.id == id; });
   return found == blocks.rend() ? nullptr : &*found;
 }
-
-} // namespace
 
 std::vector<named_item> read_items(const json::document& array, const std::string& pointer,
                                    std::vector<json::document_error>& mistakes) {
@@ -105,10 +107,8 @@ result<std::vector<domain::line_item>> listed_items(const plan_view& plan, const
     auto& item = items[i];
     auto unknown = [&](errc why, const char* what) { return error{why, pointer + '/' + std::to_string(i) + what}; };
     if (item.seat.empty()) {
-      const auto* place = plan.find_place(item.area);
-      if (place == nullptr && removed == removed_areas::passed_on)
-        place = removed_area(plan, item.area);
-      if (place == nullptr || !place->area)
+      const auto* place = find_area(plan, item.area, removed);
+      if (place == nullptr)
         return unknown(errc::area_unknown, ": the event has no such area");
       found.push_back({place->number, true, 0, item.quantity, 0, std::move(item.type)});
     } else {

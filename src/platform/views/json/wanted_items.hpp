@@ -26,6 +26,9 @@ std::vector<named_item> read_items(const json::document& array, const std::strin
 /// A request with an idempotency key may repeat one that succeeded before the area was removed. Only its session knows.
 enum class removed_areas : std::uint8_t { refused, passed_on };
 
+/// Null: the event has none of that id.
+const domain::placed_block* find_area(const plan_view& plan, const std::string& id, removed_areas removed);
+
 /// The items in the order of the request, without prices.
 result<std::vector<domain::line_item>> listed_items(const plan_view& plan, const json::document& array,
                                                     const std::string& pointer,

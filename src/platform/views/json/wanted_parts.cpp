@@ -37,11 +37,11 @@ result<parts> wanted_seats(const plan_view& plan, const json::document& list) {
 } // namespace
 
 result<parts> wanted_parts(const plan_view& plan, const json::document& body,
-                           std::vector<json::document_error>& mistakes) {
+                           std::vector<json::document_error>& mistakes, removed_areas removed) {
   json::object_reader r{body, "", mistakes};
   if (const auto* items = r.take("items", json::document::kind::array)) {
     r.finish();
-    return wanted_items(plan, *items, "/items", mistakes);
+    return wanted_items(plan, *items, "/items", mistakes, removed);
   }
   const auto* seats = r.take("seats", json::document::kind::array);
   std::string area;
@@ -58,8 +58,8 @@ result<parts> wanted_parts(const plan_view& plan, const json::document& body,
     return error{mistakes.front().code, mistakes.front().detail};
   if (seats != nullptr)
     return wanted_seats(plan, *seats);
-  const auto* place = plan.find_place(area);
-  if (place == nullptr || !place->area)
+  const auto* place = find_area(plan, area, removed);
+  if (place == nullptr)
     return error{errc::area_unknown, "the event has no such area"};
   return parts{{place->number, true, {}, quantity}};
 }

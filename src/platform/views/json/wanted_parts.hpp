@@ -4,6 +4,7 @@
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
 #include "domain/session/session_messages.hpp"
+#include "platform/views/json/wanted_items.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <vector>
@@ -12,6 +13,7 @@ namespace sluice::views {
 
 /// The seats or places by block. Mistakes in the body's form are added to `mistakes`; then the result says only that.
 result<std::vector<domain::wanted_part>> wanted_parts(const plan_view& plan, const json::document& body,
-                                                      std::vector<json::document_error>& mistakes);
+                                                      std::vector<json::document_error>& mistakes,
+                                                      removed_areas removed = {});
 
 } // namespace sluice::views
