@@ -62,7 +62,7 @@ TEST_CASE("merkle tree: known roots") {
 
 TEST_CASE("merkle tree: every entry proves itself in every longer list, and no other does") {
   merkle_tree tree;
-  for (int i = 0; i < 70; ++i)
+  for (int i = 0; i < 140; ++i)
     tree.add(std::to_string(i));
   for (std::size_t size = 1; size <= tree.size(); ++size)
     for (std::size_t index = 0; index < size; ++index) {

@@ -30,7 +30,10 @@ std::size_t left_of(std::size_t count) {
 } // namespace
 
 void merkle_tree::add(std::string_view entry) {
-  auto digest = leaf(entry);
+  leaves_.push_back(leaf(entry));
+  if (size() % run != 0)
+    return;
+  auto digest = node(over(size() - run, run / 2), over(size() - run / 2, run / 2));
   for (std::size_t level = 0;; ++level) {
     if (level == levels_.size())
       levels_.emplace_back();
@@ -48,8 +51,10 @@ sha256_digest merkle_tree::root(std::size_t size) const {
 }
 
 sha256_digest merkle_tree::over(std::size_t first, std::size_t count) const {
-  if (std::has_single_bit(count)) {
-    auto level = static_cast<std::size_t>(std::countr_zero(count));
+  if (count == 1)
+    return leaves_[first];
+  if (std::has_single_bit(count) && count >= run) {
+    auto level = static_cast<std::size_t>(std::countr_zero(count / run));
     return levels_[level][first / count]; // parts begin at multiples of their size
   }
   auto left = left_of(count);

@@ -4,18 +4,19 @@
 #include "base/core/hash/sha256.hpp"
 
 #include <cstddef>
+#include <deque>
 #include <optional>
 #include <string_view>
 #include <vector>
 
 namespace sluice {
 
-/// As in RFC 6962, section 2.1. 64 bytes an entry.
+/// As in RFC 6962, section 2.1. 32 bytes an entry.
 class merkle_tree {
 public:
   void add(std::string_view entry);
 
-  std::size_t size() const { return levels_.empty() ? 0 : levels_.front().size(); }
+  std::size_t size() const { return leaves_.size(); }
 
   /// Of the first `size` entries.
   sha256_digest root(std::size_t size) const;
@@ -26,7 +27,10 @@ public:
 private:
   sha256_digest over(std::size_t first, std::size_t count) const;
 
-  std::vector<std::vector<sha256_digest>> levels_; // [k][i]: over the 2^k entries from i * 2^k on
+  static constexpr std::size_t run = 64; // hashes over fewer entries are computed when they are needed
+
+  std::deque<sha256_digest> leaves_;
+  std::vector<std::vector<sha256_digest>> levels_; // [k][i]: over the 2^k runs from i * 2^k on
 };
 
 } // namespace sluice
