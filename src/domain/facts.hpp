@@ -116,16 +116,18 @@ struct visits_renewed {
 /// Feature level 4.
 struct places_drawn {
   std::string seed;
-  std::string root;       // over all who joined until then
-  std::string value;      // the public one
-  ticket_number entrants; // the last one that took part; later ones follow as they came
-  std::vector<ticket_number> tickets;
+  std::string root;                   // over all who joined until then
+  std::string value;                  // the public one
+  ticket_number entrants;             // the last one that took part; later ones follow as they came
+  std::vector<ticket_number> tickets; // read them with `order_of`
   std::string phase_id = {};
+  std::string waiting =
+      {}; // instead of `tickets`, after a draw in steps: a bit for each number from 1, the lowest first
 
   static constexpr std::uint32_t wire_number = 12;
 
   static void fields(auto& m, auto& f) {
-    f(1, m.seed)(2, m.root)(3, m.value)(4, m.entrants)(5, m.tickets)(240, m.phase_id);
+    f(1, m.seed)(2, m.root)(3, m.value)(4, m.entrants)(5, m.tickets)(240, m.phase_id).bytes(241, m.waiting);
   }
 };
 

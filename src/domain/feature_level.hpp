@@ -210,6 +210,8 @@ constexpr std::uint32_t languages_level = 8;
 constexpr std::uint32_t key_expiry_level = 8;
 /// The box office keeps a guest's telephone number, a door key can find guests, and an event notes all edits in the console.
 constexpr std::uint32_t console_level = 8;
+/// A large raffle is drawn in steps.
+constexpr std::uint32_t stepped_draw_level = 8;
 
 /// The level that a program needs to execute this command.
 template <class Command>

@@ -122,6 +122,16 @@ constexpr bool is_known(raffle_state::stage s) {
   return s <= raffle_state::stage::over;
 }
 
+/// Entrants whose lot begins with 32 bits of at most `lot` have got queue numbers up to `last`.
+struct lot_bound {
+  std::uint32_t lot = 0;
+  ticket_number last;
+
+  static void fields(auto& m, auto& f) { f(1, m.lot)(2, m.last); }
+
+  friend bool operator==(const lot_bound&, const lot_bound&) = default;
+};
+
 /// The raffle of a sale phase that has ended, if anybody had entered it.
 struct past_raffle {
   std::string phase_id;
@@ -193,6 +203,8 @@ struct board_update {
   std::uint64_t blocks_digest = 0;                   // see `set_blocked_clients`
   std::vector<std::uint32_t> overflow_waits_ms = {}; // see `waiting_room::overflow_waits`
   open_money open = {};
+  std::vector<lot_bound> lots =
+      {}; // ascending, of a draw in steps; while it renumbers the queue, `raffle` stays closed
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -211,7 +223,7 @@ struct board_update {
     f(120, m.list_waiting)(121, m.list_offered);
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
     f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest)(246, m.overflow_waits_ms);
-    f.unless(open_money{}, 247, m.open);
+    f.unless(open_money{}, 247, m.open)(248, m.lots);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;
@@ -221,10 +233,11 @@ struct board_update {
 struct tickets_drawn {
   event_number event;
   std::vector<ticket_number> tickets;
+  ticket_number first = {}; // of a draw in steps: then `tickets` are the former numbers of this one and those after it
 
   static constexpr std::uint32_t wire_number = 8;
 
-  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.tickets); }
+  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.tickets)(3, m.first); }
 
   friend bool operator==(const tickets_drawn&, const tickets_drawn&) = default;
 };

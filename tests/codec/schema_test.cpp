@@ -173,10 +173,16 @@ std::vector<sample> all_samples() {
   tickets.set_users("abc");
   tickets.set_user_ends(0, 1);
   tickets.set_user_ends(1, 3);
+  tickets.set_formers(0, 0);
+  tickets.set_formers(1, 1);
+  auto event = filled<proto::EventHead>();
+  event.mutable_draw()->set_after(1);
+  event.mutable_draw()->set_entrants(2);
+  event.mutable_draw()->set_sorted(2);
   auto visits = filled<proto::VisitChunk>();
   visits.mutable_visits(0)->set_ticket(1);
   visits.mutable_visits(1)->set_ticket(2);
-  add("event", {{0, filled<proto::EventHead>().SerializeAsString()},
+  add("event", {{0, event.SerializeAsString()},
                 {1, filled<proto::PlacedEvent>().SerializeAsString()},
                 {2, tickets.SerializeAsString()},
                 {3, visits.SerializeAsString()}});

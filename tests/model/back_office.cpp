@@ -140,7 +140,7 @@ private:
   void history(const rpc::customer_request&, rpc::on_text) override { unsupported(); }
   void export_all(const rpc::customer_request&, rpc::on_text) override { unsupported(); }
   void fairness(event_number, rpc::on_text) override { unsupported(); }
-  void order_log(event_number, log_index, rpc::on_text) override { unsupported(); }
+  void order_log(event_number, log_index, bool, rpc::on_text) override { unsupported(); }
   void order_proof(event_number, ticket_number, rpc::on_text) override { unsupported(); }
 
   // clang-format on

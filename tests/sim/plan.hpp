@@ -42,8 +42,9 @@ struct run_options {
   std::uint32_t level_max = ~0u; // feature level, at least 4; a released level keeps a seed's run as it was
   micros storm_max = 3'600 * second;
 
-  std::uint32_t crowd = 0; // commands of a crowd, a second of virtual time; 0: as the seed says
-  std::uint32_t spike = 0; // so many join within ten seconds, and nothing else happens; 0: no such run
+  std::uint32_t crowd = 0;       // commands of a crowd, a second of virtual time; 0: as the seed says
+  std::uint32_t spike = 0;       // so many join within ten seconds, and nothing else happens; 0: no such run
+  bool spike_has_raffle = false; // whose entry closes two seconds before the end
 
   bool speed = false; // three nodes in peace, under steady load, to measure how fast a run is
 };

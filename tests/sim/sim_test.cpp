@@ -179,4 +179,16 @@ TEST_CASE("sim: a failure shrinks to a smaller one", "[.shrinking]") {
   CHECK(plan::of(smallest).faults.none());
 }
 
+TEST_CASE("sim: a large raffle stays within the budget of a step, unlike that of feature level 7", "[sim]") {
+  run_options options;
+  options.speed = options.spike_has_raffle = true;
+  options.spike = 150'000;
+  auto report = run(options);
+  INFO(report.checker << ": " << report.what);
+  CHECK(report.ok);
+  CHECK(report.counts[deed::drawn_in_steps] == 1);
+  options.level_max = 7;
+  CHECK(run(options).checker == "work");
+}
+
 } // namespace sim_test

@@ -260,6 +260,7 @@ enum class deed : std::uint8_t {
   group_granted,
   ended_with_phase, // a queue entry
   phase_drawn,
+  drawn_in_steps,
   phase_refused,
   share_refused,
   area_moved,
@@ -391,6 +392,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(deed::count_)> d
                                                                                           "group_granted",
                                                                                           "ended_with_phase",
                                                                                           "phase_drawn",
+                                                                                          "drawn_in_steps",
                                                                                           "phase_refused",
                                                                                           "share_refused",
                                                                                           "area_moved",

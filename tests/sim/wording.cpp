@@ -1,5 +1,6 @@
 #include "sim/wording.hpp"
 
+#include "domain/queue/lot_table.hpp"
 #include "sim/sales/sale_wording.hpp"
 
 #include "base/core/overloaded.hpp"
@@ -117,7 +118,7 @@ std::string words_for(const domain::fact& f) {
               text += " " + number(t.value);
             return text;
           },
-          [](const domain::places_drawn& x) { return "drawn " + x.seed + " for " + number(x.tickets.size()); },
+          [](const domain::places_drawn& x) { return "drawn " + x.seed + " for " + number(count_of(x)); },
           [](const domain::order_stated& x) { return "stated " + x.statement; },
           [](const domain::payment_stepped& x) { return "a step of payment " + brief(x.reservation); },
           [](const domain::user_called& x) { return x.user + " is called"; },

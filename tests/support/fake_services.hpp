@@ -106,7 +106,7 @@ struct fake_documents final : rpc::sale_reports, rpc::backups, rpc::inspection, 
 
   void fairness(event_number, rpc::on_text done) override { done(reply); }
 
-  void order_log(event_number, log_index, rpc::on_text done) override { done(reply); }
+  void order_log(event_number, log_index, bool, rpc::on_text done) override { done(reply); }
 
   void order_proof(event_number, ticket_number, rpc::on_text done) override { done(reply); }
 

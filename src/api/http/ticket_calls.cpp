@@ -29,7 +29,9 @@ void ask_leader(bridge& b, const call_ptr& c, std::function<bool(const views::ti
                      [&b, c, answer_it = std::move(answer_it)](const domain::reply& reply, log_index version) {
                        if (const auto* why = std::get_if<domain::refusal>(&reply))
                          return b.fail(c, *why);
-                       answer_it(views::combine(*c->event, std::get<domain::ticket_reply>(reply), version));
+                       const auto& told = std::get<domain::ticket_reply>(reply);
+                       c->event->note_current(std::exchange(c->who.ticket, told.ticket), told.ticket);
+                       answer_it(views::combine(*c->event, told, version));
                      });
 }
 

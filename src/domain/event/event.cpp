@@ -91,13 +91,15 @@ void event::follow_schedule(event_context& ctx) {
   if (!schedule_.is_clearing())
     raffle_.follow_schedule(ctx, *current_phase(), schedule_.has_opened(definition(), ctx.now().wall, awaits_warm_up()),
                             room());
+  if (!raffle_.is_closed() && !queue_.is_renumbering())
+    queue_.draw_in_steps().reset(); // the raffle was removed or reopened
   queue_.suspend_timeouts(ctx, conditions(ctx.now()));
 }
 
 void event::sync_sale_window(event_context& ctx) {
   auto current = phase(ctx.now());
   bool is_open = !is_before_opening(current) && current != event_phase::closed;
-  if (ctx.is_active(queue_rules_level) && raffle_.is_closed())
+  if (ctx.is_active(queue_rules_level) && awaits_draw())
     is_open = false; // a pause hides the phase of a raffle that awaits its draw
   if (blocks_.send_window(ctx, is_open))
     sales_.note_opening(ctx);
@@ -148,7 +150,7 @@ void event::publish_all(const entry_time& now, effects& out) {
   auto update = board(now, published_conditions(now));
   queue_.take_snapshot(update);
   board_.send(std::move(update), out);
-  raffle_.publish_result(number_, room(), out);
+  raffle_.publish_result(number_, queue_, out);
 }
 
 board_update event::board(const entry_time& now, const queue_conditions& sale) {
@@ -160,7 +162,7 @@ board_update event::board(const entry_time& now, const queue_conditions& sale) {
   queue_.describe(update, now, sale);
   schedule_.describe(update);
   guard_.describe(update);
-  raffle_.describe(update);
+  raffle_.describe(update, queue_);
   routing_.describe(update);
   waitlists_.describe(update);
   sales_.describe(update);
@@ -173,7 +175,7 @@ board_update event::board(const entry_time& now, const queue_conditions& sale) {
 
 bool event::awaits_warm_up() const {
   // Once a raffle's entry has closed, its public value may be known, so nothing may open it again.
-  bool has_begun = blocks_.is_open() || raffle_.is_closed();
+  bool has_begun = blocks_.is_open() || awaits_draw();
   return guard_.lacks_required_warm_up(definition()) && !has_begun;
 }
 
@@ -181,7 +183,7 @@ phase_factors event::factors(std::uint32_t level) const {
   auto left = waitlists_.public_stock(stock_.admissions(), level);
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
-          .awaits_draw = raffle_.is_pending(*current_phase()),
+          .awaits_draw = raffle_.is_pending(*current_phase()) || queue_.is_renumbering(),
           .is_sold_out =
               left.available + left.held == 0 && definition().sells() && stock_.is_complete(*placement_.current()),
           .has_queue = room().present() > 0};
@@ -201,7 +203,7 @@ queue_conditions event::conditions(const entry_time& now) const {
                  : seat_supply{};
   return {.phase = phase(now),
           .is_draining = schedule_.is_draining(),
-          .awaits_draw = raffle_.is_closed(),
+          .awaits_draw = awaits_draw(),
           .has_waiting_lists = !waitlists_.lists().pools().empty(),
           .routes_holds = blocks_.terms().routed,
           .has_owners = stock_.has_owners(),

@@ -170,6 +170,9 @@ private:
 
   const event_definition& definition() const { return placement_.current()->definition; }
 
+  /// Entry to the raffle has closed, and the new order is not complete.
+  bool awaits_draw() const { return raffle_.is_closed() || queue_.is_renumbering(); }
+
   /// The one that has the queue.
   phase_ref current_phase() const { return phase_named(definition(), schedule_.phase_id()); }
 

@@ -153,11 +153,14 @@ void event::dispatch(event_context& ctx, const event_message& m) {
 
 /// `begin` and `finish` do the rest of what is due.
 void event::on(event_context& ctx, const pulse&) {
+  raffle_.advance(ctx, *current_phase(), queue_);
   auto current = phase(ctx.now());
   cancellation_.advance(ctx, for_refunds(ctx.now()));
-  announcement_.advance(ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(),
-                              owners_, waitlists_.lists()});
-  messages_.advance(ctx, owners_, queue_.book(), schedule_announcement::people_per_step(current, room()));
+  if (!queue_.is_renumbering()) { // or these would find a person under both numbers
+    announcement_.advance(ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(),
+                                owners_, waitlists_.lists()});
+    messages_.advance(ctx, owners_, queue_.book(), schedule_announcement::people_per_step(current, room()));
+  }
   cancelled_areas_.advance(ctx, for_refunds(ctx.now()));
   waitlists_.advance(ctx, current, offer_screen(ctx), cancellation_.is_cancelled());
 }

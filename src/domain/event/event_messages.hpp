@@ -227,12 +227,17 @@ struct draw_places {
   std::string seed;          // 64 hexadecimal digits
   std::string root;          // over all who joined until then, likewise
   std::string phase_id = {}; // so that a late repeat cannot draw the next phase with a known seed
+  std::uint32_t step = 0;    // with more queue entries, the draw takes steps of so many; 0: it never does
 
+  /// Takes some tens of milliseconds, and is more than can join within a log entry.
+  static constexpr std::uint32_t usual_step = 32'768;
   static constexpr std::uint32_t wire_number = 14;
 
-  static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root)(240, m.phase_id); }
+  static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root)(240, m.phase_id)(241, m.step); }
 
-  std::uint32_t level() const { return phase_id.empty() ? raffle_level : registration_level; }
+  std::uint32_t level() const {
+    return step > 0 ? stepped_draw_level : phase_id.empty() ? raffle_level : registration_level;
+  }
 };
 
 /// Command of a node: its signed word on the order of the line so far. Feature level 4.

@@ -12,15 +12,16 @@ void ticket_book::rename(const alias_table& aliases) {
   std::unordered_map<std::string_view, std::string_view> alias_of; // only looked up, for up to a million rows
   ticket_number last_row;
   for (const auto& [user, alias] : aliases)
-    if (auto latest = find(user)) {
+    if (auto latest = indexed(user)) {
       index_.erase(hash_of_user(user), latest);
       index_.insert(hash_of_user(alias), latest);
       alias_of.emplace(user, alias);
       last_row = std::max(last_row, latest);
     }
   for (std::uint32_t number = 0; last_row && number <= chunk_of(last_row); ++number) {
-    auto user_in = [&](std::uint32_t row) { return user_of({number * ticket_chunk::capacity + row + 1}); };
+    auto user_in = [&](std::uint32_t row) { return chunks_[number]->user_at(row); };
     auto rows = chunks_[number]->size();
+    rows_used_ += rows;
     std::uint32_t first = 0;
     while (first < rows && !alias_of.contains(user_in(first)))
       ++first;

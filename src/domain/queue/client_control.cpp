@@ -1,6 +1,7 @@
 #include "domain/queue/client_control.hpp"
 
 #include <algorithm>
+#include <bitset>
 #include <map>
 #include <set>
 #include <tuple>
@@ -29,7 +30,12 @@ std::vector<client_usage> largest_clients(const event_queue& queue) {
   auto networks = queue.clients().largest_networks(2 * clients_max);
   std::vector<client_usage> sums(networks.size());
   std::vector<std::map<std::uint16_t, client_usage>> addresses(networks.size());
-  queue.book().each_client({}, [&](ticket_number t, const client_row& row) {
+  std::bitset<4'096> may_be_large; // spares most rows the search
+  for (auto network : networks)
+    may_be_large.set(network % may_be_large.size());
+  queue.book().each_client({}, queue.book().last(), [&](ticket_number t, const client_row& row) {
+    if (!may_be_large[row.network % may_be_large.size()])
+      return true;
     auto found = std::ranges::lower_bound(networks, row.network);
     if (found != networks.end() && *found == row.network && !row.has(client_row::user)) {
       auto i = static_cast<std::size_t>(found - networks.begin());
@@ -59,7 +65,7 @@ clients_reply one_client(const event_queue& queue, const client_id& client) {
   constexpr std::size_t users_max = 10'000;
   clients_reply told{{{client}}};
   std::set<std::string_view> users;
-  queue.book().each_client({}, [&](ticket_number t, const client_row& row) {
+  queue.book().each_client({}, queue.book().last(), [&](ticket_number t, const client_row& row) {
     if (!client.covers(row.client()))
       return true;
     add_entry(told.clients.front(), queue, t, row);
@@ -93,10 +99,13 @@ clients_reply describe_clients(const event_queue& queue, const ask_clients& q, c
 
 void remove_entries(event_context& ctx, const remove_client& c, event_queue& queue, event_waitlists& waitlists) {
   constexpr std::size_t entries_max = 2'000; // each can wake a session
+  constexpr std::uint32_t rows_max = 131'072;
+  auto last = queue.book().last();
+  ticket_number until{c.after < last && last.value - c.after.value > rows_max ? c.after.value + rows_max : last.value};
   clients_reply told{{{c.client}}};
   auto& ended = told.clients.front();
   std::vector<ticket_number> entries;
-  queue.book().each_client(c.after, [&](ticket_number t, const client_row& row) {
+  queue.book().each_client(c.after, until, [&](ticket_number t, const client_row& row) {
     bool has_any = row.has(client_row::live) || row.has(client_row::listed);
     if (c.client.covers(row.client()) && (has_any || queue.clients().held_by(t) > 0)) {
       add_entry(ended, queue, t, row);
@@ -105,6 +114,8 @@ void remove_entries(event_context& ctx, const remove_client& c, event_queue& que
     told.more_after = entries.size() == entries_max ? t : ticket_number{};
     return !told.more_after;
   });
+  if (!told.more_after && until < last)
+    told.more_after = until;
   for (auto t : entries) {
     if (queue.book().client_of(t).has(client_row::listed))
       waitlists.withdraw(ctx, std::string{queue.book().user_of(t)}, c.by);

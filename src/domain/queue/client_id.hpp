@@ -50,6 +50,9 @@ struct client_row {
 
   void set(flag f, bool is_on = true) { flags = static_cast<std::uint8_t>(is_on ? flags | f : flags & ~f); }
 
+  /// Once its queue entry is no longer live.
+  client_row ended() const { return {network, host, static_cast<std::uint8_t>(flags & ~(live | slowed))}; }
+
   friend bool operator==(const client_row&, const client_row&) = default;
 };
 

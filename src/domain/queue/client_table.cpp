@@ -30,7 +30,7 @@ std::uint64_t excess_in(const client_counts& counts, const client_id& client, co
 } // namespace
 
 client_table::client_table(stored state, const waiting_room& room) : state_{std::move(state)} {
-  room.book().each_client({}, [&](ticket_number t, const client_row& row) {
+  room.book().each_client({}, room.book().last(), [&](ticket_number t, const client_row& row) {
     recount({}, row);
     if (row.has(client_row::slowed))
       slowed_.at(row.network).lane = room.apart().lane_of(t);
@@ -82,21 +82,25 @@ void client_table::set_flag(ticket_book& book, ticket_number t, client_row::flag
 }
 
 void client_table::end(ticket_book& book, ticket_number t) {
-  if (auto row = book.client_of(t)) {
-    row.set(client_row::live, false);
-    row.set(client_row::slowed, false);
-    set_row(book, t, row);
-  }
+  if (auto row = book.client_of(t))
+    set_row(book, t, row.ended());
 }
 
-void client_table::move(ticket_book& book, ticket_number from, ticket_number to) {
-  auto row = book.client_of(from);
+void client_table::move(ticket_book& book, ticket_number from, ticket_number to, const client_row& row) {
   if (!row)
     return;
   // Waiting lists and their offers go on naming the former number.
   constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
-  set_row(book, to, {row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)});
-  end(book, from);
+  client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
+  store(book, to, moved);
+  if (row.has(client_row::has_held)) { // otherwise all counts stay the same
+    recount({}, moved);
+    recount(row, row.ended());
+  }
+  if (book.client_of(from) == row)
+    store(book, from, row.ended());
+  if (from <= state_.forgotten)
+    set_row(book, from, row.ended());
 }
 
 void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
@@ -124,12 +128,16 @@ void client_table::set_row(ticket_book& book, ticket_number t, client_row row) {
   auto before = book.client_of(t);
   if (before == row)
     return;
+  recount(before, row);
+  store(book, t, row);
+}
+
+void client_table::store(ticket_book& book, ticket_number t, const client_row& row) {
   if (t > state_.last_known) {
     if (state_.forgotten == state_.last_known) // the entries between have no client
       state_.forgotten = {t.value - 1};
     state_.last_known = t;
   }
-  recount(before, row);
   book.set_client(t, row);
 }
 

@@ -65,8 +65,8 @@ public:
   void add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane);
   void set_flag(ticket_book& book, ticket_number t, client_row::flag flag, bool is_on);
   void end(ticket_book& book, ticket_number t);
-  /// A raffle has given it a new number.
-  void move(ticket_book& book, ticket_number from, ticket_number to);
+  /// A raffle has given it a new number. `row` is what it had before.
+  void move(ticket_book& book, ticket_number from, ticket_number to, const client_row& row);
   void set_stock(ticket_book& book, const entry_stock& stock);
 
   std::uint32_t held_by(ticket_number t) const;
@@ -102,6 +102,7 @@ private:
   };
 
   void set_row(ticket_book& book, ticket_number t, client_row row);
+  void store(ticket_book& book, ticket_number t, const client_row& row);
   void recount(const client_row& before, const client_row& after);
 
   stored state_;

@@ -17,6 +17,8 @@ event_queue::event_queue(stored state, waiting_room room, client_table::stored c
       order_statement_{std::move(state.order_statement)} {
   if (definition != nullptr)
     set_allowance(*definition);
+  if (state.draw)
+    draw_.emplace(std::move(*state.draw), book());
 }
 
 void event_queue::reset(std::uint64_t index_seed) {
@@ -24,6 +26,7 @@ void event_queue::reset(std::uint64_t index_seed) {
   clients_ = {};
   by_stock_.clear();
   order_statement_.clear();
+  draw_.reset();
 }
 
 void event_queue::configure(event_context& ctx) {
@@ -61,7 +64,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   // The bridge has yet to hear that the event asks for more than a name.
   if (ctx.is_active(identity_level) && d.identity != identity_mode::trusted && !c.proven)
     return ctx.refuse(errc::node_not_ready, "the event has just changed how people join; try again");
-  auto known = book().find(c.user);
+  auto known = latest_to_change(ctx, c.user);
   bool live = known && !is_terminal(book().state_of(known));
   auto lane = lane_to_join(d, room_, c, live ? known : ticket_number{});
   auto groups = groups_granted_by(d, c);
@@ -132,7 +135,9 @@ reply event_queue::ask(const entry_time& now, const queue_conditions& sale, cons
 }
 
 void event_queue::on(event_context& ctx, const mark_away& c) {
-  if (auto away = room_.mark_away(c.tickets, ctx.now().log, ctx.is_active(kept_turn_level)); !away.empty()) {
+  auto tickets = c.tickets;
+  std::erase_if(tickets, [&](ticket_number t) { return draw_ && draw_->has_replaced(t); });
+  if (auto away = room_.mark_away(tickets, ctx.now().log, ctx.is_active(kept_turn_level)); !away.empty()) {
     ctx.record(presence_changed{std::move(away), {}});
     ctx.mark_board_changed();
   }
@@ -140,7 +145,7 @@ void event_queue::on(event_context& ctx, const mark_away& c) {
 }
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const come_back& c) {
-  auto t = entry_of(c.user, c.ticket, sale);
+  auto t = entry_to_change(ctx, c.user, c.ticket, sale);
   if (!t)
     return ctx.refuse(errc::ticket_unknown);
   mark_present(ctx, *t);
@@ -163,11 +168,11 @@ void event_queue::on(event_context& ctx, const state_order& c) {
   ctx.respond(done{});
 }
 
-std::vector<ticket_number> event_queue::draw(std::string_view seed, ticket_number entrants, log_time now) {
+std::vector<ticket_number> event_queue::draw(const std::string& seed, ticket_number entrants, log_time now) {
   auto anew = book().last();
   auto order = room_.draw(seed, entrants, now);
   for (auto former : order)
-    clients_.move(room_.book(), former, {++anew.value});
+    clients_.move(room_.book(), former, {++anew.value}, book().client_of(former));
   return order;
 }
 
@@ -180,6 +185,19 @@ std::optional<ticket_number> event_queue::entry_of(const std::string& user, tick
   auto latest = book().find(user);
   auto last = t <= sale.last_before_phase ? sale.last_before_phase : sale.last_drawn;
   return latest <= last ? latest : t; // otherwise they have joined again, and this entry is over
+}
+
+std::optional<ticket_number> event_queue::entry_to_change(event_context& ctx, const std::string& user, ticket_number t,
+                                                          const queue_conditions& sale) {
+  if (is_renumbering())
+    latest_to_change(ctx, user);
+  return entry_of(user, t, sale);
+}
+
+ticket_number event_queue::latest_to_change(event_context& ctx, std::string_view user) {
+  if (is_renumbering())
+    draw_->renumber(ctx, {room_, clients_}, book().find(user));
+  return book().find(user);
 }
 
 ticket_reply event_queue::reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const {
@@ -199,6 +217,8 @@ bool event_queue::has_vacancy(const entry_time& now, const queue_conditions& sal
 }
 
 std::optional<log_time> event_queue::next_deadline(const entry_time& now, const queue_conditions& sale) const {
+  if (draw_)
+    return now.log;
   auto next = room_.next_deadline(now.log, has_vacancy(now, sale));
   keep_earliest(next, clients_.next_deadline(book()));
   return next;
@@ -309,7 +329,7 @@ void event_queue::on(const event_context& ctx, const person_served& t) {
 // ---- visits ---------------------------------------------------------------------------------------------------------
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const claim_turn& c) {
-  auto t = entry_of(c.user, c.ticket, sale);
+  auto t = entry_to_change(ctx, c.user, c.ticket, sale);
   if (!t)
     return ctx.refuse(errc::ticket_unknown);
   auto current = book().state_of(*t);
@@ -407,6 +427,8 @@ void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
 }
 
 bool event_queue::clear(event_context& ctx, event_waitlists& waitlists) {
+  if (is_renumbering())
+    return false;
   for (const auto& ended : room_.expire_all())
     report_end(ctx, ended, waitlists);
   return room_.count().waiting == 0;
@@ -417,7 +439,7 @@ void event_queue::suspend_timeouts(event_context& ctx, const queue_conditions& s
     return;
   bool is_paused = sale.phase == event_phase::paused;
   bool is_early = is_before_opening(sale.phase) || (is_paused && sale.awaits_draw);
-  waiting_room::suspension wanted{is_early || is_paused, is_early};
+  waiting_room::suspension wanted{is_early || is_paused || is_renumbering(), is_early};
   auto before = room_.suspend(wanted);
   if (sale.phase == event_phase::closed)
     return;
@@ -451,7 +473,7 @@ void event_queue::restart_visits(event_context& ctx, const queue_conditions& sal
 // ---- leaving --------------------------------------------------------------------------------------------------------
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const leave& c, event_waitlists& waitlists) {
-  auto t = entry_of(c.user, c.ticket, sale);
+  auto t = entry_to_change(ctx, c.user, c.ticket, sale);
   if (!t)
     return ctx.refuse(errc::ticket_unknown);
   if (!is_terminal(book().state_of(*t)))
@@ -461,7 +483,7 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const lea
 
 void event_queue::on(event_context& ctx, const queue_conditions& sale, const complete_visit& c,
                      event_waitlists& waitlists) {
-  auto t = entry_of(c.user, c.ticket, sale);
+  auto t = entry_to_change(ctx, c.user, c.ticket, sale);
   if (!t)
     return ctx.refuse(errc::ticket_unknown);
   auto current = book().state_of(*t);
@@ -480,14 +502,19 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const vis
 }
 
 void event_queue::withdraw(event_context& ctx, const std::string& user, event_waitlists& waitlists) {
-  if (auto t = book().find(user))
+  if (auto t = latest_to_change(ctx, user))
     if (auto current = book().state_of(t); current == ticket_state::waiting || current == ticket_state::admitted)
       report_end(ctx, room_.end(t, ticket_state::left), waitlists);
 }
 
 void event_queue::evict(event_context& ctx, ticket_number t, const std::string& by, event_waitlists& waitlists) {
-  if (!is_terminal(book().state_of(t)))
-    report_end(ctx, room_.end(t, by.empty() ? ticket_state::expired : ticket_state::left, end_reason::removed),
+  auto entry = t;
+  auto state = book().state_of(t);
+  if (draw_ && draw_->has_replaced(t) && (state == ticket_state::waiting || state == ticket_state::drawn))
+    if (auto latest = latest_to_change(ctx, std::string{book().user_of(t)}); draw_->has_given(latest))
+      entry = latest;
+  if (!is_terminal(book().state_of(entry)))
+    report_end(ctx, room_.end(entry, by.empty() ? ticket_state::expired : ticket_state::left, end_reason::removed),
                waitlists);
   if (clients_.held_by(t) > 0)
     ctx.send_to_session(std::string{book().user_of(t)}, end_holds{t, by});
@@ -495,6 +522,8 @@ void event_queue::evict(event_context& ctx, ticket_number t, const std::string& 
 
 void event_queue::report_end(event_context& ctx, const ended_ticket& ended, event_waitlists& waitlists) {
   clients_.end(room_.book(), ended.ticket);
+  if (draw_)
+    draw_->remove(ended.ticket);
   if (ended.reason != end_reason::none && ctx.is_active(kept_turn_level))
     room_.book().set_reason(ended.ticket, ended.reason);
   ctx.mark_board_changed();
@@ -546,7 +575,7 @@ void event_queue::take_changes(board_update& board) {
 
 void event_queue::take_snapshot(board_update& board) {
   board.full = true;
-  board.gone = room_.all_gone();
+  board.gone = room_.all_gone(is_renumbering());
   for (const auto& [t, absence] : room_.absent().all())
     if (!absence.is_back)
       board.away.push_back(t);

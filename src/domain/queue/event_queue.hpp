@@ -4,6 +4,7 @@
 #include "domain/event/event_context.hpp"
 #include "domain/queue/client_table.hpp"
 #include "domain/queue/queue_conditions.hpp"
+#include "domain/queue/stepped_draw.hpp"
 #include "domain/queue/stock_admission.hpp"
 #include "domain/queue/waiting_room.hpp"
 #include "domain/waitlist/event_waitlists.hpp"
@@ -23,6 +24,7 @@ public:
   struct stored {
     std::string order_statement; // the node's last signed statement of the queue's order
     bool counts_seekers = false;
+    std::optional<stepped_draw::stored> draw = std::nullopt;
   };
 
   event_queue() = default;
@@ -30,7 +32,9 @@ public:
   /// `definition` is null for an event that has none.
   event_queue(stored state, waiting_room room, client_table::stored clients, const event_definition* definition);
 
-  stored state() const { return {order_statement_, by_stock_.counts_seekers()}; }
+  stored state() const {
+    return {order_statement_, by_stock_.counts_seekers(), draw_ ? std::optional{draw_->state()} : std::nullopt};
+  }
 
   const waiting_room& room() const { return room_; }
 
@@ -95,7 +99,18 @@ public:
   void note_stock_changed(const event_context& ctx) { by_stock_.note_stock_changed(ctx.entry()); }
 
   /// Gives everybody who waits a new queue number. Returns the former ones, in the new order.
-  std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now);
+  std::vector<ticket_number> draw(const std::string& seed, ticket_number entrants, log_time now);
+
+  /// Empty unless a raffle is being drawn in steps.
+  std::optional<stepped_draw>& draw_in_steps() { return draw_; }
+
+  /// Until that ends, nobody is admitted and no timeout runs.
+  bool is_renumbering() const { return draw_ && draw_->state().is_committed; }
+
+  std::string commit_draw(log_time now) { return draw_->commit(room_, now); }
+
+  /// One step of the renumbering. True: it was the last.
+  bool renumber(event_context& ctx) { return draw_->renumber(ctx, {room_, clients_}); }
 
   /// Ends the user's entry unless its visit has begun.
   void withdraw(event_context& ctx, const std::string& user, event_waitlists& waitlists);
@@ -127,6 +142,11 @@ private:
   void join_user(event_context& ctx, const queue_conditions& sale, const join& c, const join_checked* checked);
   /// `t` if it is the user's, or the number that they got for it in the raffle; empty: it is somebody else's.
   std::optional<ticket_number> entry_of(const std::string& user, ticket_number t, const queue_conditions& sale) const;
+  /// The same, for a command that may change the entry.
+  std::optional<ticket_number> entry_to_change(event_context& ctx, const std::string& user, ticket_number t,
+                                               const queue_conditions& sale);
+  /// The user's latest entry. During a draw, it gets its new number first.
+  ticket_number latest_to_change(event_context& ctx, std::string_view user);
   ticket_reply reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const;
   bool has_vacancy(const entry_time& now, const queue_conditions& sale) const;
 
@@ -151,6 +171,7 @@ private:
   allowance allowance_;
   stock_admission by_stock_;
   std::string order_statement_;
+  std::optional<stepped_draw> draw_;
   std::vector<ticket_number> entered_; // what gates have yet to hear: visits that began,
   std::vector<ticket_number> exited_;  // and ended
 };

@@ -18,7 +18,7 @@ void queue_raffle::change_phase(event_context& ctx, std::string from, const std:
     state_.past.erase(known);
   }
   state_.last_before_phase = last_entry;
-  result_.reset();
+  state_.lots.clear();
 }
 
 void queue_raffle::follow_schedule(event_context& ctx, const sale_phase& phase, bool has_opened,
@@ -79,31 +79,63 @@ std::string queue_raffle::set_public_value(const sale_phase& phase, event_phase 
 }
 
 void queue_raffle::draw(event_context& ctx, const sale_phase& phase, const draw_places& c, event_queue& queue) {
-  if (is_closed() && c.phase_id == phase.id) {
-    auto& r = state_.progress;
-    r.replaced = queue.book().last();
-    auto order = queue.draw(c.seed, r.entrants, ctx.now().log);
-    r.at = raffle_state::stage::over;
-    r.given = queue.book().last();
-    r.seed = c.seed;
-    ctx.record(places_drawn{c.seed, c.root, r.value, r.entrants, std::move(order), phase.id});
-    publish_result(ctx.number(), queue.room(), ctx.out());
-    ctx.mark_board_changed();
+  if (is_closed() && c.phase_id == phase.id && !queue.draw_in_steps()) {
+    const auto& r = progress();
+    auto after = state_.last_before_phase;
+    auto last = queue.book().last();
+    if (c.step > 0 && last.value - after.value > c.step) {
+      queue.draw_in_steps().emplace(stepped_draw::stored{c.seed, c.root, c.step, after, r.entrants, after},
+                                    queue.book());
+    } else {
+      auto order = queue.draw(c.seed, r.entrants, ctx.now().log);
+      record_drawn(ctx, {c.seed, c.root, r.value, r.entrants, order, phase.id}, last, queue);
+      publish_order(ctx.number(), order, ctx.out());
+    }
   }
   ctx.respond(done{});
 }
 
-void queue_raffle::publish_result(event_number number, const waiting_room& room, effects& out) {
-  const auto& r = progress();
-  if (r.replaced <= state_.last_before_phase)
-    return;
-  if (!result_) {
-    result_.emplace(tickets_drawn{number, std::vector<ticket_number>(r.replaced.value)});
-    auto given = r.replaced.value;
-    for (auto former : room.lots(r.seed, r.entrants, ticket_state::drawn, state_.last_before_phase))
-      result_->tickets[former.value - 1] = {++given};
+void queue_raffle::advance(event_context& ctx, const sale_phase& phase, event_queue& queue) {
+  auto& draw = queue.draw_in_steps();
+  if (queue.is_renumbering()) {
+    if (!queue.renumber(ctx))
+      return;
+    draw.reset();
+    ctx.record_change("draw_finished", {});
+    ctx.mark_board_changed();
+  } else if (draw && draw->sort(queue.book())) {
+    const auto& d = draw->state();
+    auto waiting = queue.commit_draw(ctx.now().log);
+    state_.lots = draw->lot_bounds();
+    record_drawn(ctx, {d.seed, d.root, progress().value, d.entrants, {}, phase.id, std::move(waiting)}, d.sorted,
+                 queue);
   }
-  out.emplace_back(publish{*result_});
+}
+
+void queue_raffle::record_drawn(event_context& ctx, places_drawn draw, ticket_number replaced,
+                                const event_queue& queue) {
+  auto& r = state_.progress;
+  r.at = raffle_state::stage::over;
+  r.replaced = replaced;
+  r.given = queue.book().last();
+  r.seed = draw.seed;
+  ctx.record(std::move(draw));
+  ctx.mark_board_changed();
+}
+
+void queue_raffle::publish_result(event_number number, const event_queue& queue, effects& out) const {
+  const auto& r = progress();
+  if (r.replaced > state_.last_before_phase && r.replaced.value <= draw_places::usual_step && !queue.is_renumbering())
+    publish_order(
+        number, order_of(r.seed, r.entrants, queue.room().all_in(ticket_state::drawn, state_.last_before_phase)), out);
+}
+
+void queue_raffle::publish_order(event_number number, const std::vector<ticket_number>& order, effects& out) const {
+  auto given = progress().replaced.value;
+  tickets_drawn result{number, std::vector<ticket_number>(given)};
+  for (auto former : order)
+    result.tickets[former.value - 1] = {++given};
+  out.emplace_back(publish{std::move(result)});
 }
 
 } // namespace sluice::domain

@@ -5,7 +5,6 @@
 #include "domain/event/event_context.hpp"
 #include "domain/queue/event_queue.hpp"
 
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -19,6 +18,7 @@ public:
     bool was_closed = false; // entry had closed, and then the raffle was removed or reopened
     std::vector<past_raffle> past = {};
     ticket_number last_before_phase = {}; // the last queue number of earlier sale phases
+    std::vector<lot_bound> lots = {};     // of a draw in steps
   };
 
   queue_raffle() = default;
@@ -43,20 +43,26 @@ public:
   /// Returns why the value is refused; empty: it was taken.
   std::string set_public_value(const sale_phase& phase, event_phase state, const std::string& value);
   void draw(event_context& ctx, const sale_phase& phase, const draw_places& c, event_queue& queue);
-  /// Publishes the new queue numbers, if there was a draw.
-  void publish_result(event_number number, const waiting_room& room, effects& out);
+  /// The next step, if the draw takes several.
+  void advance(event_context& ctx, const sale_phase& phase, event_queue& queue);
+  /// Publishes the new queue numbers again if they are few. Otherwise a node that has missed one asks the event for it.
+  void publish_result(event_number number, const event_queue& queue, effects& out) const;
 
-  void describe(board_update& board) const {
+  void describe(board_update& board, const event_queue& queue) const {
     board.raffle = state_.progress;
+    if (queue.is_renumbering() && board.raffle.given)
+      board.raffle.at = raffle_state::stage::closed;
+    board.lots = state_.lots;
     board.raffle_was_closed = state_.was_closed;
     board.past_raffles = state_.past;
   }
 
 private:
   void record_undrawn(event_context& ctx, const char* what);
+  void record_drawn(event_context& ctx, places_drawn draw, ticket_number replaced, const event_queue& queue);
+  void publish_order(event_number number, const std::vector<ticket_number>& order, effects& out) const;
 
   stored state_;
-  std::optional<tickets_drawn> result_; // cached, since it is slow to compute for a million entries
 };
 
 } // namespace sluice::domain

@@ -10,12 +10,52 @@
 namespace sluice::domain {
 
 ticket_number ticket_book::find(std::string_view user) const {
+  auto t = indexed(user);
+  return std::max(t, successor_of(t));
+}
+
+ticket_number ticket_book::indexed(std::string_view user) const {
   return index_.find(hash_of_user(user), [&](ticket_number t) { return user_of(t) == user; });
 }
 
 ticket_number ticket_book::append(std::string_view user, log_time now) {
+  auto before = indexed(user);
+  auto t = add_row(user, ticket_state::waiting, now);
+  if (before)
+    index_.replace(hash_of_user(user), before, t);
+  else
+    index_.insert(hash_of_user(user), t);
+  return t;
+}
+
+void ticket_book::reserve(std::uint32_t count, log_time now) {
+  constexpr auto capacity = ticket_chunk::capacity;
+  successors_.resize(last_ + std::size_t{1});
+  for (; count > 0 && last_ % capacity != 0; --count)
+    add_row({}, ticket_state::drawn, now);
+  if (count >= capacity) { // whole chunks are one and the same, until they are written to
+    auto blank = std::make_shared<ticket_chunk>();
+    blank->first_joined = now;
+    blank->states.resize(capacity, ticket_state::drawn);
+    chunks_.resize(chunks_.size() + count / capacity, blank);
+    changed_.resize(chunks_.size(), true);
+    last_ += count / capacity * capacity;
+  }
+  for (count %= capacity; count > 0; --count)
+    add_row({}, ticket_state::drawn, now);
+}
+
+void ticket_book::renumber(ticket_number from, ticket_number to) {
+  successors_.resize(std::max<std::size_t>(successors_.size(), from.value + std::size_t{1})); // after a restart
+  successors_[from.value] = to;
+  auto& chunk = writable(chunk_of(to));
+  chunk.formers.resize(ticket_chunk::capacity);
+  chunk.formers[row_of(to)] = from.value;
+  chunk.states[row_of(to)] = ticket_state::waiting;
+}
+
+ticket_number ticket_book::add_row(std::string_view user, ticket_state state, log_time now) {
   SLUICE_ASSERT(last_ < std::numeric_limits<std::uint32_t>::max(), "the line ran out of ticket numbers");
-  auto before = find(user);
   ticket_number t{++last_};
   auto number = chunk_of(t);
   if (number == chunks_.size()) {
@@ -35,7 +75,7 @@ ticket_number ticket_book::append(std::string_view user, log_time now) {
   }
   auto& chunk = writable(number);
   auto delay = static_cast<std::uint64_t>((now - chunk.first_joined).count());
-  chunk.states.push_back(ticket_state::waiting);
+  chunk.states.push_back(state);
   chunk.joined_ms.push_back(static_cast<std::uint32_t>(delay));
   auto high = static_cast<std::uint16_t>(delay >> 32); // enough for 8 900 years
   if (high != 0 || !chunk.joined_high.empty()) {
@@ -44,26 +84,23 @@ ticket_number ticket_book::append(std::string_view user, log_time now) {
   }
   chunk.users.append(user);
   chunk.user_ends.push_back(static_cast<std::uint32_t>(chunk.users.size()));
-  if (before)
-    index_.replace(hash_of_user(user), before, t);
-  else
-    index_.insert(hash_of_user(user), t);
   return t;
 }
 
 ticket_state ticket_book::state_of(ticket_number t) const {
-  return chunks_[chunk_of(t)]->states[row_of(t)];
+  return successor_of(t) ? ticket_state::drawn : chunk_with(t).states[row_of(t)];
 }
 
 std::string_view ticket_book::user_of(ticket_number t) const {
-  const auto& chunk = *chunks_[chunk_of(t)];
-  auto row = row_of(t);
-  auto begin = row == 0 ? 0 : chunk.user_ends[row - 1];
-  return std::string_view{chunk.users}.substr(begin, chunk.user_ends[row] - begin);
+  const auto& chunk = chunk_with(t);
+  ticket_number former{chunk.formers.empty() ? 0 : chunk.formers[row_of(t)]};
+  return former ? chunk_with(former).user_at(row_of(former)) : chunk.user_at(row_of(t));
 }
 
 log_time ticket_book::joined(ticket_number t) const {
-  const auto& chunk = *chunks_[chunk_of(t)];
+  const auto& chunk = chunk_with(t);
+  if (chunk.joined_ms.empty())
+    return chunk.first_joined;
   std::uint64_t high = chunk.joined_high.empty() ? 0 : chunk.joined_high[row_of(t)];
   return chunk.first_joined + milliseconds{static_cast<std::int64_t>(high << 32 | chunk.joined_ms[row_of(t)])};
 }
@@ -73,7 +110,7 @@ void ticket_book::set_state(ticket_number t, ticket_state s) {
 }
 
 end_reason ticket_book::reason_of(ticket_number t) const {
-  const auto& reasons = chunks_[chunk_of(t)]->reasons;
+  const auto& reasons = chunk_with(t).reasons;
   return row_of(t) < reasons.size() ? static_cast<end_reason>(reasons[row_of(t)]) : end_reason::none;
 }
 
@@ -116,6 +153,14 @@ void ticket_book::restore(std::shared_ptr<ticket_chunk> chunk) {
   changed_.push_back(false);
   for (std::uint32_t row = 0; row < size; ++row) {
     ticket_number t{++last_};
+    const auto& formers = chunks_.back()->formers;
+    if (auto former = formers.empty() ? 0 : formers[row]; former != 0) {
+      successors_.resize(std::max<std::size_t>(successors_.size(), former + std::size_t{1}));
+      successors_[former] = t;
+      continue;
+    }
+    if (state_of(t) == ticket_state::drawn)
+      continue; // it is reserved, or a later row has its user
     auto user = user_of(t);
     auto hash = hash_of_user(user);
     auto before = index_.find(hash, [&](ticket_number other) { return user_of(other) == user; });
@@ -127,11 +172,11 @@ void ticket_book::restore(std::shared_ptr<ticket_chunk> chunk) {
 }
 
 std::size_t ticket_book::bytes() const {
-  auto total = index_.bytes() + chunks_.capacity() * sizeof(chunks_[0]);
+  auto total = index_.bytes() + 4 * successors_.capacity() + chunks_.capacity() * sizeof(chunks_[0]);
   for (const auto& chunk : chunks_)
     total += sizeof(ticket_chunk) + chunk->states.capacity() + 4 * chunk->joined_ms.capacity() +
              2 * chunk->joined_high.capacity() + 4 * chunk->user_ends.capacity() + chunk->users.capacity() +
-             chunk->clients.capacity();
+             chunk->clients.capacity() + 4 * chunk->formers.capacity();
   return total;
 }
 
@@ -140,6 +185,7 @@ std::uint64_t ticket_book::hash_of_user(std::string_view user) const {
 }
 
 ticket_chunk& ticket_book::writable(std::uint32_t chunk) {
+  ++rows_used_;
   changed_[chunk] = true;
   return unshared(chunks_[chunk]);
 }

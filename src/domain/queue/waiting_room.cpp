@@ -1,9 +1,9 @@
 #include "domain/queue/waiting_room.hpp"
 
 #include "base/core/assert.hpp"
-#include "base/core/hash/sha256.hpp"
 #include "base/core/time/earliest.hpp"
 #include "domain/feature_level.hpp"
+#include "domain/queue/lot_table.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -213,57 +213,52 @@ std::uint32_t waiting_room::tickets_for(std::uint32_t people) const {
   return tickets + static_cast<std::uint32_t>((std::uint64_t{people} * count_.waiting + all - 1) / all);
 }
 
-std::vector<ticket_number> waiting_room::lots(std::string_view seed, ticket_number entrants, ticket_state state,
-                                              ticket_number after) const {
-  std::vector<std::pair<sha256_digest, ticket_number>> drawn;
-  std::vector<ticket_number> later;
-  std::string lot{seed};
-  lot += ':';
-  auto fixed = lot.size();
-  for (ticket_number t{after.value + 1}; t <= book_.last(); ++t.value) {
-    if (book_.state_of(t) != state)
-      continue;
-    if (t > entrants) {
-      later.push_back(t);
-      continue;
-    }
-    lot.resize(fixed);
-    lot += std::to_string(t.value);
-    drawn.emplace_back(sha256(lot), t);
+std::vector<ticket_number> waiting_room::all_in(ticket_state state, ticket_number after) const {
+  std::vector<ticket_number> all;
+  for (ticket_number t{after.value + 1}; t <= book_.last(); ++t.value)
+    if (book_.state_of(t) == state)
+      all.push_back(t);
+  return all;
+}
+
+std::vector<ticket_number> waiting_room::draw(const std::string& seed, ticket_number entrants, log_time now) {
+  auto order = order_of(seed, entrants, all_in(ticket_state::waiting));
+  auto before = book_.last();
+  for (auto t : order) {
+    book_.set_state(t, ticket_state::drawn);
+    move_entry(t, book_.append(std::string{book_.user_of(t)}, now)); // a copy: the book moves its texts
   }
-  std::sort(drawn.begin(), drawn.end());
-  std::vector<ticket_number> order;
-  order.reserve(drawn.size() + later.size());
-  for (const auto& [digest, ticket] : drawn)
-    order.push_back(ticket);
-  order.insert(order.end(), later.begin(), later.end());
+  if (order.empty())
+    move_head();
+  else
+    serve_after(before);
   return order;
 }
 
-std::vector<ticket_number> waiting_room::draw(std::string_view seed, ticket_number entrants, log_time now) {
-  auto order = lots(seed, entrants, ticket_state::waiting);
-  auto before = book_.last();
-  for (auto t : order) {
-    auto away = absent_.is_away(t) ? std::optional{absent_.all().at(t)} : std::nullopt;
-    bool is_kept_apart = absent_.all().contains(t) || parties_.others_with(t) > 0 || lanes_.has(t);
-    absent_.end(t);
-    book_.set_state(t, ticket_state::drawn);
-    auto anew = book_.append(std::string{book_.user_of(t)}, now); // a copy: the book moves its texts
-    if (away)
-      absent_.leave(anew, *away);
-    if (lanes_.has(t))
-      gone_.push_back(anew);
-    if (is_kept_apart) {
-      parties_.move(t, anew);
-      lanes_.move(t, anew, away.has_value());
-      changed_visits_.insert(ticket_book::chunk_of(t));
-      changed_visits_.insert(ticket_book::chunk_of(anew));
-    }
-  }
-  if (!order.empty())
-    count_.now_serving = std::max(count_.now_serving, before);
+void waiting_room::renumber(ticket_number from, ticket_number to) {
+  book_.renumber(from, to);
+  move_entry(from, to);
+}
+
+void waiting_room::move_entry(ticket_number from, ticket_number to) {
+  if (!absent_.all().contains(from) && parties_.others_with(from) == 0 && !lanes_.has(from))
+    return;
+  auto away = absent_.is_away(from) ? std::optional{absent_.all().at(from)} : std::nullopt;
+  absent_.end(from);
+  if (away)
+    absent_.leave(to, *away);
+  if (lanes_.has(from))
+    gone_.push_back(to);
+  parties_.move(from, to);
+  lanes_.move(from, to, away.has_value());
+  changed_visits_.insert(ticket_book::chunk_of(from));
+  changed_visits_.insert(ticket_book::chunk_of(to));
+}
+
+void waiting_room::serve_after(ticket_number last) {
+  count_.now_serving = std::max(count_.now_serving, last);
+  count_.head = {last.value + 1};
   move_head();
-  return order;
 }
 
 std::vector<ticket_number> waiting_room::mark_away(const std::vector<ticket_number>& tickets, log_time now,
@@ -443,8 +438,8 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass)
       if (first)
         keep_earliest(next, waiting_deadline(*first));
   }
-  auto passes = next_in_line();
-  if (may_pass && passes && (active() < cap() || is_free_for_all())) {
+  auto passes = may_pass ? next_in_line() : std::nullopt;
+  if (passes && (active() < cap() || is_free_for_all())) {
     // One pulse a batch, however fast the credit trickles in.
     auto spaced = last_batch_ ? *last_batch_ + milliseconds{settings_.batch_ms} : now;
     keep_earliest(next, std::max({is_free_for_all() ? now : flow_.next(now), spaced, ripe(*passes)}));
@@ -500,7 +495,7 @@ std::vector<ticket_number> waiting_room::take_gone() {
   return std::exchange(gone_, {});
 }
 
-std::vector<ticket_number> waiting_room::all_gone() const {
+std::vector<ticket_number> waiting_room::all_gone(bool is_renumbering) const {
   std::vector<ticket_number> gone;
   // Chunk by chunk: a line may be a million long, and its event answers nobody meanwhile.
   const auto& chunks = book_.chunks();
@@ -509,7 +504,8 @@ std::vector<ticket_number> waiting_room::all_gone() const {
     const auto& states = chunks[chunk]->states;
     auto before = chunk * ticket_chunk::capacity;
     for (auto row = from > before ? from - before : 0; row < states.size(); ++row)
-      if (ticket_number t{before + row + 1}; states[row] != ticket_state::waiting || lanes_.has(t))
+      if (ticket_number t{before + row + 1};
+          states[row] == ticket_state::waiting ? lanes_.has(t) : !is_renumbering || states[row] != ticket_state::drawn)
         gone.push_back(t);
   }
   return gone;

@@ -163,13 +163,14 @@ public:
   /// How many tickets `promote` would admit for so many people. An estimate with lanes, and far from the front.
   std::uint32_t tickets_for(std::uint32_t people) const;
 
-  /// The tickets up to `entrants` in the order that the seed gives them, and behind them later ones as they came: of those who
-  /// wait, or once lots were drawn, of those who waited then. Anybody can compute it: ascending by the SHA-256 of "SEED:TICKET".
-  /// Tickets up to `after` are left out.
-  std::vector<ticket_number> lots(std::string_view seed, ticket_number entrants,
-                                  ticket_state state = ticket_state::drawn, ticket_number after = {}) const;
-  /// Everybody who waits gets a new ticket, in that order. Returns the former ones.
-  std::vector<ticket_number> draw(std::string_view seed, ticket_number entrants, log_time now);
+  /// The tickets after `after` that are in this state, ascending.
+  std::vector<ticket_number> all_in(ticket_state state, ticket_number after = {}) const;
+  /// Everybody who waits gets a new ticket, in the order of the lots. Returns the former ones.
+  std::vector<ticket_number> draw(const std::string& seed, ticket_number entrants, log_time now);
+  /// One who waits gets the ticket `to`, which the book has reserved.
+  void renumber(ticket_number from, ticket_number to);
+  /// A draw has replaced all waiting tickets up to `last`.
+  void serve_after(ticket_number last);
 
   /// Those of them who wait are silent. Who they are.
   /// With `awaits_turn`, the timeout of each begins only when a later ticket of its lane is admitted.
@@ -246,8 +247,8 @@ public:
 
   /// Tickets beyond now-serving that ended since the last call, for the serving board.
   std::vector<ticket_number> take_gone();
-  /// All of them.
-  std::vector<ticket_number> all_gone() const;
+  /// All of them. While a draw renumbers the queue, neither former nor reserved tickets count as gone.
+  std::vector<ticket_number> all_gone(bool is_renumbering = false) const;
 
   absences::news take_absences() { return absent_.take_news(); }
 
@@ -299,6 +300,8 @@ private:
   /// Starts the timeout of a ticket that is away.
   void pass(ticket_number t, log_time now);
   void expire_waiting(log_time now, std::vector<ended_ticket>& ended);
+  /// Moves the absence, the party and the place in a lane.
+  void move_entry(ticket_number from, ticket_number to);
   void drop_visit(ticket_number t);
 
   ticket_book book_;

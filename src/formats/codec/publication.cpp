@@ -25,7 +25,7 @@ bool makes_sense(const domain::board_update& m) {
 }
 
 bool makes_sense(const domain::tickets_drawn& m) {
-  return bool{m.event};
+  return m.event && (!m.first || std::ranges::all_of(m.tickets, [&](ticket_number t) { return t && t < m.first; }));
 }
 
 bool makes_sense(const domain::block_update& m) {

@@ -91,8 +91,8 @@ void sale_report_service::fairness(event_number event, rpc::on_text done) {
   ask_leader(rpc::calls::fairness{event, 0}, std::move(done));
 }
 
-void sale_report_service::order_log(event_number event, log_index after, rpc::on_text done) {
-  ask_leader(rpc::calls::order_log{event, 0, after}, std::move(done));
+void sale_report_service::order_log(event_number event, log_index after, bool is_compact, rpc::on_text done) {
+  ask_leader(rpc::calls::order_log{event, 0, after, is_compact ? "compact" : ""}, std::move(done));
 }
 
 void sale_report_service::order_proof(event_number event, ticket_number ticket, rpc::on_text done) {
@@ -144,7 +144,7 @@ result<std::string> sale_report_service::compute(const rpc::calls::order_log& q,
   if (!plan || !secrets)
     return rpc::declined();
   auth::order_secrets order{*secrets->keys};
-  return audit::order_log_page(feed, plan->definition().id, order, q.after);
+  return audit::order_log_page(feed, plan->definition().id, order, q.after, q.form == "compact");
 }
 
 result<std::string> sale_report_service::compute(const rpc::calls::order_proof& q,

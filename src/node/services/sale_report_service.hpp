@@ -28,7 +28,7 @@ public:
   void verify(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override;
   void audit(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override;
   void fairness(event_number event, rpc::on_text done) override;
-  void order_log(event_number event, log_index after, rpc::on_text done) override;
+  void order_log(event_number event, log_index after, bool is_compact, rpc::on_text done) override;
   void order_proof(event_number event, ticket_number ticket, rpc::on_text done) override;
   void run(const rpc::sale_request& request, rpc::on_text done) override;
 

@@ -21,7 +21,7 @@ public:
   virtual void audit(event_number event, const std::optional<facts_seal>& older, on_text done) = 0;
   virtual void fairness(event_number event, on_text done) = 0;
   /// The queue's public records after a log index, one JSON object per line.
-  virtual void order_log(event_number event, log_index after, on_text done) = 0;
+  virtual void order_log(event_number event, log_index after, bool is_compact, on_text done) = 0;
   /// Proves that a queue entry is in the last signed statement; `not_found` if it is not.
   virtual void order_proof(event_number event, ticket_number ticket, on_text done) = 0;
   /// Runs a search, replay, reconciliation, warm-up or rehearsal.

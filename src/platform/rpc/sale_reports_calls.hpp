@@ -50,8 +50,9 @@ struct order_log {
   event_number event;
   std::uint32_t hops = 0;
   log_index after = 0;
+  std::string form = {}; // "compact": a draw in steps is not listed. Version 1.0 neither sends nor reads it
 
-  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.hops)(3, m.after); }
+  static void fields(auto& m, auto& f) { f(1, m.event)(2, m.hops)(3, m.after).rest(4, m.form); }
 };
 
 /// Prove that a queue entry is in the last signed statement. Fails with `not_found` if it is not.

@@ -77,6 +77,15 @@ std::vector<progress_marker> progress_markers(const serving_board& board, std::u
   auto standing = [&](ticket_number t) { return board.standing_in(lane, t, now, wall); };
   auto last = board.figures().last_ticket;
   std::vector<progress_marker> markers;
+  if (board.is_renumbering()) { // the same bound for entrants and for latecomers, under either of their numbers
+    const auto& raffle = board.figures().raffle;
+    markers.push_back({{grid}, grid, standing({grid})});
+    for (auto t : {raffle.entrants, raffle.replaced, board.figures().lots.back().last, last})
+      if (t > markers.back().ticket)
+        markers.push_back(
+            {t, board.waiting_in(lane), standing(t == raffle.replaced && t != raffle.entrants ? last : t)});
+    return markers;
+  }
   for (auto t = *first;;) {
     auto place = board.place_in(lane, t);
     markers.push_back({t, place.present_ahead + place.away_ahead, standing(t)});

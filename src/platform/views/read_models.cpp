@@ -162,8 +162,22 @@ ticket_number event_view::current(ticket_number t) const {
 
 void event_view::apply(const domain::tickets_drawn& u) {
   std::lock_guard lock{lock_};
-  drawn_ = u.tickets;
+  if (u.first) {
+    auto given = u.first;
+    for (auto former : u.tickets) {
+      if (drawn_.size() < former.value)
+        drawn_.resize(former.value);
+      drawn_[former.value - 1] = {given.value++};
+    }
+  } else {
+    drawn_ = u.tickets;
+  }
   has_draw_.store(true, std::memory_order_release);
+}
+
+void event_view::note_current(ticket_number asked, ticket_number answered) {
+  if (asked && asked < answered)
+    apply({number(), {asked}, answered});
 }
 
 std::string event_view::silence(ticket_number first, ticket_number last) const {

@@ -179,6 +179,8 @@ public:
   bool heard_of(ticket_number t);
   /// The ticket its owner has since lots were drawn; itself where none were.
   ticket_number current(ticket_number t) const;
+  /// The event was asked about one number, and has answered with the other. A node misses a large draw while it is down.
+  void note_current(ticket_number asked, ticket_number answered);
 
   /// For callers that note many visitors at once. Null: the event does not watch who is present.
   life_signs* watched_signs() { return watches_presence_.load(std::memory_order_relaxed) ? &signs_ : nullptr; }

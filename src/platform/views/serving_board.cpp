@@ -13,23 +13,43 @@ void ticket_set::clear() {
   tree_.clear();
 }
 
-void ticket_set::add(ticket_number t) {
-  auto word = t.value / 64;
-  if (word >= bits_.size()) {
-    auto runs = std::bit_ceil(t.value / run + 1);
-    bits_.resize(std::size_t{runs} * (run / 64));
-    // A Fenwick tree grows by being rebuilt. Its size doubles, so that this is rare.
-    tree_.assign(runs + 1, 0);
-    for (std::uint32_t r = 0; r < runs; ++r) {
-      std::uint32_t count = 0;
-      for (std::uint32_t w = 0; w < run / 64; ++w)
-        count += static_cast<std::uint32_t>(std::popcount(bits_[std::size_t{r} * (run / 64) + w]));
-      auto node = r + 1;
-      tree_[node] += count;
-      if (auto parent = node + (node & (~node + 1)); parent < tree_.size())
-        tree_[parent] += tree_[node];
-    }
+/// The size doubles, so that the tree is rarely rebuilt.
+void ticket_set::grow_to(ticket_number t) {
+  if (t.value / 64 < bits_.size())
+    return;
+  bits_.resize(std::size_t{std::bit_ceil(t.value / run + 1)} * (run / 64));
+  recount();
+}
+
+void ticket_set::recount() {
+  auto runs = static_cast<std::uint32_t>(bits_.size() / (run / 64));
+  tree_.assign(runs + 1, 0);
+  for (std::uint32_t r = 0; r < runs; ++r) {
+    std::uint32_t count = 0;
+    for (std::uint32_t w = 0; w < run / 64; ++w)
+      count += static_cast<std::uint32_t>(std::popcount(bits_[std::size_t{r} * (run / 64) + w]));
+    auto node = r + 1;
+    tree_[node] += count;
+    if (auto parent = node + (node & (~node + 1)); parent < tree_.size())
+      tree_[parent] += tree_[node];
   }
+}
+
+void ticket_set::add(const std::vector<ticket_number>& tickets) {
+  if (tickets.size() <= tree_.size()) {
+    for (auto t : tickets)
+      add(t);
+    return;
+  }
+  grow_to(std::ranges::max(tickets));
+  for (auto t : tickets)
+    bits_[t.value / 64] |= 1ull << (t.value % 64);
+  recount();
+}
+
+void ticket_set::add(ticket_number t) {
+  grow_to(t);
+  auto word = t.value / 64;
   auto bit = 1ull << (t.value % 64);
   if (bits_[word] & bit)
     return;
@@ -103,8 +123,7 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
   }
   for (std::size_t i = 0; i < u.in_lanes.size(); ++i)
     set_lane(u.in_lanes[i], u.lanes[i]);
-  for (auto t : u.gone)
-    gone_.add(t);
+  gone_.add(u.gone);
   for (auto t : u.away) {
     auto lane = lane_of(t);
     (lane == 0 ? away_ : lanes_[lane - 1].away).add(t);
@@ -128,7 +147,7 @@ void serving_board::apply(log_index version, const domain::board_update& u, wall
   as_of_ = as_of;
   applied_at_ = now;
   figures_ = u;
-  figures_.gone.clear();
+  figures_.gone = std::vector<ticket_number>{}; // frees what may be millions
   figures_.away.clear();
   figures_.not_away.clear();
   figures_.waits_ms.clear();
@@ -226,6 +245,12 @@ bool serving_board::is_waiting(ticket_number t) const {
 
 queue_place serving_board::place_in(std::uint32_t lane, ticket_number t) const {
   ticket_number before{t.value - 1};
+  if (is_renumbering() && (t > figures_.raffle.replaced || is_entrant(t))) { // only the back has no gaps or duplicates
+    before = std::max(before, figures_.lots.back().last);
+    auto ahead = waiting_in(lane) - std::min(waiting_in(lane), waiting_behind(lane, before));
+    auto away_ahead = std::min(away_in(lane).between({}, before), ahead);
+    return {lane, ahead - away_ahead, away_ahead, false};
+  }
   std::uint32_t ahead = 0;
   if (lane > 0) {
     ahead = lanes_[lane - 1].waiting.between({}, before);
@@ -259,7 +284,7 @@ queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, s
   standing.is_due = standing.is_away && admits && place.present_ahead == 0 && !standing.is_standby &&
                     (!standing.is_slowed || standing.wait.soonest_seconds == 0);
   const auto& raffle = figures_.raffle;
-  if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || t <= raffle.entrants)) {
+  if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || is_entrant(t))) {
     standing.in_draw = true;
     standing.users_ahead = figures_.waiting - std::min(figures_.waiting, latecomers() + 1); // anybody may be last
   }
@@ -334,14 +359,22 @@ std::uint64_t serving_board::admitted_before(const queue_place& place) const {
   return before;
 }
 
+bool serving_board::is_entrant(ticket_number t) const {
+  const auto& raffle = figures_.raffle;
+  return t <= raffle.entrants || (is_renumbering() && t > raffle.replaced && t <= figures_.lots.back().last);
+}
+
+std::uint32_t serving_board::waiting_behind(std::uint32_t lane, ticket_number t) const {
+  auto last = std::max(figures_.last_ticket, t);
+  return lane > 0 ? lanes_[lane - 1].waiting.between(t, last) : last.value - t.value - gone_.between(t, last);
+}
+
 std::uint32_t serving_board::latecomers() const {
-  auto entrants = figures_.raffle.entrants;
-  auto last = figures_.last_ticket;
-  if (figures_.raffle.at != domain::raffle_state::stage::closed || last <= entrants)
+  if (figures_.raffle.at != domain::raffle_state::stage::closed)
     return 0;
-  auto count = last.value - entrants.value - gone_.between(entrants, last);
-  for (const auto& lane : lanes_)
-    count += lane.waiting.between(entrants, last);
+  std::uint32_t count = 0;
+  for (std::uint32_t lane = 0; lane < lane_count(); ++lane)
+    count += waiting_behind(lane, is_renumbering() ? figures_.lots.back().last : figures_.raffle.entrants);
   return count;
 }
 

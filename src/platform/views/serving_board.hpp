@@ -24,6 +24,8 @@ class ticket_set {
 public:
   void clear();
   void add(ticket_number t);
+  /// Faster for millions.
+  void add(const std::vector<ticket_number>& tickets);
   void remove(ticket_number t);
   bool contains(ticket_number t) const;
   /// The lowest one; none: no ticket.
@@ -38,6 +40,8 @@ private:
 
   std::uint32_t up_to(std::uint32_t ticket) const;
   void count(ticket_number t, std::uint32_t change);
+  void grow_to(ticket_number t);
+  void recount();
 
   std::vector<std::uint64_t> bits_;
   std::vector<std::uint32_t> tree_;
@@ -91,6 +95,11 @@ public:
   queue_standing standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const;
   /// The same for somebody who joins now without an access code. No wait: they pass at once.
   queue_standing standing_of_newcomer(steady_time now, wall_time wall, std::uint32_t overflow_lane = 0) const;
+
+  /// While a draw renumbers the queue, people are found under their former numbers or their new ones, and no position is final.
+  bool is_renumbering() const {
+    return figures_.raffle.at == domain::raffle_state::stage::closed && !figures_.lots.empty();
+  }
 
   /// Its owner has been silent, and the line goes past.
   bool is_away(ticket_number t) const;
@@ -169,6 +178,10 @@ private:
   queue_standing slowed_standing_at(const queue_place& place, steady_time now, wall_time wall) const;
   /// How many people of all lanes are admitted before this place, if nobody joins or leaves. Follows domain::lanes.
   std::uint64_t admitted_before(const queue_place& place) const;
+  /// Whether this number's place is yet to be drawn, once entry has closed.
+  bool is_entrant(ticket_number t) const;
+  /// How many wait in a lane with a number above `t`, which is above now-serving.
+  std::uint32_t waiting_behind(std::uint32_t lane, ticket_number t) const;
   /// Who waits, and joined after entry to the raffle had closed.
   std::uint32_t latecomers() const;
 

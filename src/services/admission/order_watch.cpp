@@ -3,6 +3,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/feature_level.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "services/admission/decisions.hpp"
@@ -109,7 +110,9 @@ void order_watch::draw(const indexing::event_feed& feed, const views::event_view
   auto entrants = std::upper_bound(l.tickets.begin(), l.tickets.end(), raffle.entrants) - l.tickets.begin();
   auto root = hex_of(l.marks.root(static_cast<std::size_t>(entrants)));
   auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event, phase);
-  parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root, phase});
+  bool has_steps = parts_.models->catalogue()->feature_level >= domain::stepped_draw_level;
+  parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root, phase,
+                                                           has_steps ? domain::draw_places::usual_step : 0});
 }
 
 void order_watch::state(const indexing::event_feed& feed, const views::event_view& event) {

@@ -2,6 +2,7 @@
 
 #include "base/core/text/ascii.hpp"
 #include "domain/payment/dispute_failures.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "services/support/search_terms.hpp"
 
@@ -147,7 +148,7 @@ void customer_history::follow(const domain::presence_changed& m) {
 }
 
 void customer_history::follow(const domain::places_drawn& m) {
-  for (auto former : m.tickets) {
+  for (auto former : order_of(m)) {
     ++last_queue_entry_.value;
     if (auto own = queue_.extract(former)) {
       queue_[last_queue_entry_] = own.mapped();

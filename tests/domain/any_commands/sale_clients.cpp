@@ -204,7 +204,7 @@ void sale_clients::queue() {
 
 void sale_clients::enter() {
   if (placed_->definition.raffle && dice_.chance(10))
-    return to_event(draw_places{dice_.name("seed", 9), "root"});
+    return to_event(draw_places{dice_.name("seed", 9), "root", {}, dice_.chance(60) ? 1U : 0U});
   if (buyer_->stage == progress::queued && dice_.chance(90))
     return to_event(claim_turn{user_, buyer_->ticket, dice_.fresh<admission_id>()});
   join c{user_, true};

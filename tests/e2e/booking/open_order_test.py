@@ -121,6 +121,34 @@ class OpenOrder(Case):
         self.assertEqual(checked.returncode, 0, checked)
         self.assertIn("places were drawn for 12 people", checked.stdout)
 
+    def test_a_large_raffle_reads_as_one_draw_and_a_restarted_node_finds_the_new_numbers(self):
+        node = self.make_node(provider=self.provider, name="large").start()
+
+        def open_in(seconds):
+            opens = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)
+            node.put_event(definition("large", raffle=True, preQueueSeconds=3600, sale={"opensAt": opens.isoformat()}, admission={"maxActiveUsers": 1}))
+        open_in(600)
+        ann = Customer(node, "large")
+        receipt = ann.join()["receipt"]
+        while node.stats("large")["lastTicket"] <= 33_000:
+            node.bench("join", "--event", "large", "-s", 0.5, "--warm-up", 0).communicate()
+        open_in(-1)
+        latecomers = []
+        while not latecomers or latecomers[-1]["phase"] == "PREQUEUE":
+            latecomers.append(Customer(node, "large").join())
+        node.kill()
+        node.start()
+        own = node.client().get(ann.base + "/queue", ann.token).json
+        node.act("large", "close")
+        log = read_log(node.client(), "large")
+        self.assertIn("draw_finished", [line.get("changed") for line in log])
+        drawn = Line(log).draw["drawn"]
+        self.assertEqual(own["ticketNumber"], len(drawn) + 1 + drawn.index(1))
+        self.assertEqual(own["position"], drawn.index(1))
+        checked = node.ctl("verify-order", "large", "--receipt", receipt)
+        self.assertEqual(checked.returncode, 0, checked)
+        self.assertTrue(node.verify("large")["ok"])
+
     def test_a_raffle_removed_after_entry_closed_fails_the_check(self):
         def open_in(event, seconds, **raffle):
             opens = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)

@@ -21,8 +21,24 @@ void crowd::begin() {
   definition_.admission.max_active_users = 500;
   if (run_.settings.only_joins)
     definition_.admission.waiting_ttl_seconds = 86'400;
+  if (run_.options.spike_has_raffle) {
+    definition_.raffle = true;
+    definition_.pre_queue_seconds = 3'600;
+    definition_.sale_opens_at = run_.wall() + std::chrono::seconds{8};
+    run_.time.after(8'500 * ms, [this] { draw(); });
+  }
   enrol();
   come_and_go();
+}
+
+void crowd::draw() {
+  auto step = run_.level() >= domain::stepped_draw_level ? domain::draw_places::usual_step : 0;
+  net_.call(
+      entity_ref::of_event(event_),
+      [step] {
+        return domain::draw_places{"seed", "root", {}, step};
+      },
+      [](const outcome&) {});
 }
 
 void crowd::enrol() {

@@ -25,6 +25,7 @@ public:
 private:
   void enrol();
   void define(event_number number);
+  void draw();
   void come_and_go();
   void join(std::size_t count);
   void leave(std::size_t count);

@@ -176,10 +176,12 @@ void operator_client::steer(std::size_t which) {
 /// Likewise, once nobody can enter the raffle any more.
 void operator_client::draw(std::size_t which) {
   auto seed = std::to_string(run_.dice.next());
+  // Steps of one to three people, or none.
+  auto step = run_.level() >= domain::stepped_draw_level ? static_cast<std::uint32_t>(seed.back() % 4) : 0;
   net_.call(
       entity_ref::of_event(shows_[which].number),
-      [seed, phase = domain::phase_at(shows_[which].book->current(), run_.wall())->id] {
-        return domain::draw_places{seed, "root", phase};
+      [seed, step, phase = domain::phase_at(shows_[which].book->current(), run_.wall())->id] {
+        return domain::draw_places{seed, "root", phase, step};
       },
       [](const outcome&) {});
 }

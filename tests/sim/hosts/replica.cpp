@@ -1,6 +1,7 @@
 #include "sim/hosts/replica.hpp"
 
 #include "sim/checkers/check_cancellation.hpp"
+#include "sim/checkers/check_work.hpp"
 #include "sim/hosts/raft_bytes.hpp"
 #include "sim/hosts/sim_cluster.hpp"
 #include "sim/hosts/sim_node.hpp"
@@ -275,7 +276,9 @@ void replica::deliver(entity& e, const partition::delivery& d) {
   supersteps_.check(run_, d);
   if (auto& sales = node_.all_checkers().sales; sales.is_active() && d.step == 1)
     sales.model.commands_for(e.ref, d.as_of, d.messages.size());
+  work_checker work;
   auto done = e.shell->deliver(d);
+  work.check(run_, d);
   if (!is_untrue())
     check_cancellation_work(run_, node_.all_checkers().asked, d);
   if (!is_untrue() ||

@@ -4,6 +4,7 @@
 #include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace sluice::ctl {
@@ -28,7 +29,8 @@ std::vector<std::string> split(const std::string& text, char by) {
 
 } // namespace
 
-order_check::order_check(std::string event, const json::document& keys) : event_{std::move(event)} {
+order_check::order_check(std::string event, const json::document& keys, std::uint32_t own)
+    : event_{std::move(event)}, own_{own} {
   for (const auto* list : {"keys", "retiredKeys"})
     for (const auto& key : list_in(keys, list))
       keys_[text_in(key, "kid")] = crypto::from_base64url(text_in(key, "x")).value_or("");
@@ -43,23 +45,23 @@ void order_check::say(const std::string& what) {
 void order_check::take(const json::document& line) {
   auto at = text_in(line, "at");
   if (line.find("lane") != nullptr)
-    lane_of_[static_cast<std::uint32_t>(number_in(line, "joined"))] = number_in(line, "lane");
+    set_lane(static_cast<std::uint32_t>(number_in(line, "joined")), static_cast<std::uint8_t>(number_in(line, "lane")));
   if (line.find("joined") != nullptr)
     take_joined(static_cast<std::uint32_t>(number_in(line, "joined")), text_in(line, "mark"));
   if (const auto* tickets = line.find("letIn"))
     take_let_in(*tickets, at);
   for (const auto& t : list_in(line, "away"))
-    if (auto ticket = static_cast<std::uint32_t>(t.integer); present_with(ticket).erase(ticket) > 0)
+    if (auto ticket = static_cast<std::uint32_t>(t.integer); present_with(ticket).erase(ticket))
       away_.insert(ticket);
   for (const auto& t : list_in(line, "back"))
-    if (auto ticket = static_cast<std::uint32_t>(t.integer); away_.erase(ticket) > 0)
+    if (auto ticket = static_cast<std::uint32_t>(t.integer); away_.erase(ticket))
       present_with(ticket).insert(ticket);
   if (line.find("ended") != nullptr) {
     auto ticket = static_cast<std::uint32_t>(number_in(line, "ended"));
     present_with(ticket).erase(ticket);
     away_.erase(ticket);
   }
-  if (line.find("drawn") != nullptr)
+  if (line.find("drawn") != nullptr || line.find("drawnCount") != nullptr)
     take_drawn(line);
   if (auto statement = text_in(line, "statement"); !statement.empty())
     take_statement(statement);
@@ -76,9 +78,9 @@ void order_check::take_change(const std::string& what, const std::string& at) {
   }
 }
 
-std::set<std::uint32_t>& order_check::present_with(std::uint32_t ticket) {
-  auto lane = lane_of_.find(ticket);
-  return present_[lane == lane_of_.end() ? 0 : lane->second];
+void order_check::set_lane(std::uint32_t ticket, std::uint8_t lane) {
+  lanes_.resize(std::max(lanes_.size(), std::size_t{ticket} + 1));
+  lanes_[ticket] = lane;
 }
 
 void order_check::take_joined(std::uint32_t ticket, const std::string& mark) {
@@ -87,7 +89,8 @@ void order_check::take_joined(std::uint32_t ticket, const std::string& mark) {
   last_ = ticket;
   marks_.add(crypto::from_base64url(mark).value_or(""));
   tickets_.push_back(ticket);
-  mark_of_[ticket] = mark;
+  if (ticket == own_)
+    own_mark_ = mark;
   present_with(ticket).insert(ticket);
 }
 
@@ -95,16 +98,17 @@ void order_check::take_let_in(const json::document& tickets, const std::string& 
   for (const auto& item : tickets.items) {
     auto ticket = static_cast<std::uint32_t>(item.integer);
     auto& lane = present_with(ticket);
-    if (!lane.empty() && *lane.begin() < ticket) {
+    if (auto first = lane.first().value_or(ticket); first < ticket) {
       ++overtaken_;
-      say("ticket " + std::to_string(ticket) + " was admitted before " + std::to_string(*lane.begin()) +
+      say("ticket " + std::to_string(ticket) + " was admitted before " + std::to_string(first) +
           ", who had joined earlier and was present");
     }
     if (ticket <= last_undrawn_ && !std::exchange(is_raffle_removed_, true))
       say("the raffle was removed after entry had closed: ticket " + std::to_string(ticket) +
           " was admitted without a draw");
     lane.erase(ticket);
-    let_in_at_[ticket] = at;
+    if (ticket == own_)
+      let_in_at_ = at;
     ++let_in_;
   }
 }
@@ -115,33 +119,50 @@ void order_check::take_drawn(const json::document& line) {
   if (!unchecked_.emplace(text_in(line, "salePhase"), made).second)
     say("a raffle was drawn twice, the second time with a secret that was public");
   auto last_entrant = static_cast<std::uint32_t>(number_in(line, "lastEntrant"));
-  auto waiting = away_;
-  for (const auto& [lane, tickets] : present_)
-    waiting.insert(tickets.begin(), tickets.end());
-  std::vector<std::pair<std::string, std::uint32_t>> lots;
-  lots.reserve(waiting.size());
-  for (auto t : waiting)
-    lots.emplace_back(t <= last_entrant ? hex_of(sha256(made.seed + ":" + std::to_string(t))) : "later", t);
-  std::sort(lots.begin(), lots.end());
-  const auto& told = list_in(line, "drawn");
-  bool is_same = std::equal(lots.begin(), lots.end(), told.begin(), told.end(),
-                            [](const auto& lot, const auto& t) { return lot.second == t.integer; });
+  auto order = order_by_lot(made.seed, last_entrant);
+  bool is_same = line.find("drawn") == nullptr
+                     ? std::cmp_equal(order.size(), number_in(line, "drawnCount"))
+                     : std::ranges::equal(order, list_in(line, "drawn"), {}, {}, &json::document::integer);
   if (!is_same)
     say("the places that were drawn do not follow from the seed");
   auto entrants =
       static_cast<std::size_t>(std::upper_bound(tickets_.begin(), tickets_.end(), last_entrant) - tickets_.begin());
   if (hex_of(marks_.root(entrants)) != made.root)
     say("the raffle's entrants differ from the users who had joined");
-  for (const auto& item : told) {
-    auto former = static_cast<std::uint32_t>(item.integer);
-    redrawn_[former] = ++last_;
-    if (auto lane = lane_of_.find(former); lane != lane_of_.end())
-      lane_of_[last_] = lane->second;
+  for (auto former : order) {
+    ++last_;
+    own_ = former == own_ ? last_ : own_;
+    if (auto lane = lane_of(former); lane != 0)
+      set_lane(last_, lane);
     present_with(former).erase(former);
-    away_.erase(former) > 0 ? void(away_.insert(last_)) : void(present_with(last_).insert(last_));
+    (away_.erase(former) ? away_ : present_with(last_)).insert(last_);
+    drawn_ += former <= last_entrant ? 1 : 0;
   }
-  drawn_ += static_cast<std::size_t>(
-      std::count_if(told.begin(), told.end(), [last_entrant](const auto& t) { return t.integer <= last_entrant; }));
+}
+
+std::vector<std::uint32_t> order_check::order_by_lot(const std::string& seed, std::uint32_t last_entrant) {
+  auto lot_of = [&](std::uint32_t t) { return sha256(seed + ":" + std::to_string(t)); };
+  std::vector<std::pair<std::array<std::uint8_t, 4>, std::uint32_t>> lots; // only how each begins, to save memory
+  std::vector<std::uint32_t> latecomers;
+  for (std::uint32_t t = 1; t != 0 && t <= last_; ++t) {
+    if (!away_.contains(t) && !present_with(t).contains(t))
+      continue;
+    if (t > last_entrant) {
+      latecomers.push_back(t);
+      continue;
+    }
+    auto lot = lot_of(t);
+    lots.push_back({{lot[0], lot[1], lot[2], lot[3]}, t});
+  }
+  std::ranges::sort(lots, [&](const auto& a, const auto& b) {
+    return a.first != b.first ? a.first < b.first : lot_of(a.second) < lot_of(b.second);
+  });
+  std::vector<std::uint32_t> order;
+  order.reserve(lots.size() + latecomers.size());
+  for (const auto& [beginning, t] : lots)
+    order.push_back(t);
+  order.insert(order.end(), latecomers.begin(), latecomers.end());
+  return order;
 }
 
 void order_check::take_statement(const std::string& statement) {
@@ -167,10 +188,9 @@ std::string order_check::look_for(const std::string& receipt) {
   if (!user)
     return "this is not a valid receipt";
   auto tag = crypto::hmac_sha256{parts[1]}.sign(event_ + "/" + parts[0] + "/" + *user);
-  auto known = mark_of_.find(static_cast<std::uint32_t>(std::strtoul(parts[0].c_str(), nullptr, 10)));
-  if (known == mark_of_.end())
+  if (!own_mark_)
     return "the log has nobody with ticket " + parts[0];
-  return known->second == crypto::base64url({tag.data(), tag.size()})
+  return *own_mark_ == crypto::base64url({tag.data(), tag.size()})
              ? std::string{}
              : "ticket " + parts[0] + " is somebody else's in the log";
 }
@@ -196,12 +216,6 @@ void order_check::check_raffle(const json::document& raffle) {
     say("the raffle's secret is not the one that was committed to");
   if (hex_of(sha256(secret + ":" + root + ":" + value)) != seed)
     say("the raffle's seed does not follow from the secret, those who joined and the public value");
-}
-
-std::string order_check::let_in_at(std::uint32_t ticket) const {
-  auto redrawn = redrawn_.find(ticket);
-  auto found = let_in_at_.find(redrawn == redrawn_.end() ? ticket : redrawn->second);
-  return found == let_in_at_.end() ? std::string{} : found->second;
 }
 
 } // namespace sluice::ctl

@@ -3,26 +3,26 @@
 #pragma once
 
 #include "base/core/hash/merkle_tree.hpp"
+#include "base/core/number_set.hpp"
 #include "base/json/document.hpp"
 
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 namespace sluice::ctl {
 
-/// Pass it every line of GET …/order/log, in order.
+/// Pass it every line of GET …/order/log, in order. Takes about 50 bytes for each person.
 class order_check {
 public:
-  /// `keys`: the answer of /.well-known/jwks.json.
-  order_check(std::string event, const json::document& keys);
+  /// `keys`: the answer of /.well-known/jwks.json. `own`: the ticket to follow, or 0.
+  order_check(std::string event, const json::document& keys, std::uint32_t own);
 
   void take(const json::document& line);
 
-  /// The receipt's ticket is in the log, with its owner's mark. Says what is wrong; empty: nothing.
+  /// The receipt's ticket, which is the own one, is in the log, with its owner's mark. Says what is wrong; empty: nothing.
   std::string look_for(const std::string& receipt);
 
   /// Checks the draws against what `GET …/order` says of their raffles.
@@ -43,8 +43,8 @@ public:
   /// How often entry to the raffle was opened again after it had closed.
   std::size_t reopened() const { return reopened_; }
 
-  /// When the owner of a ticket was let in; empty: never.
-  std::string let_in_at(std::uint32_t ticket) const;
+  /// When the owner of the own ticket was let in; empty: never.
+  const std::string& let_in_at() const { return let_in_at_; }
 
 private:
   struct draw {
@@ -55,7 +55,14 @@ private:
 
   void check_raffle(const json::document& raffle);
   void say(const std::string& what);
-  std::set<std::uint32_t>& present_with(std::uint32_t ticket);
+
+  std::uint8_t lane_of(std::uint32_t ticket) const { return ticket < lanes_.size() ? lanes_[ticket] : 0; }
+
+  void set_lane(std::uint32_t ticket, std::uint8_t lane);
+
+  number_set& present_with(std::uint32_t ticket) { return present_[lane_of(ticket)]; }
+
+  std::vector<std::uint32_t> order_by_lot(const std::string& seed, std::uint32_t last_entrant);
   void take_joined(std::uint32_t ticket, const std::string& mark);
   void take_let_in(const json::document& tickets, const std::string& at);
   void take_drawn(const json::document& line);
@@ -66,12 +73,12 @@ private:
   std::map<std::string, std::string> keys_; // by id, 32 bytes each
   merkle_tree marks_;
   std::vector<std::uint32_t> tickets_; // of each mark
-  std::map<std::uint32_t, std::string> mark_of_;
-  std::map<std::uint32_t, std::uint32_t> redrawn_; // the ticket that lots gave for another
-  std::map<std::uint32_t, std::string> let_in_at_;
-  std::map<std::uint32_t, std::int64_t> lane_of_;           // of those who have an access code
-  std::map<std::int64_t, std::set<std::uint32_t>> present_; // who wait and are not away, by lane
-  std::set<std::uint32_t> away_;
+  std::uint32_t own_;                  // its number since the last draw
+  std::optional<std::string> own_mark_;
+  std::string let_in_at_;
+  std::vector<std::uint8_t> lanes_;            // by ticket, up to the last one that has a lane
+  std::map<std::uint8_t, number_set> present_; // who wait and are not away, by lane
+  number_set away_;
   std::uint32_t last_ = 0;
   std::uint64_t let_in_ = 0;
   std::uint64_t overtaken_ = 0;

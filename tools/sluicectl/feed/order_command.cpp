@@ -11,7 +11,7 @@ namespace {
 /// Reads the whole log of the line. A page may end in the middle of it, and says so.
 void read_log(admin_api& api, const std::string& path, order_check& check) {
   for (std::int64_t after = 0; after >= 0;) {
-    auto page = api.get_lines(path + "/log?after=" + std::to_string(after), "reading the queue log");
+    auto page = api.get_lines(path + "/log?compact=true&after=" + std::to_string(after), "reading the queue log");
     after = -1;
     for (const auto& line : page)
       if (const auto* next = line.find("next"))
@@ -27,15 +27,15 @@ void verify_order(const settings& s, const std::string& event, const std::string
   admin_api api{s};
   auto path = "/api/v1/events/" + percent_encoded(event) + "/order";
   auto summary = api.get(path).body;
-  order_check check{event, api.get("/.well-known/jwks.json").body};
+  auto ticket = static_cast<std::uint32_t>(std::strtoul(receipt.c_str(), nullptr, 10));
+  order_check check{event, api.get("/.well-known/jwks.json").body, ticket};
   read_log(api, path, check);
   check.check_raffles(summary);
   auto wrong = check.wrong();
   auto own = receipt.empty() ? std::string{} : check.look_for(receipt);
   if (!own.empty())
     wrong.push_back("your receipt: " + own);
-  auto ticket = static_cast<std::uint32_t>(std::strtoul(receipt.c_str(), nullptr, 10));
-  auto let_in_at = receipt.empty() ? std::string{} : check.let_in_at(ticket);
+  const auto& let_in_at = check.let_in_at();
   if (s.json) {
     std::string text;
     json::json_writer w{text};

@@ -119,7 +119,8 @@ void order_log(bridge& b, const call_ptr& c) {
                   c->plan->definition().phases.empty()
                       ? "the queue log is published when the sale is over"
                       : "the queue log is published between phases and after the last");
-  b.services().node.reports->order_log(c->event->number(), *after, answer_from_leader(b, c, "application/x-ndjson"));
+  b.services().node.reports->order_log(c->event->number(), *after, c->req.parameter("compact") == "true",
+                                       answer_from_leader(b, c, "application/x-ndjson"));
 }
 
 void order_proof(bridge& b, const call_ptr& c) {

@@ -325,9 +325,11 @@ void show_place_from_leader(bridge& b, const call_ptr& c) {
   b.partitions().ask(event_of(c), domain::ask_ticket{c->who.user, c->who.ticket},
                      [&b, c](const domain::reply& reply, log_index version) {
                        const auto* refused = std::get_if<domain::refusal>(&reply);
-                       if (refused == nullptr)
-                         show_place(b, c, views::combine(*c->event, std::get<domain::ticket_reply>(reply), version));
-                       else if (net::status_of(refused->why) == 503)
+                       if (const auto* told = std::get_if<domain::ticket_reply>(&reply)) {
+                         c->event->note_current(c->who.ticket, told->ticket);
+                         return show_place(b, c, views::combine(*c->event, *told, version));
+                       }
+                       if (net::status_of(refused->why) == 503)
                          show_reconnecting(b, c,
                                            net::problem(refused->why, refused->detail, c->request_id, c->req.path));
                        else

@@ -278,10 +278,12 @@ void ticket_stream::ask_leader(steady_time now) {
   partitions().ask(entity_ref::of_event(event_->number()), domain::ask_ticket{who_.user, who_.ticket},
                    [self](const domain::reply& reply, log_index version) {
                      self->asking_ = false;
-                     if (const auto* ticket = std::get_if<domain::ticket_reply>(&reply))
-                       self->say(views::combine(*self->event_, *ticket, version), self->steady_now());
-                     else
+                     if (const auto* told = std::get_if<domain::ticket_reply>(&reply)) {
+                       self->event_->note_current(std::exchange(self->who_.ticket, told->ticket), told->ticket);
+                       self->say(views::combine(*self->event_, *told, version), self->steady_now());
+                     } else {
                        self->seen_ = 0; // the leader did not answer: ask again
+                     }
                    });
 }
 

@@ -157,7 +157,8 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
   // A draw gives everybody a new ticket, and a closed sale or phase counts nobody: neither is a move of the crowd.
   bool is_closed =
       u.phase == domain::event_phase::closed || phase_ == domain::event_phase::closed || u.phase_id != phase_id_;
-  if (observed_ && !u.full && u.raffle.given == raffle_.given && !is_closed)
+  if (observed_ && !u.full && u.raffle.given == raffle_.given && (!u.raffle.given || u.raffle.at == raffle_.at) &&
+      !is_closed)
     count_crowd(u, present);
   if (u.admitted_total != admitted_total_ + u.admitted.size() ||
       u.admitted_total - u.active != admitted_total_ - active_ + u.vacated.size())

@@ -6,6 +6,7 @@
 #include "base/json/times.hpp"
 #include "domain/definition/credits.hpp"
 #include "domain/payment/refund_messages.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/ticket_names.hpp"
@@ -237,7 +238,7 @@ struct data_writer {
     w.field("seed", f.seed).field("root", f.root).field("value", f.value).field("entrants", f.entrants.value);
     if (!f.phase_id.empty())
       w.field("salePhase", f.phase_id);
-    tickets("ticketNumbers", f.tickets);
+    tickets("ticketNumbers", order_of(f));
   }
 
   void operator()(const domain::stock_defined& f) const {

@@ -17,6 +17,16 @@ void write_marker(json::json_writer& w, const progress_marker& marker) {
   w.end_object();
 }
 
+void write_draw(json::json_writer& w, const domain::board_update& figures) {
+  w.field("seed", figures.raffle.seed);
+  if (figures.lots.empty())
+    return;
+  w.field("lastEntrant", figures.raffle.entrants.value).key("lots").begin_array();
+  for (const auto& bound : figures.lots)
+    w.begin_object().field("lot", bound.lot).field("ticketNumber", bound.last.value).end_object();
+  w.end_array();
+}
+
 } // namespace
 
 void write_far_back(json::json_writer& w, const read_models& models, const event_view& event, const ticket_view& v) {
@@ -50,8 +60,8 @@ std::string progress_json(const event_view& event) {
       w.field("opensAt", json::to_text(*opens));
     if (figures.admission.away_after_seconds > 0)
       w.field("tracksPresence", true);
-    if (!figures.raffle.seed.empty())
-      w.field("seed", figures.raffle.seed);
+    if (!figures.raffle.seed.empty() && !board.is_renumbering())
+      write_draw(w, figures);
     w.key("lanes").begin_array();
     for (std::uint32_t lane = 0; lane < board.lane_count(); ++lane) {
       w.begin_array();

@@ -5,6 +5,7 @@
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
 #include "domain/billing/booking_number.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "domain/seating/places.hpp"
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
@@ -222,7 +223,7 @@ struct sale_moment {
                        set(t, state::admitted);
                    },
                    [&](const domain::places_drawn& m) {
-                     for (auto former : m.tickets) {
+                     for (auto former : order_of(m)) {
                        set(former, state::drawn);
                        tickets.push_back(state::waiting);
                        ticket = former == ticket ? ticket_number{static_cast<std::uint32_t>(tickets.size())} : ticket;

@@ -3,20 +3,35 @@
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
 #include "services/audit/verify/line_recount.hpp"
+#include "services/audit/verify/person_key.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <utility>
 
 namespace sluice::audit {
 
 std::string fairness_of(const indexing::event_feed& feed, const std::string& event) {
   line_recount line;
+  std::deque<person_key> joiners;
   std::uint64_t unreadable = 0;
   auto last = feed.each([&](const indexing::told_fact& f) {
-    if (f.what)
-      line.take(f.at, *f.what);
-    else
+    if (!f.what) {
       ++unreadable;
+      return;
+    }
+    line.take(f.at, *f.what);
+    if (const auto* join = std::get_if<domain::user_joined>(&*f.what))
+      joiners.push_back(key_of_person(join->user));
   });
+  std::ranges::sort(joiners);
+  std::uint64_t people = 0;
+  std::uint64_t came_again = 0;
+  for (auto next = joiners.begin(); next != joiners.end(); ++people) {
+    auto first =
+        std::exchange(next, std::find_if(next, joiners.end(), [person = *next](auto p) { return p != person; }));
+    came_again += next - first > 1 ? 1 : 0;
+  }
   auto& waits = line.waits;
   std::sort(waits.begin(), waits.end());
   auto share = [&](std::size_t percent) {
@@ -25,7 +40,7 @@ std::string fairness_of(const indexing::event_feed& feed, const std::string& eve
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("event", event).field("index", last).field("unreadable", unreadable);
-  w.field("joined", line.joined).field("people", line.people()).field("cameAgain", line.came_again);
+  w.field("joined", line.joined).field("people", people).field("cameAgain", came_again);
   w.field("admitted", line.admitted).field("overtaken", line.overtaken);
   w.key("waitMs").begin_object().field("p50", share(50)).field("p90", share(90)).field("p99", share(99));
   w.field("max", waits.empty() ? std::int64_t{0} : waits.back()).end_object();

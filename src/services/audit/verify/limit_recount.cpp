@@ -1,6 +1,7 @@
 #include "services/audit/verify/limit_recount.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "domain/session/reservation.hpp"
 
 #include <algorithm>
@@ -22,9 +23,9 @@ std::map<block_number, std::uint64_t> seats_by_block(const std::vector<domain::p
 /// A maximum flow from bookings to people, by augmenting paths.
 class seat_division {
 public:
-  using person = std::uint32_t;
+  using person = person_key;
 
-  explicit seat_division(std::vector<std::uint64_t> room) : room_{std::move(room)} {}
+  explicit seat_division(std::map<person, std::uint64_t> room) : room_{std::move(room)} {}
 
   /// Divides a booking's seats among its people, and moves earlier seats where that makes room. Returns how many are left.
   std::uint64_t add(const std::vector<person>& people, std::uint64_t seats) {
@@ -81,40 +82,30 @@ private:
     }
   }
 
-  std::vector<std::uint64_t> room_;                               // by person
+  std::map<person, std::uint64_t> room_;
   std::vector<const std::vector<person>*> people_of_;             // by booking
   std::map<person, std::map<std::size_t, std::uint64_t>> shares_; // by booking
 };
 
 } // namespace
 
-limit_recount::person limit_recount::person_named(const std::string& user) {
-  return people_.try_emplace(user, static_cast<person>(people_.size())).first->second;
-}
-
 void limit_recount::take(const domain::fact& f) {
-  constexpr auto unknown = std::numeric_limits<person>::max(); // the ticket's records have expired
-  auto leader_of = [&](ticket_number t) { return t && t.value <= leaders_.size() ? leaders_[t.value - 1] : unknown; };
   std::visit(overloaded{
                  [&](const domain::event_changed& m) {
                    if (m.what == "defined")
                      limits_.push_back(m.limit_per_user);
                  },
                  [&](const domain::user_joined& m) {
-                   auto leader = person_named(m.user);
-                   leaders_.resize(m.ticket.value - 1, unknown);
-                   leaders_.push_back(leader);
+                   auto leader = key_of_person(m.user);
+                   leaders_[m.ticket] = leader;
                    parties_.erase(leader);
                    for (const auto& member : m.party)
-                     parties_[leader].push_back(person_named(member));
+                     parties_[leader].push_back(key_of_person(member));
                  },
-                 [&](const domain::places_drawn& m) {
-                   for (auto t : m.tickets)
-                     leaders_.push_back(leader_of(t));
-                 },
+                 [&](const domain::places_drawn& m) { leaders_.renumber(order_of(m)); },
                  [&](const domain::turn_claimed& m) {
-                   auto leader = leader_of(m.ticket);
-                   if (leader == unknown || limits_.empty())
+                   auto leader = m.ticket ? leaders_[m.ticket] : 0;
+                   if (leader == 0 || limits_.empty())
                      return;
                    auto& v = visits_[leader] = {{leader}, limits_.size() - 1};
                    if (auto party = parties_.find(leader); party != parties_.end())
@@ -157,8 +148,7 @@ void limit_recount::take(const domain::fact& f) {
 }
 
 void limit_recount::take_reservation(const domain::reservation_moved& m) {
-  auto buyer = people_.find(m.user);
-  auto made_in = buyer == people_.end() ? visits_.end() : visits_.find(buyer->second);
+  auto made_in = visits_.find(key_of_person(m.user));
   if (m.restored || m.reason == "RESTORED" || (m.box_office && m.box_office->ignores_limits) ||
       made_in == visits_.end())
     return;
@@ -209,7 +199,7 @@ std::uint64_t limit_recount::seats_over_limit(std::uint32_t present_limit) const
   if (!limits.empty() && limits.back() == 0)
     limits.back() = present_limit;
   std::replace(limits.begin(), limits.end(), std::uint64_t{0}, no_limit);
-  std::vector<std::uint64_t> room(people_.size());
+  std::map<person, std::uint64_t> room;
   for (const auto& [hold, b] : bookings_) {
     if (live_seats(b) == 0)
       continue;

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "domain/facts.hpp"
+#include "services/audit/verify/entry_table.hpp"
+#include "services/audit/verify/person_key.hpp"
 
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 namespace sluice::audit {
@@ -24,7 +25,7 @@ public:
   std::uint64_t seats_over_limit(std::uint32_t present_limit) const;
 
 private:
-  using person = std::uint32_t;
+  using person = person_key;
 
   struct visit {
     std::vector<person> people;
@@ -40,7 +41,6 @@ private:
     std::uint64_t unlimited = 0; // so many seats replace those of an override or a restore
   };
 
-  person person_named(const std::string& user);
   void take_reservation(const domain::reservation_moved& m);
   /// The new seats count against the same people and limits as those that they replace.
   void take_rebooking(const domain::refund_moved& m);
@@ -49,8 +49,7 @@ private:
   /// Outside cancelled areas and extras.
   std::uint64_t live_seats(const booking& b) const;
 
-  std::unordered_map<std::string, person> people_;
-  std::vector<person> leaders_;                   // by ticket, from 1
+  entry_table<person> leaders_;                   // 0: the ticket's records have expired
   std::map<person, std::vector<person>> parties_; // the members of each leader's latest ticket
   std::map<person, visit> visits_;                // each leader's latest
   std::vector<std::uint32_t> limits_;             // of each definition; 0: not recorded

@@ -1,36 +1,30 @@
 #include "services/audit/verify/line_recount.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/queue/lot_table.hpp"
 
 #include <algorithm>
 
 namespace sluice::audit {
 
-line_recount::ticket& line_recount::of(ticket_number t) {
-  if (tickets_.size() < t.value)
-    tickets_.resize(t.value); // facts of before are missing
-  return tickets_[t.value - 1];
-}
-
 void line_recount::take(wall_time at, const domain::fact& f) {
   std::visit(overloaded{
                  [&](const domain::user_joined& m) {
-                   of(m.ticket) = {at, m.lane};
+                   auto lane = static_cast<std::uint8_t>(m.lane);
+                   of(m.ticket) = {to_ms(at), lane};
                    first_joined = joined++ == 0 ? at : first_joined;
-                   present_[m.lane].insert(m.ticket);
-                   if (++tickets_of_[m.user] == 2)
-                     ++came_again;
+                   present_[lane].insert(m.ticket.value);
                  },
                  [&](const domain::users_admitted& m) {
                    for (auto t : m.tickets)
                      let_in(at, t);
                  },
-                 [&](const domain::places_drawn& m) { draw(m.tickets); },
+                 [&](const domain::places_drawn& m) { draw(order_of(m)); },
                  [&](const domain::presence_changed& m) {
                    for (auto t : m.away)
-                     went_away += present_[of(t).lane].erase(t);
+                     went_away += present_[of(t).lane].erase(t.value) ? 1 : 0;
                    for (auto t : m.back)
-                     present_[of(t).lane].insert(t);
+                     present_[of(t).lane].insert(t.value);
                    came_back += m.back.size();
                  },
                  [&](const domain::ticket_ended& m) {
@@ -39,7 +33,7 @@ void line_recount::take(wall_time at, const domain::fact& f) {
                      missed += m.state == domain::ticket_state::expired && !t.is_claimed ? 1 : 0;
                      return;
                    }
-                   present_[t.lane].erase(m.ticket);
+                   present_[t.lane].erase(m.ticket.value);
                    ++(m.state == domain::ticket_state::left ? left : expired);
                  },
                  [&](const domain::turn_claimed& m) { of(m.ticket).is_claimed = true; },
@@ -51,23 +45,22 @@ void line_recount::take(wall_time at, const domain::fact& f) {
 void line_recount::let_in(wall_time at, ticket_number t) {
   auto& known = of(t);
   auto& lane = present_[known.lane];
-  overtaken += !lane.empty() && *lane.begin() < t ? 1 : 0;
-  lane.erase(t);
+  overtaken += lane.first().value_or(t.value) < t.value ? 1 : 0;
+  lane.erase(t.value);
   known.is_admitted = true;
   ++admitted;
   last_admitted = at;
-  waits.push_back(std::max(at - known.joined, milliseconds{0}).count()); // wall time may have fallen
+  waits.push_back(std::max<std::int64_t>(to_ms(at) - known.joined_ms, 0)); // wall time may have fallen
 }
 
-void line_recount::draw(const std::vector<ticket_number>& drawn) {
-  for (auto t : drawn) {
-    ticket_number anew{static_cast<std::uint32_t>(tickets_.size() + 1)};
-    auto former = of(t);
-    auto lane = former.lane;
-    of(anew) = {former.joined, lane};
-    if (present_[lane].erase(t) > 0)
-      present_[lane].insert(anew);
-  }
+void line_recount::draw(std::vector<ticket_number> drawn) {
+  std::vector<bool> is_present(drawn.size());
+  for (std::size_t place = 0; place < drawn.size(); ++place)
+    is_present[place] = present_[of(drawn[place]).lane].erase(drawn[place].value);
+  auto anew = tickets_.renumber(std::move(drawn));
+  for (std::size_t place = 0; place < is_present.size(); ++place, ++anew.value)
+    if (is_present[place])
+      present_[of(anew).lane].insert(anew.value);
 }
 
 } // namespace sluice::audit

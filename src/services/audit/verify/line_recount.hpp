@@ -1,25 +1,23 @@
 // Retells a line from its facts alone. Deliberately simple, and shares no code with the machines.
 #pragma once
 
+#include "base/core/number_set.hpp"
 #include "base/core/time/time.hpp"
 #include "domain/facts.hpp"
+#include "services/audit/verify/entry_table.hpp"
 
 #include <cstdint>
 #include <map>
-#include <set>
-#include <string>
-#include <unordered_map>
 #include <vector>
 
 namespace sluice::audit {
 
-/// Pass it every fact of the event, in order.
+/// Pass it every fact of the event, in order. Takes 8 bytes for each join and each admission, and 4 for each place in a draw.
 class line_recount {
 public:
   void take(wall_time at, const domain::fact& f);
 
   std::uint64_t joined = 0;
-  std::uint64_t came_again = 0; // people who joined more than once
   std::uint64_t admitted = 0;
   std::uint64_t overtaken = 0; // let in past somebody of their lane who came earlier and was there
   std::uint64_t left = 0;
@@ -31,26 +29,24 @@ public:
   wall_time first_joined{};
   wall_time last_admitted{};
 
-  std::size_t people() const { return tickets_of_.size(); }
-
   /// Still in line, or there when the sale closed.
   std::uint64_t waiting() const { return joined - admitted - left - expired; }
 
 private:
   struct ticket {
-    wall_time joined;
-    std::uint32_t lane = 0;
-    bool is_admitted = false;
-    bool is_claimed = false;
+    std::int64_t joined_ms : 48 = 0;
+    std::uint8_t lane = 0;
+    bool is_admitted : 1 = false;
+    bool is_claimed : 1 = false;
   };
 
   void let_in(wall_time at, ticket_number t);
-  void draw(const std::vector<ticket_number>& drawn);
-  ticket& of(ticket_number t);
+  void draw(std::vector<ticket_number> drawn);
 
-  std::vector<ticket> tickets_;                              // by number
-  std::map<std::uint32_t, std::set<ticket_number>> present_; // who wait and are not away, by lane
-  std::unordered_map<std::string, std::uint32_t> tickets_of_;
+  ticket& of(ticket_number t) { return tickets_[t]; }
+
+  entry_table<ticket> tickets_;
+  std::map<std::uint8_t, number_set> present_; // who wait and are not away, by lane
 };
 
 } // namespace sluice::audit

@@ -4,6 +4,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/queue/lot_table.hpp"
 
 namespace sluice::audit {
 
@@ -20,7 +21,7 @@ void list(json::json_writer& w, std::string_view name, const std::vector<ticket_
 
 /// Appends the fact's line; nothing for one that is not about the line.
 void append(std::string& page, const indexing::told_fact& f, event_number number, const std::string& event,
-            auth::order_secrets& secrets) {
+            auth::order_secrets& secrets, bool is_compact) {
   std::string line;
   json::json_writer w{line};
   w.begin_object().field("index", f.index).field("at", json::to_text(f.at));
@@ -41,7 +42,10 @@ void append(std::string& page, const indexing::told_fact& f, event_number number
             list(w, "back", m.back);
           },
           [&](const domain::places_drawn& m) {
-            list(w, "drawn", m.tickets);
+            if (is_compact && !m.waiting.empty())
+              w.field("drawnCount", count_of(m));
+            else
+              list(w, "drawn", order_of(m));
             w.field("lastEntrant", m.entrants.value).field("seed", m.seed).field("root", m.root);
             w.field("publicValue", m.value);
             if (!m.phase_id.empty())
@@ -62,7 +66,7 @@ void append(std::string& page, const indexing::told_fact& f, event_number number
 } // namespace
 
 std::string order_log_page(const indexing::event_feed& feed, const std::string& event, auth::order_secrets& secrets,
-                           log_index after) {
+                           log_index after, bool is_compact) {
   std::string page;
   log_index last = after;
   bool has_more = false;
@@ -73,7 +77,7 @@ std::string order_log_page(const indexing::event_feed& feed, const std::string& 
     }
     last = f.index;
     if (f.what)
-      append(page, f, feed.event, event, secrets);
+      append(page, f, feed.event, event, secrets, is_compact);
     return true;
   });
   if (has_more)

@@ -66,7 +66,7 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   l.was_cancelled = l.cancelled_at.has_value();
   l.phases_before = domain::phases_of(*l.definition);
   l.phase_id_before = l.phase_id;
-  if (l.is_clearing)
+  if (l.is_clearing && !l.unfinished_draw)
     fail(at, event, "queue entries outlast their phase", "phases");
   l.available = available(event);
 }

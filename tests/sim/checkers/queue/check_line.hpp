@@ -127,6 +127,11 @@ public:
   /// Who came as one with this user, all together.
   std::uint32_t people_with(event_number event, const std::string& user) const;
   bool removed(event_number event) const;
+
+  bool is_drawing(event_number event) const { return lines_.at(event).unfinished_draw.has_value(); }
+
+  /// The ticket that a draw has given for this one; null: none has.
+  const ticket* successor_of(event_number event, ticket_number t) const;
   /// The entry that cancelled the event.
   std::optional<log_index> cancelled_at(event_number event) const;
   /// The last entry with a definition.
@@ -224,10 +229,12 @@ private:
     suspension waits, visits;
     log_time claim_grace{}, visit_grace{}; // the latest deadlines that a restart may have set
     raffle_stage raffle{};
-    bool awaited_draw = false;       // as of the last entry
-    bool owes_raffle_record = false; // this entry changed the definition while the raffle awaited its draw
-    bool owes_rescheduled = false;   // this entry moved the start or the opening
-    std::set<ticket_number> inside;  // as gates know, from this leader
+    bool was_drawing = false;                     // when the last entry ended
+    std::optional<ticket_number> unfinished_draw; // until `draw_finished`: now-serving from then on
+    bool awaited_draw = false;                    // as of the last entry
+    bool owes_raffle_record = false;              // this entry changed the definition while the raffle awaited its draw
+    bool owes_rescheduled = false;                // this entry moved the start or the opening
+    std::set<ticket_number> inside;               // as gates know, from this leader
     std::optional<log_term> gates_from{};
     bool has_board = false;
 
@@ -286,6 +293,7 @@ private:
   static void follow_clearing(const entry_stamp& at, line& l);
 
   // check_line_raffle.cpp
+  void draw_finished(const entry_stamp& at, event_number event, line& l);
   void raffle_withdrawn(const entry_stamp& at, event_number event, line& l, const domain::event_changed& f);
   void check_raffle_record(const entry_stamp& at, event_number event, line& l);
 

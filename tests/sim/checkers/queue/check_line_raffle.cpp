@@ -2,6 +2,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 
 #include "base/core/hash/sha256.hpp"
+#include "domain/queue/lot_table.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -40,14 +41,18 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
       lots.emplace_back(t <= f.entrants.value ? hex_of(sha256(f.seed + ":" + std::to_string(t))) : "later",
                         ticket_number{t});
   std::sort(lots.begin(), lots.end());
-  if (lots.size() != f.tickets.size())
+  auto order = order_of(f);
+  if (lots.size() != order.size())
     return fail(at, event,
-                "lots were drawn for " + std::to_string(f.tickets.size()) + " people, but " +
-                    std::to_string(lots.size()) + " wait");
-  if (!lots.empty())
-    l->now_serving = {static_cast<std::uint32_t>(l->tickets.size())};
+                "lots were drawn for " + std::to_string(order.size()) + " people, but " + std::to_string(lots.size()) +
+                    " wait");
+  auto passed = lots.empty() ? l->now_serving : ticket_number{static_cast<std::uint32_t>(l->tickets.size())};
+  if (f.waiting.empty())
+    l->now_serving = passed;
+  else
+    l->unfinished_draw = passed;
   for (std::size_t i = 0; i < lots.size(); ++i) {
-    auto t = f.tickets[i];
+    auto t = order[i];
     if (lots[i].second != t)
       return fail(at, event, "the lot of ticket " + std::to_string(t.value) + " is not place " + std::to_string(i + 1));
     auto anew = *l->at(t);
@@ -62,6 +67,20 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::p
   }
   l->first.clear();
   l->raffle = raffle_stage::drawn;
+}
+
+const line_checker::ticket* line_checker::successor_of(event_number event, ticket_number t) const {
+  const auto& all = lines_.at(event).tickets;
+  auto found = std::ranges::find(all, t, &ticket::former);
+  return found == all.end() ? nullptr : &*found;
+}
+
+void line_checker::draw_finished(const entry_stamp& at, event_number event, line& l) {
+  if (!l.unfinished_draw)
+    return fail(at, event, "a draw finished twice, or never began");
+  l.now_serving = *std::exchange(l.unfinished_draw, std::nullopt);
+  ++run_.counts[deed::drawn_in_steps];
+  follow_clearing(at, l);
 }
 
 void line_checker::raffle_withdrawn(const entry_stamp& at, event_number event, line& l,

@@ -23,6 +23,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::e
     return capped(at, event, l, f);
   if (f.what.starts_with("raffle_"))
     return raffle_withdrawn(at, event, l, f);
+  if (f.what == "draw_finished")
+    return draw_finished(at, event, l);
   if (f.what == "phase")
     return phase_began(at, event, l, f.detail);
   if (f.what == "area_cancelled")
@@ -158,6 +160,7 @@ void line_checker::back_to_schedule(const entry_stamp& at, line& l) {
 void line_checker::follow_schedule(const entry_stamp& at, event_number event, line& l) {
   l.was_selling = is_selling(event, l, at.wall);
   l.awaited_draw = l.raffle == raffle_stage::awaits_draw;
+  l.was_drawing = l.unfinished_draw.has_value();
   if (!may_pass(l, at.wall))
     l.could_pass_since.reset();
   if (l.addressed.contains(at.index))
@@ -178,7 +181,7 @@ bool line_checker::may_pass(const line& l, wall_time now) {
   auto p = due(*l.definition, now);
   bool closed = l.cancelled_at || l.flags.closed || p.has_closed_by(now);
   bool scheduled = is_changing(l, now) || (!l.flags.opened && p.opens_after(now));
-  bool awaits_draw = p.raffle && l.raffle == raffle_stage::awaits_draw;
+  bool awaits_draw = (p.raffle && l.raffle == raffle_stage::awaits_draw) || l.unfinished_draw;
   return !closed && !scheduled && !l.flags.paused && !awaits_draw && !is_cold(l);
 }
 
@@ -196,7 +199,7 @@ domain::event_phase line_checker::phase(event_number event, const line& l, wall_
     return event_phase::scheduled;
   if (l.flags.paused)
     return event_phase::paused;
-  if (p.raffle && l.raffle == raffle_stage::awaits_draw)
+  if ((p.raffle && l.raffle == raffle_stage::awaits_draw) || l.unfinished_draw)
     return event_phase::prequeue;
   if (sold_out(event))
     return event_phase::sold_out;
@@ -234,7 +237,8 @@ bool line_checker::sale_open(event_number event, wall_time now, bool before) con
     bool awaits_draw = p.raffle && (before ? l.awaited_draw : l.raffle == raffle_stage::awaits_draw);
     if (flags.paused && l.seen_level < queue_rules_level)
       awaits_draw = false; // at level 4, a pause lets admitted people buy before the draw
-    return p.id == current && !closed && !scheduled && !awaits_draw && !is_cold(l);
+    return p.id == current && !closed && !scheduled && !awaits_draw &&
+           !(before ? l.was_drawing : l.unfinished_draw.has_value()) && !is_cold(l);
   };
   return std::ranges::any_of(before ? l.phases_before : domain::phases_of(*l.definition), is_open);
 }

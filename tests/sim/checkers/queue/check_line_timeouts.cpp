@@ -12,7 +12,8 @@ using domain::ticket_state;
 bool line_checker::is_postponed(event_number event, const line& l, wall_time now) const {
   using enum domain::event_phase;
   auto p = phase(event, l, now);
-  return p == scheduled || p == prequeue || (p == paused && has_raffle(l) && l.raffle == raffle_stage::awaits_draw);
+  return p == scheduled || p == prequeue ||
+         (p == paused && ((has_raffle(l) && l.raffle == raffle_stage::awaits_draw) || l.unfinished_draw));
 }
 
 void line_checker::follow_suspensions(const entry_stamp& at, event_number event, line& l) {
@@ -232,6 +233,8 @@ void line_checker::at_the_end(const std::function<std::optional<log_time>(event_
       continue;
     if (l.cancelled_at && !l.cancellation_finished)
       run_.fail("liveness", "the cancellation of event " + std::to_string(event.value) + " has not finished");
+    if (l.unfinished_draw)
+      run_.fail("liveness", "the draw of event " + std::to_string(event.value) + " has not finished");
     auto now = *clock;
     if (!l.addressed.empty())
       catch_up(event, l, l.addressed.rbegin()->first + 1);
