@@ -135,6 +135,27 @@ test('after a draw, pages read their entries in the order of their new positions
   assert.ok(delays[0] <= 200 && delays[1] > 800 && delays[2] > 2_500 && delays[2] <= 5_000, String(delays));
 });
 
+test('after a large draw, a lot bounds the position without a read, and the turn is not missed', async () => {
+  const order = setUp(1).queue.lots('seed');
+  for (const least of [2_500, 4_000, 8_000, 14_900, 16_000]) {
+    const { world, queue, tab } = setUp(1, { size: 30_000, position: order.slice(least).find((number) => number > 2_000) });
+    Object.assign(queue, { awaitsDraw: true, phase: 'PAUSED' }).publish();
+    const page = openPage(tab);
+    await world.pass(30_000);
+    queue.draw('seed', order, true);
+    await world.pass(20_000);
+    assert.deepEqual([page.ticket.inDraw, queue.reads], [false, 1]);
+    assert.ok(page.ticket.position <= 2.1 * world.node.ticket.position);
+    Object.assign(queue, { phase: 'QUEUEING', perSecond: 100 });
+    while (queue.admittedAt === null) {
+      assert.ok(page.ticket.position >= world.node.ticket.position, `${least}: ${page.ticket.position} < ${world.node.ticket.position}`);
+      await world.pass(500);
+    }
+    await world.pass(2_000);
+    assert.equal(page.ticket.state, 'ACTIVE');
+  }
+});
+
 test('the end of an outage causes no read and no stream', async () => {
   for (let seed = 1; seed <= 20; ++seed) {
     const { world, queue, tab } = setUp(seed);
@@ -189,7 +210,7 @@ test('a node that lags does not make the position rise', () => {
 
 const plantedBugs = {
   "another lane's markers": ['lanes[this.terms.lane]', 'lanes[0]'],
-  'people who leave behind the entry count': ['markers.slice(0, next).map', 'markers.map'],
+  'people who leave behind the entry count': ['...ahead.map', '...markers.map'],
   'progress from before the last read counts': ['version >= this.entry.version', 'true'],
   'a stale cache is trusted': ['staleAfter = 5_000', 'staleAfter = 1e9'],
   'a hidden page polls once a minute': ['pollHiddenEvery = 15_000', 'pollHiddenEvery = 60_000'],

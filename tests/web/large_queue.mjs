@@ -45,7 +45,13 @@ export class LargeQueue {
     return lots.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, number]) => number);
   }
 
-  draw(seed, order) {
+  /** A large draw also publishes the last number of some ranges of lots. */
+  draw(seed, order, isLarge = false) {
+    if (isLarge) {
+      const lots = order.map((number) => createHash('sha256').update(`${seed}:${number}`).digest().readUInt32BE(0));
+      const bound = (lot) => ({ lot, ticketNumber: this.last + lots.filter((one) => one <= lot).length });
+      this.bounds = { lastEntrant: this.last, lots: [28, 29, 30, 31, 32].map((bits) => bound(2 ** bits - 1)) };
+    }
     this.own = this.last + order.indexOf(this.own) + 1;
     this.waiting = order.map((_, i) => this.last + i + 1);
     Object.assign(this, { seed, awaitsDraw: false, last: this.waiting.at(-1) });
@@ -91,7 +97,7 @@ export class LargeQueue {
     for (let number = this.endOfFront; number < this.last; number = (Math.floor(number / 8_192) + 1) * 8_192) numbers.push(number);
     const markers = numbers.length ? [...numbers, this.last].map((number) => ({ ...this.standing(number), entrants: this.awaitsDraw ? this.waiting.length : undefined })) : [];
     const otherLane = [1, this.last].map((ticketNumber) => ({ ...this.standing(1), ticketNumber }));
-    return { ...this.shared, seed: this.seed, tracksPresence: this.tracksPresence, lanes: this.lane ? [otherLane, markers] : [markers], asOf };
+    return { ...this.shared, seed: this.seed, ...this.bounds, tracksPresence: this.tracksPresence, lanes: this.lane ? [otherLane, markers] : [markers], asOf };
   }
 
   /** For a tab's `fetch`. */

@@ -6,7 +6,7 @@ import { digest } from './work.js';
  * @typedef {QueueEntry['estimatedWaitSeconds']} Estimate
  * @typedef {{lane: number, refreshAfterMs: number, delayMaxMs: number, asOf: string}} Terms
  * @typedef {{ticketNumber: number, usersAhead: number, estimatedWaitSeconds: Estimate, standby?: boolean, entrants?: number}} Marker
- * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, tracksPresence?: boolean, asOf: string}} Progress
+ * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, lastEntrant?: number, lots?: {lot: number, ticketNumber: number}[], tracksPresence?: boolean, asOf: string}} Progress
  */
 
 // The node's `reaction_time` covers `pollHiddenEvery`, `staleAfter` and the requests.
@@ -30,6 +30,7 @@ export class FarBack {
     /** @type {QueueEntry} */
     this.entry = entry;
     this.terms = terms;
+    this.hasLot = entry.inDraw;
     /** @type {Marker[]} of the latest progress that is not older than the entry */
     this.markers = [];
     this.clockOffset = Date.parse(terms.asOf) - now;
@@ -92,12 +93,25 @@ export class FarBack {
       this.knownAt = Math.max(this.knownAt, Date.parse(asOf) - this.clockOffset);
       this.isRefreshOptional = !progress.tracksPresence;
       const markers = lanes[this.terms.lane] ?? [];
-      const next = markers.findIndex((marker) => marker.ticketNumber >= this.entry.ticketNumber);
-      if (next > 0) this.moveUp(markers, next);
+      const [least, most] = this.numbers(progress);
+      const next = markers.findIndex((marker) => marker.ticketNumber >= most);
+      if (next > 0 && least > markers[0].ticketNumber) this.moveUp(markers, next, least, most);
       else this.endsAt = Math.min(this.endsAt, now + this.delay(this.likelyPosition(progress, markers)));
       this.entry = { ...this.entry, phase, waitingUsers, message: message || undefined, opensAt, version };
     }
     this.checkAge(now);
+  }
+
+  /**
+   * The lowest and highest number that the entry can have. After a large draw, its lot tells them without a request.
+   * @param {Progress} progress
+   */
+  numbers({ seed, lots, lastEntrant = 0 }) {
+    const own = this.entry.ticketNumber;
+    if (!lots || !this.hasLot || own > lastEntrant) return [own, own];
+    const lot = digest(`${seed}:${own}`)[0] >>> 0;
+    const index = lots.findIndex((bound) => bound.lot >= lot);
+    return [(lots[index - 1]?.ticketNumber ?? 0) + 1, lots[index].ticketNumber];
   }
 
   /**
@@ -115,14 +129,16 @@ export class FarBack {
 
   /**
    * Takes the least of several upper bounds.
-   * @param {Marker[]} markers @param {number} next the first that is not ahead
+   * @param {Marker[]} markers @param {number} next the first that cannot be ahead
+   * @param {number} least @param {number} most the entry's number is between these
    */
-  moveUp(markers, next) {
-    const { ticketNumber, usersAhead: shown, inDraw } = this.entry;
+  moveUp(markers, next, least, most) {
+    const { usersAhead: shown, inDraw } = this.entry;
     const [before, after] = markers.slice(next - 1);
     const earlier = new Map(this.markers.map((marker) => [marker.ticketNumber, marker.usersAhead]));
-    const gone = Math.max(0, ...markers.slice(0, next).map((marker) => (earlier.get(marker.ticketNumber) ?? 0) - marker.usersAhead));
-    const bound = Math.min(shown - gone, before.usersAhead + ticketNumber - before.ticketNumber, after.usersAhead);
+    const ahead = markers.filter((marker) => marker.ticketNumber < least);
+    const gone = Math.max(0, ...ahead.map((marker) => (earlier.get(marker.ticketNumber) ?? 0) - marker.usersAhead));
+    const bound = Math.min(shown - gone, before.usersAhead + most - before.ticketNumber, after.usersAhead);
     const position = after.entrants ?? bound + 1;
     this.markers = markers;
     this.entry = {

@@ -253,7 +253,8 @@ export async function mount(root, context) {
     if (v.state === 'AWAY') welcomed = api.now();
     const isBack = api.now() - welcomed < welcomeFor;
     const personal = [isBack && special().AWAY, v.slowed && whySlowed(event), isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
-    const reason = isLate && !isLatecomer ? t('The opening is delayed. You stay in line.') : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
+    const delay = lots ? t('Waiting for the draw. You stay in line.') : t('The opening is delayed. You stay in line.');
+    const reason = isLate && !isLatecomer ? delay : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
     if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;
     setText(why, reason);
