@@ -21,6 +21,7 @@ constexpr auto request_timeout = 12s;
 constexpr auto first_event_timeout = 5s;
 constexpr auto silence_timeout = 13s;
 constexpr auto blocked_for = 300s;
+constexpr std::size_t arriving_max = 512; // at once in each process, if the crowd is so large that pages rest
 
 /// Zero if the response has no Retry-After.
 std::chrono::seconds retry_after(const answer& a) {
@@ -41,8 +42,8 @@ std::string_view description_of(loss cause) {
 class crowd final : network_listener {
 public:
   crowd(const crowd_plan& plan, const ledger& book, crowd_share share)
-      : plan_{plan}, run_{book.run()}, record_{plan, book, share.client}, dice_{static_cast<std::uint32_t>(
-                                                                              share.client + 1)},
+      : plan_{plan}, book_{book}, run_{book.run()}, record_{plan, book, share.client}, dice_{static_cast<std::uint32_t>(
+                                                                                           share.client + 1)},
         people_(share.size()), timers_{share.size(), plan.begin}, network_{(plan.has_cdn ? make_edge_network
                                                                                          : make_direct_network)(
                                                                       plan, book, share, *this)} {
@@ -54,15 +55,16 @@ public:
       p.is_watching = chance() < plan_.watching;
       if (chance() < plan_.leaving)
         p.leaves_at = 1 + static_cast<std::uint32_t>(chance() * static_cast<double>(plan_.seats));
-      wake_at(p, p.arrived);
     }
+    while (invited_ < std::min(people_.size(), plan_.awake > 0 ? arriving_max : people_.size()))
+      invite_next();
   }
 
   /// Input goes before timers. Real people each have their own CPU: if this process lacks time, it must delay new
   /// requests, not let those that were answered time out.
   void run() {
     while (!run_.is_over)
-      if (network_->serve() && wake_some())
+      if (network_->serve() && wake_some() && wake_after_draw())
         std::this_thread::sleep_for(2ms); // waking for each packet would take much of the CPU from the nodes
   }
 
@@ -85,6 +87,28 @@ private:
       wake(people_[next->who], now);
     }
     return false;
+  }
+
+  /// Of the hidden pages that have rested, those near the front go on polling. True: none is left.
+  bool wake_after_draw() {
+    if (run_.draw_ended == 0)
+      return true;
+    for (int looked = 0; looked < 4'096 && !awaiting_draw_.empty(); ++looked, awaiting_draw_.pop_back()) {
+      auto& p = people_[awaiting_draw_.back()];
+      if (book_.people[p.number].drawn - book_.people.all().size() > plan_.awake) {
+        record_.rests(p);
+        continue;
+      }
+      p.far->assume_current(clock::now());
+      p.news_due = clock::now() + scaled(progress_hidden_every, chance());
+      rest(p);
+    }
+    return awaiting_draw_.empty();
+  }
+
+  void invite_next() {
+    auto& p = people_[invited_++];
+    wake_at(p, p.arrived);
   }
 
   void arrive(person& p, time_point now) {
@@ -228,6 +252,8 @@ private:
       p.token = text_field(a.body, "token");
       p.place.queue_number = number_field(a.body, "ticketNumber").value_or(0);
       record_.joined(p);
+      if (invited_ < people_.size())
+        invite_next();
       if (!take_entry(p, a.body, false))
         return;
       set_far(p, far_back::of(a.body, clock::now()));
@@ -267,8 +293,20 @@ private:
       return go(p, measure::bundle);
     if (!p.far)
       return go(p, measure::stream);
+    if (plan_.awake > 0 && !p.is_watching && !p.is_settled && (p.place.is_in_draw || p.place.position > plan_.awake))
+      return rest_for_long(p);
     p.news_due = std::min(clock::now() + (p.is_watching ? progress_every : progress_hidden_every), p.far->read_at());
     settle(p);
+  }
+
+  /// Such a page only polls the cache, and millions of them would take the nodes' cores.
+  void rest_for_long(person& p) {
+    timers_.cancel(p.index);
+    record_.settled(p);
+    if (p.place.is_in_draw)
+      awaiting_draw_.push_back(p.index);
+    else
+      record_.rests(p);
   }
 
   void settle(person& p) {
@@ -319,6 +357,8 @@ private:
     p.far->advance(p.place, news, clock::now());
     if (p.place.position != before.position)
       record_.moved(p, before, true);
+    if (!p.place.is_in_draw)
+      record_.placed(p);
     if (news.has_message && news.version >= before.version)
       record_.saw_notice(p);
   }
@@ -326,8 +366,10 @@ private:
   /// True: the person goes on waiting.
   bool take_entry(person& p, std::string_view json, bool is_update) {
     auto state = text_field(json, "state");
-    if (number_field(json, "ticketNumber") != p.place.queue_number)
-      record_.note(measure::ticket, "the queue number changed", true);
+    if (auto number = number_field(json, "ticketNumber").value_or(0); number != p.place.queue_number) {
+      p.place.queue_number = number;
+      record_.renumbered(p);
+    }
     if (state == "ADMITTED") {
       begin_purchase(p, json);
       return false;
@@ -340,7 +382,10 @@ private:
     auto before = p.place;
     p.place.position = number_field(json, "position").value_or(0);
     p.place.version = number_field(json, "version").value_or(0);
+    p.place.is_in_draw = json.find(R"("inDraw":true)") != std::string_view::npos;
     record_.moved(p, before, is_update);
+    if (!p.place.is_in_draw)
+      record_.placed(p);
     if (!is_update && !text_field(json, "message").empty())
       record_.saw_notice(p);
     p.may_wait =
@@ -459,10 +504,13 @@ private:
   }
 
   const crowd_plan& plan_;
+  const ledger& book_;
   progress& run_;
   recorder record_;
   std::mt19937 dice_;
   std::vector<person> people_;
+  std::size_t invited_ = 0;                 // so many have a time of arrival
+  std::vector<person_index> awaiting_draw_; // hidden pages that rest until then
   crowd_timers timers_;
   progress_reader progress_;
   std::unique_ptr<network> network_;

@@ -1,5 +1,6 @@
 #include "sluice-bench/scenarios/onsale_far_back.hpp"
 
+#include "base/core/hash/sha256.hpp"
 #include "base/json/times.hpp"
 
 #include <algorithm>
@@ -44,6 +45,11 @@ queue_progress parse_progress(std::string_view json) {
     news.markers.push_back(
         {number_field(marker, "ticketNumber").value_or(0), number_field(marker, "usersAhead").value_or(0)});
   }
+  news.seed = text_field(json, "seed");
+  news.last_entrant = number_field(json, "lastEntrant").value_or(0);
+  for (auto at = json.find(R"({"lot")"); at != std::string_view::npos; at = json.find(R"({"lot")", at + 1))
+    news.lots.push_back(
+        {number_field(json.substr(at), "lot").value_or(0), number_field(json.substr(at), "ticketNumber").value_or(0)});
   return news;
 }
 
@@ -74,6 +80,7 @@ std::optional<far_back> far_back::of(std::string_view entry, time_point now) {
   far_back far;
   far.waiting_ = number_field(entry, "waitingUsers").value_or(0);
   far.delay_max_ms_ = number_field(entry, "delayMaxMs").value_or(0);
+  far.has_lot_ = entry.find(R"("inDraw":true)") != std::string_view::npos;
   far.known_at_ = now;
   far.refresh_after_ = std::chrono::milliseconds{*refresh_after};
   far.refresh_at_ = now + far.refresh_after_;
@@ -102,21 +109,38 @@ void far_back::check_age(const queue_place& place, time_point now) {
   is_refresh_optional_ = false;
 }
 
+std::pair<std::uint64_t, std::uint64_t> far_back::numbers(const queue_place& place, const queue_progress& news) const {
+  if (!lot_ || news.lots.empty() || place.queue_number > news.last_entrant)
+    return {place.queue_number, place.queue_number};
+  auto bound = std::ranges::lower_bound(news.lots, *lot_, {}, &queue_progress::lot_bound::lot);
+  return {bound == news.lots.begin() ? 1 : (bound - 1)->queue_number + 1, bound->queue_number};
+}
+
 void far_back::advance(queue_place& place, const queue_progress& news, time_point now) {
   if (news.version >= place.version) {
     known_at_ = std::max(known_at_, news.as_of);
     is_refresh_optional_ = !news.tracks_presence;
+    if (has_lot_ && !lot_ && !news.seed.empty()) {
+      auto lot = sha256(news.seed + ':' + std::to_string(place.queue_number));
+      lot_ = std::uint32_t{lot[0]} << 24U | std::uint32_t{lot[1]} << 16U | std::uint32_t{lot[2]} << 8U | lot[3];
+    }
     const auto& markers = news.markers;
+    auto own = numbers(place, news);
     auto after = std::partition_point(markers.begin(), markers.end(),
-                                      [&](const auto& m) { return m.queue_number < place.queue_number; });
-    if (after == markers.begin() || after == markers.end()) {
+                                      [&](const auto& m) { return m.queue_number < own.second; });
+    if (after == markers.end() || own.first <= markers.front().queue_number) {
       auto likely = news.waiting == 0
                         ? place.position
                         : std::min(place.position, markers.empty() ? news.waiting : markers.front().users_ahead);
+      if (lot_ && place.is_in_draw)
+        likely = 1 + (*lot_ * news.waiting >> 32U);
       ends_at_ = std::min(ends_at_, now + delay(likely));
+    } else if (place.is_in_draw && news.seed.empty()) {
+      place.position = news.waiting;
     } else {
+      place.is_in_draw = false;
       auto before = after - 1;
-      auto ahead = std::min(before->users_ahead + place.queue_number - before->queue_number, after->users_ahead);
+      auto ahead = std::min(before->users_ahead + own.second - before->queue_number, after->users_ahead);
       place.position = std::min(place.position, ahead + 1);
     }
     place.version = news.version;

@@ -1,5 +1,5 @@
 // Decides when a page that is far back reads its queue entry, as src/api/web/connection/far_back.js does. The benchmark's event has one
-// lane and no draw, and the nodes' clock is the crowd's.
+// lane and no latecomers, and the nodes' clock is the crowd's.
 #pragma once
 
 #include "sluice-bench/load/answer.hpp"
@@ -21,6 +21,7 @@ struct queue_place {
   std::uint64_t queue_number = 0;
   std::uint64_t position = 0;
   std::uint64_t version = 0; // of `position`
+  bool is_in_draw = false;
 };
 
 /// The answer to GET …/progress.
@@ -30,12 +31,20 @@ struct queue_progress {
     std::uint64_t users_ahead = 0;
   };
 
+  struct lot_bound {
+    std::uint64_t lot = 0;
+    std::uint64_t queue_number = 0;
+  };
+
   std::vector<marker> markers;
   std::uint64_t version = 0;
   std::uint64_t waiting = 0;
   time_point as_of;
   bool has_message = false;
   bool tracks_presence = false;
+  std::string seed = {};
+  std::uint64_t last_entrant = 0;
+  std::vector<lot_bound> lots = {};
 };
 
 /// Decompresses and parses each document once, however many people receive it.
@@ -56,6 +65,9 @@ public:
 
   time_point read_at() const { return std::min(refresh_at_, ends_at_); }
 
+  /// As if the polls until now had been made.
+  void assume_current(time_point now) { known_at_ = now; }
+
   /// Whether the next request reads the entry rather than the progress.
   bool begins_read(time_point now, bool is_hidden);
   /// After a poll, even a failed one: without current progress, the entry itself is read.
@@ -64,13 +76,17 @@ public:
   void advance(queue_place& place, const queue_progress& news, time_point now);
 
 private:
+  /// The lowest and highest number that the entry can have.
+  std::pair<std::uint64_t, std::uint64_t> numbers(const queue_place& place, const queue_progress& news) const;
   nanoseconds delay(std::uint64_t position) const;
 
   std::uint64_t waiting_ = 0;
   std::uint64_t delay_max_ms_ = 0;
   std::chrono::milliseconds refresh_after_{};
   bool is_refresh_optional_ = false;
-  time_point known_at_; // when the place was last current, or a read was last tried
+  bool has_lot_ = false;
+  std::optional<std::uint32_t> lot_; // once the seed is known
+  time_point known_at_;              // when the place was last current, or a read was last tried
   time_point refresh_at_;
   time_point ends_at_ = time_point::max(); // from then on, only the entry is read
 };

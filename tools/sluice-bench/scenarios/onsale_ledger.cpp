@@ -35,6 +35,7 @@ std::string_view name_of(measure m) {
                                                               "tickets",
                                                               "leave",
                                                               "firstPosition",
+                                                              "drawnPosition",
                                                               "frontUpdate",
                                                               "backUpdate",
                                                               "farUpdate",
@@ -98,14 +99,19 @@ std::vector<std::string> contradictions(std::span<const person_record> people, s
   std::size_t overtaken = 0;
   std::size_t admitted_early = 0;
   std::uint64_t previous = 0;
-  std::int64_t latest_join = 0;     // of those in front
-  std::uint64_t latest_waiting = 0; // likewise
+  std::int64_t latest_join = 0; // of those in front
+  std::size_t misdrawn = 0;
   for (const auto* p : queue) {
     shared_numbers += p->ticket == previous;
     overtaken += p->join_acknowledged < latest_join;
-    admitted_early += p->admitted_at != 0 && p->admitted_at <= latest_waiting;
+    misdrawn += p->told != 0 && p->told != p->drawn;
     previous = p->ticket;
     latest_join = std::max(latest_join, p->join_sent);
+  }
+  std::sort(queue.begin(), queue.end(), [](const auto* a, const auto* b) { return a->turn() < b->turn(); });
+  std::uint64_t latest_waiting = 0; // of those in front
+  for (const auto* p : queue) {
+    admitted_early += p->admitted_at != 0 && p->admitted_at <= latest_waiting;
     latest_waiting = std::max(latest_waiting, p->waiting_at);
   }
 
@@ -123,6 +129,7 @@ std::vector<std::string> contradictions(std::span<const person_record> people, s
       found.push_back(what + (": " + std::to_string(count)));
   };
   add(shared_numbers, "queue numbers given twice");
+  add(misdrawn, "queue numbers that changed, and do not follow from a raffle's seed");
   add(overtaken, "people queued behind somebody who joined later");
   add(admitted_early, "people admitted while somebody in front was waiting");
   add(sold_twice, "seats sold twice");

@@ -48,6 +48,7 @@ enum class measure : std::uint8_t {
   tickets,
   leave,
   first_position,     // from the arrival
+  drawn_position,     // from the end of the draw, until the person knows the position or a bound on it
   front_update,       // from an admission that anybody saw, to the next position of a person at the front
   back_update,        // the same for the others who have a stream
   far_update,         // the same for those who are far back
@@ -84,6 +85,8 @@ private:
 /// Written only by the person's process. Times are those of the steady clock, in nanoseconds.
 struct person_record {
   std::uint64_t ticket = 0; // 0: no join was acknowledged
+  std::uint32_t drawn = 0;  // the number that the raffle's seed gives the person; the main process writes it
+  std::uint32_t told = 0;   // the number that a node gave instead of `ticket`
   std::int64_t join_sent = 0;
   std::int64_t join_acknowledged = 0;
   std::uint64_t waiting_at = 0;  // the highest version in which the person was waiting
@@ -91,6 +94,9 @@ struct person_record {
   bool has_left = false;
   bool is_gone = false;                         // makes no further request
   std::array<fixed_text<24>, party_size> seats; // of a confirmed reservation
+
+  /// The number by which the person is admitted.
+  std::uint64_t turn() const { return drawn != 0 ? drawn : ticket; }
 };
 
 /// Written only by one client process.
@@ -123,6 +129,9 @@ struct progress {
   std::atomic<std::int64_t> streams{0};  // open queue streams
   std::atomic<std::int64_t> recovering{0}; // people who have lost their stream and have no new one
   std::atomic<std::uint64_t> sold{0};
+  std::atomic<std::int64_t> draw_ended{0}; // set once `drawn` is written, to the time when the order was final
+  std::atomic<std::uint64_t> resting{0};   // see `crowd_plan::awake`
+  std::atomic<std::uint64_t> placed{0};    // people who know of the draw's result, rest, or wait no longer
   std::atomic<std::int64_t> notice_sent{0};
   std::atomic<std::uint64_t> informed{0};    // people who have the notice, or wait no longer
   std::atomic<std::int64_t> far_back{0};     // people who follow the progress

@@ -25,6 +25,7 @@ struct person {
   bool has_seen_progress = false;
   bool is_settled = false;
   bool is_informed = false; // has the operator's message, or waits no longer
+  bool is_placed = false;   // knows of the draw's result, or waits no longer
   bool is_watching = false;
   bool is_admitted = false;
   bool has_joined_far_back = false;

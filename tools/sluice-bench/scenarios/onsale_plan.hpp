@@ -19,6 +19,8 @@ struct crowd_plan {
   bool has_tls = false;
   bool has_cdn = false;      // each client process is an edge
   bool has_progress = false; // false: the nodes, and thus the page, are of version 0.4
+  bool has_raffle = false;
+  std::uint64_t awake = 0; // hidden pages with more people ahead rest for good; 0: none does
   std::string event;
   std::string bundle;   // the path of the purchase bundle
   std::string hall_tag; // a page reads it from the hall's state, which the crowd does not decompress

@@ -43,7 +43,7 @@ void recorder::settled(person& p) {
 void recorder::moved(const person& p, const queue_place& before, bool is_update) {
   // After a change of node, an older version only shows that this node is behind.
   bool is_older = p.place.version < before.version;
-  if (before.position != 0 && p.place.position > before.position)
+  if (before.position != 0 && !before.is_in_draw && p.place.position > before.position)
     note(measure::ticket, is_older ? "an older position" : "the position rose", is_update || !is_older);
   auto kind = p.far                           ? measure::far_update
               : before.position <= front_size ? measure::front_update
@@ -52,6 +52,20 @@ void recorder::moved(const person& p, const queue_place& before, bool is_update)
     time(kind, nanoseconds{stamp() - since});
   auto& waiting_at = book_.people[p.number].waiting_at;
   waiting_at = std::max(waiting_at, p.place.version);
+}
+
+void recorder::placed(person& p, bool is_timed) {
+  if (!plan_.has_raffle || std::exchange(p.is_placed, true))
+    return;
+  ++run_.placed;
+  if (is_timed)
+    time(measure::drawn_position, nanoseconds{run_.draw_ended == 0 ? 0 : stamp() - run_.draw_ended});
+}
+
+void recorder::rests(person& p) {
+  placed(p, false);
+  count_informed(p);
+  ++run_.resting;
 }
 
 bool recorder::count_informed(person& p) {
@@ -78,6 +92,7 @@ void recorder::admitted(person& p, std::string_view entry) {
   if (delay >= default_claim_window)
     note(measure::turn, "would have expired with the default claim window", true);
   settled(p);
+  placed(p);
   count_informed(p);
 }
 
@@ -109,6 +124,7 @@ void recorder::got_tickets(const person& p) {
 
 void recorder::gone(person& p) {
   settled(p);
+  placed(p, false);
   count_informed(p);
   book_.people[p.number].is_gone = true;
 }

@@ -20,6 +20,14 @@ public:
   void settled(person& p);
   /// The person was at `before`. `is_update`: the news came over a stream that was open, or with the progress.
   void moved(const person& p, const queue_place& before, bool is_update);
+
+  /// A node has given the person another number.
+  void renumbered(const person& p) { book_.people[p.number].told = static_cast<std::uint32_t>(p.place.queue_number); }
+
+  /// The person knows of the draw's result.
+  void placed(person& p, bool is_timed = true);
+  /// The person makes no further request, and may have any position from `crowd_plan::awake` on.
+  void rests(person& p);
   void saw_notice(person& p);
   void admitted(person& p, std::string_view entry);
   /// The queue entry is neither waiting nor admitted.

@@ -1,9 +1,11 @@
 // onsale: the whole opening of a sale on a cluster, during which nodes are killed.
+#include "domain/queue/lot_table.hpp"
 #include "sluice-bench/fixtures/local_cluster.hpp"
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/scenarios/onsale_crowd.hpp"
 #include "sluice-bench/scenarios/onsale_guests.hpp"
 #include "sluice-bench/scenarios/onsale_network.hpp"
+#include "sluice-bench/scenarios/onsale_probe.hpp"
 #include "sluice-bench/scenarios/onsale_report.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
@@ -40,6 +42,8 @@ struct settings {
   double leaving = 0.05;
   bool has_tls = false;
   bool has_cdn = false;
+  bool has_raffle = false;
+  std::string kill_when = "sale";
   bool spares_nodes = false;
   std::filesystem::path guest_folder;
   std::size_t bridges = 0; // 0: as many as the descriptor limit needs
@@ -81,6 +85,9 @@ crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
   plan.claim_window = std::chrono::seconds{wish.claim_window_seconds};
   wish.limit_per_user = 4;
   wish.batch_ms = 100;
+  wish.raffle = plan.has_raffle = s.has_raffle;
+  if (s.people > 2'000'000 && s.away_seconds == 0)
+    plan.awake = 200'000;
   wish.away_after_seconds = s.away_seconds;
   // However slow the purchases are, admissions cannot empty the queue before the nodes are killed.
   if (!s.spares_nodes)
@@ -93,6 +100,19 @@ crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
   make_event(cluster.admin(), wish);
   plan.has_progress = cluster.admin().get("/api/v1/events/" + plan.event + "/progress").status != 404;
   return plan;
+}
+
+/// Creates events until one is in the same partition, and returns its id.
+std::string neighbour_of(const std::string& event, plain_client& admin) {
+  auto partition_of = [&](const std::string& id) {
+    return number_field(admin.must("GET", "/admin/v1/events/" + id + "/place").body, "partition");
+  };
+  for (int n = 1;; ++n) {
+    event_wish wish{.id = "neighbour-" + std::to_string(n), .area_capacity = 1, .users_per_minute = 1};
+    make_event(admin, wish);
+    if (partition_of(wish.id) == partition_of(event))
+      return wish.id;
+  }
 }
 
 double in_seconds(nanoseconds t) {
@@ -119,9 +139,10 @@ public:
 
   int run() {
     prepare();
-    bool is_complete = invite_guests() && join() && measure_waiting() && broadcast() && sell() && await_last_turns();
+    bool is_complete =
+        invite_guests() && join() && measure_waiting() && draw() && broadcast() && sell() && await_last_turns();
     report_cpu();
-    report_memory();
+    report_pause("pauseInSale");
     run_.is_over = true;
     for (auto& client : clients_)
       if (client.wait(30s) != 0)
@@ -131,6 +152,10 @@ public:
         report_.set_failed("a node stopped by itself; --keep-folder keeps its log");
     report_crowd(report_, book_, s_.has_cdn);
     verify();
+    report_pause("pauseInChecks");
+    report_memory();
+    if (probe_ && probe_->failures() > 0)
+      report_.set_failed(std::to_string(probe_->failures()) + " joins of a second event were refused");
     if (is_complete) // otherwise some responses were under way
       compare_with_cluster();
     return report_.finish();
@@ -139,6 +164,7 @@ public:
 private:
   void prepare() {
     cluster_.await_everywhere("/api/v1/events/" + plan_.event + "/availability");
+    neighbour_ = neighbour_of(plan_.event, cluster_.admin());
     check_page();
     auto hall = plain_client{cluster_.address(0)}.must("GET", "/api/v1/events/" + plan_.event + "/plan/state");
     plan_.hall_tag = text_field(hall.body, "plan");
@@ -246,10 +272,18 @@ private:
     said_ = plan_.begin = clock::now();
     for (std::size_t i = 0; i < s_.clients; ++i)
       clients_.push_back(child_process::forked([&] { run_crowd(plan_, book_, i); }));
+    std::vector<target> members;
+    for (std::size_t i = 0; i < local_cluster::members; ++i)
+      members.push_back(cluster_.address(i));
+    probe_.emplace(std::move(members), neighbour_); // only now, since a thread must not run during `fork`
     if (pauses && !pause_for_guests())
       return false;
+    if (!await("half had joined", [&] { return run_.settled >= s_.people / 2; }))
+      return false;
+    kill_leader("joins");
     if (!await("everybody had joined", [&] { return run_.settled == s_.people; }))
       return false;
+    report_pause("pauseInJoins");
     report_.add("joinSeconds", in_seconds(clock::now() - plan_.begin), "s");
     report_.add("requestsUntilPosition", static_cast<double>(run_.visit_requests), "");
     report_.add("bytesUntilPosition", static_cast<double>(run_.visit_bytes), "B");
@@ -287,6 +321,43 @@ private:
     return true;
   }
 
+  /// Opens the sale by hand, which closes the raffle's entry.
+  bool draw() {
+    if (!s_.has_raffle)
+      return true;
+    auto path = "/api/v1/events/" + plan_.event;
+    auto began = clock::now();
+    cluster_.admin().must("POST", "/admin/v1/events/" + plan_.event + "/actions/open", "{}");
+    if (!await("the draw was in the log",
+               [&] { return !text_field(cluster_.admin().get(path + "/order").body, "seed").empty(); }))
+      return false;
+    kill_leader("draw");
+    std::string seed;
+    auto has_ended = [&] {
+      return !(seed = text_field(cluster_.admin().get(path + "/progress").body, "seed")).empty();
+    };
+    if (!await("the draw had ended", has_ended))
+      return false;
+    auto ended = clock::now();
+    report_.add("drawSeconds", in_seconds(ended - began), "s");
+    report_pause("pauseInDraw");
+    note_drawn_numbers(seed);
+    run_.draw_ended = nanoseconds{ended.time_since_epoch()}.count();
+    return await("everybody knew of the draw", [&] { return run_.placed == s_.people; });
+  }
+
+  void note_drawn_numbers(const std::string& seed) {
+    auto last = static_cast<std::uint32_t>(s_.people);
+    std::vector<ticket_number> entrants(last);
+    for (std::uint32_t n = 0; n < last; ++n)
+      entrants[n] = {n + 1};
+    std::vector<std::uint32_t> drawn(last + 1);
+    for (auto former : domain::order_of(seed, {last}, std::move(entrants)))
+      drawn[former.value] = ++last;
+    for (auto& p : book_.people.all())
+      p.drawn = drawn.at(p.ticket);
+  }
+
   bool broadcast() {
     run_.notice_sent = nanoseconds{clock::now().time_since_epoch()}.count();
     cluster_.admin().must("POST", "/admin/v1/events/" + plan_.event + "/actions/message",
@@ -309,7 +380,7 @@ private:
       report_.add("connectionsOfKilledBridge", 0.0, "");
     if (!await("half was sold", [&] { return run_.sold >= plan_.seats / 2; }))
       return false;
-    kill("connectionsOfKilledLeader", cluster_.leader_of(plan_.event));
+    kill_leader("sale");
     if (!await("everything was sold", [&] { return guests_.have_finished() && seats_sold() >= plan_.seats; }))
       return false;
     report_.add("saleSeconds", in_seconds(clock::now() - began), "s");
@@ -324,10 +395,10 @@ private:
     std::uint64_t last = 0;
     for (const auto& p : people)
       if (!p.seats[0].view().empty())
-        last = std::max(last, p.ticket);
+        last = std::max(last, p.turn());
     auto next = people.begin();
     return await("everybody had taken their turn", [&] {
-      next = std::find_if(next, people.end(), [&](const auto& p) { return p.ticket <= last && !p.is_gone; });
+      next = std::find_if(next, people.end(), [&](const auto& p) { return p.turn() <= last && !p.is_gone; });
       return next == people.end();
     });
   }
@@ -348,7 +419,18 @@ private:
     cluster_.kill(node);
   }
 
+  void kill_leader(std::string_view now) {
+    if (s_.kill_when == now)
+      kill("connectionsOfKilledLeader", cluster_.leader_of(plan_.event));
+  }
+
+  void report_pause(const std::string& figure) {
+    if (probe_)
+      report_.add(figure, probe_->take_slowest(), "s");
+  }
+
   void report_cpu() {
+    report_.add("restingPages", static_cast<double>(run_.resting), "");
     report_.add("runSeconds", in_seconds(clock::now() - plan_.begin), "s");
     report_.add("peakStreams", static_cast<double>(std::max(peak_streams_, run_.streams.load())), "");
     double members = 0;
@@ -375,7 +457,16 @@ private:
   }
 
   void verify() {
-    proof_ = cluster_.admin().must("GET", "/admin/v1/events/" + plan_.event + "/verify").json();
+    plain_client patient{cluster_.address(cluster_.leader_of(plan_.event)), 10min};
+    patient.set_key(read_key(cluster_.admin_key_file()));
+    auto check = [&](const std::string& name) {
+      auto began = clock::now();
+      auto found = patient.must("GET", "/admin/v1/events/" + plan_.event + "/" + name).json();
+      report_.add(name + "Seconds", in_seconds(clock::now() - began), "s");
+      return found;
+    };
+    check("fairness");
+    proof_ = check("verify");
     report_.add("verify", proof_.find("ok")->boolean ? "ok" : "NOT OK");
     if (!proof_.find("ok")->boolean)
       report_.set_failed("verify found a fault in the sale");
@@ -418,6 +509,8 @@ private:
   std::int64_t peak_streams_ = 0;
   double machine_cpu_ = 0; // before the run
   time_point said_;
+  std::string neighbour_; // an event in the same partition
+  std::optional<pause_probe> probe_;
   json::document proof_; // the response of `verify`
 };
 
@@ -425,6 +518,10 @@ int run_sale(settings s) {
   if (s.guest_folder.empty() &&
       static_cast<double>(s.people) * (1 - s.leaving) * party_size < static_cast<double>(s.seats))
     throw std::runtime_error{"too few people to sell out: each buys two seats. Raise --people or lower --seats"};
+  if (s.kill_when == "draw" && !s.has_raffle)
+    throw std::runtime_error{"--kill-during draw needs --raffle"};
+  if (s.has_raffle && !s.guest_folder.empty())
+    throw std::runtime_error{"--raffle cannot be combined with --guests"};
   if (s.limit_seconds == 0)
     s.limit_seconds = s.join_seconds + s.wait_seconds + s.sale_seconds + 720;
   if (s.has_cdn)
@@ -450,7 +547,7 @@ void add_onsale(CLI::App& app, chosen_run& chosen) {
   auto add = [&](const char* name, auto& value, double least, double most, const char* help) {
     sub->add_option(name, value, help)->capture_default_str()->check(CLI::Range(least, most));
   };
-  add("--people", s->people, 20, 2e6, "people who join; each buyer takes two seats");
+  add("--people", s->people, 20, 16e6, "people who join; each buyer takes two seats");
   add("--seats", s->seats, 40, 2e5, "seats of the event, rounded up to whole rows");
   add("--join-seconds", s->join_seconds, 0, 3'600, "time within which everybody arrives");
   add("--wait-seconds", s->wait_seconds, 0, 3'600, "time after the last join in which the cost of waiting is measured");
@@ -466,6 +563,10 @@ void add_onsale(CLI::App& app, chosen_run& chosen) {
       "seconds from the first arrival after which the run fails; 0: 720 more than joining, waiting and selling");
   sub->add_flag("--tls", s->has_tls, "use TLS to the nodes and between them");
   sub->add_flag("--cdn", s->has_cdn, "act as a CDN: leave out cache hits, and pool the connections to the nodes");
+  sub->add_flag("--raffle", s->has_raffle, "everybody joins a pre-queue, and then the order is drawn");
+  sub->add_option("--kill-during", s->kill_when, "when the leader is killed")
+      ->capture_default_str()
+      ->check(CLI::IsMember({"joins", "draw", "sale"}));
   sub->add_flag("--no-kills", s->spares_nodes, "kill no node");
   sub->add_option("--guests", s->guest_folder, "an empty folder through which another program adds buyers of its own")
       ->check(CLI::ExistingDirectory);

@@ -1,5 +1,8 @@
 #include "sluice-bench/scenarios/setup.hpp"
 
+#include "base/core/time/wall_clock.hpp"
+#include "base/json/times.hpp"
+
 #include <fstream>
 #include <random>
 #include <stdexcept>
@@ -43,6 +46,11 @@ std::string event_file(const event_wish& wish) {
   if (wish.away_after_seconds > 0)
     w.field("awayAfterSeconds", wish.away_after_seconds);
   w.end_object().field("holdTtlSeconds", wish.hold_ttl_seconds).field("limitPerUser", wish.limit_per_user);
+  if (wish.raffle) {
+    auto opens = wall_now() + std::chrono::hours{12};
+    w.field("raffle", true).field("preQueueSeconds", 86'400);
+    w.key("sale").begin_object().field("opensAt", json::to_text(opens)).end_object();
+  }
   if (wish.fair_share)
     w.field("fairShare", true).field("challenge", "dry-run");
   w.field("keepActiveAfterBooking", wish.keep_active).end_object();

@@ -28,6 +28,7 @@ struct event_wish {
   bool keep_active = false;
   std::uint32_t away_after_seconds = 0;
   bool fair_share = false; // bots are scored, but not challenged
+  bool raffle = false;     // people join a pre-queue, until the sale is opened by hand
 };
 
 /// The event file, as JSON.
