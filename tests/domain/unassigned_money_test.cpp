@@ -126,6 +126,17 @@ TEST_CASE_METHOD(booking, "unassigned: a cancellation refunds what is left, and 
   CHECK(open_items_of(number, look()).empty());
 }
 
+TEST_CASE_METHOD(booking, "unassigned: a returned ticket takes no money that a refund under way needs",
+                 "[domain][refund]") {
+  get<reservation_reply>(alice, refund_reservation{.reservation = first, .key = "sorry", .amount = 18'000});
+  refund_in_dashboard(price);
+  GENERATE(false, true) ? assign(0, {seats(1, {0})}) : return_seats({0});
+  CHECK(look().refunds.back().assigned == 2'000);
+  refuse_refund();
+  CHECK(pay_out() == 0);
+  CHECK(open_items_of(number, look()).empty());
+}
+
 TEST_CASE_METHOD(booking, "unassigned: goodwill frees no money that a refund under way needs", "[domain][refund]") {
   return_seats({0, 1, 2});
   refund_in_dashboard(8'000);

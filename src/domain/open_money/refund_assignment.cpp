@@ -73,7 +73,8 @@ std::optional<refusal> why_not_assign(const reservation& r, const refund_reserva
 /// The rest of the tickets' price is refunded like any return.
 std::uint32_t assign_to_tickets(reservation_handle r, divided_parts parts, refund_record record) {
   auto split = split_of(*r);
-  record.assigned = std::min(record.assigned, price_of(parts.returned));
+  record.assigned =
+      std::min({record.assigned, price_of(parts.returned), split.unassigned - needed_by_running_refund(*r)});
   auto overlap = std::min(split.overlap, split.unassigned - record.assigned);
   auto rest = std::min(price_of(parts.returned) - record.assigned, split.certain_rest() + overlap);
   set_value(*r, record, std::max<std::int64_t>(rest, 0), r.context().now.level);

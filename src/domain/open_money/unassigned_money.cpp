@@ -113,9 +113,15 @@ payout_plan plan_payout(const reservation& r, std::int64_t amount, std::int64_t 
   return {std::clamp<std::int64_t>(unassigned - waiting, 0, amount), assigned + excess, unassigned};
 }
 
+std::int64_t needed_by_running_refund(const reservation& r) {
+  auto split = split_of(r);
+  return r.pay.refunding ? std::clamp<std::int64_t>(-split.tickets - split.kept, 0, split.unassigned - split.overlap)
+                         : 0;
+}
+
 std::int64_t explained_by_shortfall(const reservation& r, std::int64_t shortfall) {
   auto split = split_of(r);
-  return std::clamp<std::int64_t>(shortfall, 0, split.unassigned - split.overlap);
+  return std::clamp<std::int64_t>(shortfall, 0, split.unassigned - split.overlap - needed_by_running_refund(r));
 }
 
 std::int64_t explained_by_return(const reservation& r, const divided_parts& parts, std::int64_t value) {

@@ -21,6 +21,10 @@ struct payout_plan {
 /// `assigned`: by the new record. `moved`: the value that it takes beside `amount`.
 payout_plan plan_payout(const reservation& r, std::int64_t amount, std::int64_t assigned, std::int64_t moved = 0);
 
+/// A refund that is being sent can exceed what a refund at the provider has left of the payment. It will then fail, and so much of the
+/// unassigned money must still be there to settle it.
+std::int64_t needed_by_running_refund(const reservation& r);
+
 /// The unassigned money that has paid what a refund lacks, because no more was left.
 std::int64_t explained_by_shortfall(const reservation& r, std::int64_t shortfall);
 /// The same for returned items, also if staff refund nothing for them.
