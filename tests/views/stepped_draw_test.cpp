@@ -199,6 +199,33 @@ TEST_CASE("stepped draw: a removed client loses all its entries, under either nu
   CHECK(g.room().count().waiting == 0);
 }
 
+TEST_CASE("stepped draw: who stops counting as away comes back under the new number", "[board][raffle]") {
+  raffle g{600};
+  g.get<done>(queue, mark_away{g.tickets});
+  g.get<done>(queue, draw_places{"seed", "root", {}, 200});
+  while (!g.is_committed())
+    g.pulse_all();
+  admission_patch patch;
+  patch.set<&admission_settings::away_after_seconds>(0);
+  g.facts.clear();
+  g.get<event_reply>(queue, set_admission{patch, ""});
+  auto change =
+      std::ranges::find_if(g.facts, [](const auto& f) { return std::holds_alternative<presence_changed>(f); });
+  REQUIRE(change != g.facts.end());
+  CHECK(std::get<presence_changed>(*change).back.size() == 600);
+  CHECK(std::ranges::min(std::get<presence_changed>(*change).back).value == 601);
+}
+
+TEST_CASE("stepped draw: the new numbers keep their clients for a day, also after a long wait", "[board][raffle]") {
+  raffle g{600};
+  g.pass(26h);
+  g.get<done>(queue, draw_places{"seed", "root", {}, 200});
+  while (!g.is_committed())
+    g.pulse_all();
+  g.act(4, order_of(g.drawn()).back().value - 1);
+  CHECK(g.the_event().head().clients.forgotten.value == 600);
+}
+
 TEST_CASE("stepped draw: a raffle that is removed while it is being sorted is not drawn", "[board][raffle]") {
   raffle g{20};
   g.get<done>(queue, draw_places{"seed", "root", {}, 5});

@@ -17,7 +17,9 @@ bool may_be_live(const views::event_view& event, const auth::claims& who) {
   return event.with_board([&](const views::serving_board& board) {
     if (who.is == auth::claims::kind::admission)
       return board.is_inside(ticket);
-    return board.users_ahead(ticket) || board.figures().active > 0 || ticket > board.figures().last_ticket;
+    const auto& figures = board.figures();
+    bool may_have_new_number = ticket <= figures.raffle.replaced && figures.waiting > 0; // this node may have missed it
+    return board.users_ahead(ticket) || figures.active > 0 || ticket > figures.last_ticket || may_have_new_number;
   });
 }
 

@@ -92,7 +92,9 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to,
   // Waiting lists and their offers go on naming the former number.
   constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
   client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
+  auto forgotten = state_.forgotten;
   store(book, to, moved);
+  state_.forgotten = forgotten;        // lower numbers of this draw may be filled later
   if (row.has(client_row::has_held)) { // otherwise all counts stay the same
     recount({}, moved);
     recount(row, row.ended());

@@ -32,6 +32,14 @@ void event_queue::reset(std::uint64_t index_seed) {
 void event_queue::configure(event_context& ctx) {
   room_.change_lane_weights(lane_weights(ctx.definition()));
   set_allowance(ctx.definition());
+  if (is_renumbering() &&
+      ctx.definition().admission.away_after_seconds == 0) { // they come back under their new numbers
+    std::vector<ticket_number> absent;
+    for (const auto& [t, absence] : room_.absent().all())
+      absent.push_back(t);
+    for (auto t : absent)
+      draw_->renumber(ctx, {room_, clients_}, t);
+  }
   if (auto back = room_.configure(ctx.now().log, ctx.definition().admission); !back.empty())
     ctx.record(presence_changed{{}, std::move(back)});
 }

@@ -140,7 +140,7 @@ export class FarBack {
     const gone = Math.max(0, ...ahead.map((marker) => (earlier.get(marker.ticketNumber) ?? 0) - marker.usersAhead));
     const bound = Math.min(shown - gone, before.usersAhead + most - before.ticketNumber, after.usersAhead);
     const position = after.entrants ?? bound + 1;
-    this.markers = markers;
+    this.markers = after.estimatedWaitSeconds.unknown === 'DRAW' ? [] : markers; // those do not say who has left ahead
     this.entry = {
       ...this.entry,
       state: after.standby ? 'STANDBY' : 'WAITING',
