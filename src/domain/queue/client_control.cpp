@@ -69,7 +69,7 @@ clients_reply one_client(const event_queue& queue, const client_id& client) {
     if (!client.covers(row.client()))
       return true;
     add_entry(told.clients.front(), queue, t, row);
-    if (!told.more_after && (row.has(client_row::has_bought) || queue.clients().held_by(t) > 0)) {
+    if (!told.more_after && (row.has(client_row::has_bought) || queue.clients().holds_any(t))) {
       users.insert(queue.book().user_of(t));
       told.more_after = users.size() == users_max ? t : ticket_number{};
     }
@@ -107,7 +107,7 @@ void remove_entries(event_context& ctx, const remove_client& c, event_queue& que
   std::vector<ticket_number> entries;
   queue.book().each_client(c.after, until, [&](ticket_number t, const client_row& row) {
     bool has_any = row.has(client_row::live) || row.has(client_row::listed);
-    if (c.client.covers(row.client()) && (has_any || queue.clients().held_by(t) > 0)) {
+    if (c.client.covers(row.client()) && (has_any || queue.clients().holds_any(t))) {
       add_entry(ended, queue, t, row);
       entries.push_back(t);
     }

@@ -7,6 +7,7 @@
 #include "domain/queue/client_id.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -96,7 +97,7 @@ struct clients_reply {
 /// What a user has got with one queue entry.
 struct entry_stock {
   ticket_number entry;
-  std::uint32_t held = 0;
+  std::optional<std::uint32_t> held = {}; // admissions; 0 if it holds only extras
   bool has_bought = false;
 
   friend bool operator==(const entry_stock&, const entry_stock&) = default;

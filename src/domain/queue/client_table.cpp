@@ -92,9 +92,7 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to,
   // Waiting lists and their offers go on naming the former number.
   constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
   client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
-  auto forgotten = state_.forgotten;
-  store(book, to, moved);
-  state_.forgotten = forgotten;        // lower numbers of this draw may be filled later
+  store(book, to, moved);              // `forgotten` stays, since lower numbers of this draw may be filled later
   if (row.has(client_row::has_held)) { // otherwise all counts stay the same
     recount({}, moved);
     recount(row, row.ended());
@@ -109,8 +107,8 @@ void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
   auto row = book.client_of(stock.entry);
   if (!row)
     return;
-  if (stock.held > 0)
-    state_.held[stock.entry] = {stock.held};
+  if (stock.held)
+    state_.held[stock.entry] = {*stock.held};
   else
     state_.held.erase(stock.entry);
   row.set(client_row::has_held);
@@ -125,21 +123,19 @@ std::uint32_t client_table::held_by(ticket_number t) const {
 }
 
 void client_table::set_row(ticket_book& book, ticket_number t, client_row row) {
-  if (t <= state_.forgotten && !row.has(client_row::live) && !row.has(client_row::listed) && held_by(t) == 0)
+  if (t <= state_.forgotten && !row.has(client_row::live) && !row.has(client_row::listed) && !holds_any(t))
     row = {};
   auto before = book.client_of(t);
   if (before == row)
     return;
   recount(before, row);
+  if (t > state_.last_known && state_.forgotten == state_.last_known) // the entries between have no client
+    state_.forgotten = {t.value - 1};
   store(book, t, row);
 }
 
 void client_table::store(ticket_book& book, ticket_number t, const client_row& row) {
-  if (t > state_.last_known) {
-    if (state_.forgotten == state_.last_known) // the entries between have no client
-      state_.forgotten = {t.value - 1};
-    state_.last_known = t;
-  }
+  state_.last_known = std::max(state_.last_known, t);
   book.set_client(t, row);
 }
 

@@ -69,7 +69,10 @@ public:
   void move(ticket_book& book, ticket_number from, ticket_number to, const client_row& row);
   void set_stock(ticket_book& book, const entry_stock& stock);
 
+  /// Admissions only.
   std::uint32_t held_by(ticket_number t) const;
+
+  bool holds_any(ticket_number t) const { return state_.held.contains(t); }
 
   /// Of all entries whose client is known.
   std::uint32_t buyers() const { return buyers_; }

@@ -524,7 +524,7 @@ void event_queue::evict(event_context& ctx, ticket_number t, const std::string& 
   if (!is_terminal(book().state_of(entry)))
     report_end(ctx, room_.end(entry, by.empty() ? ticket_state::expired : ticket_state::left, end_reason::removed),
                waitlists);
-  if (clients_.held_by(t) > 0)
+  if (clients_.holds_any(t))
     ctx.send_to_session(std::string{book().user_of(t)}, end_holds{t, by});
 }
 

@@ -15,13 +15,17 @@ std::vector<entry_stock> stock_by_entry(const buyer_view& buyer, std::uint32_t l
     auto found = std::ranges::find(all, hold.queue_entry(), &entry_stock::entry);
     return found != all.end() ? *found : all.emplace_back(entry_stock{hold.queue_entry()});
   };
+  auto add_held = [&](const hold_id& hold, const auto& parts) {
+    auto& held = stock_of(hold).held;
+    held = held.value_or(0) + count_of(parts, buyer.extras());
+  };
   for (const auto& [id, h] : buyer.holds)
-    stock_of(id).held += count_of(h.parts, buyer.extras());
+    add_held(id, h.parts);
   for (const auto& [id, r] : buyer.reservations) {
     if (r.state == reservation_state::confirmed)
       stock_of(r.hold).has_bought = true;
     else if (counts_against_limit(r))
-      stock_of(r.hold).held += count_of(r.parts, buyer.extras());
+      add_held(r.hold, r.parts);
   }
   return all;
 }

@@ -83,6 +83,20 @@ TEST_CASE_METHOD(sale, "removal: entries and unpaid holds end, and bookings and 
   CHECK(audited("client_removed").front().by == "root");
 }
 
+TEST_CASE_METHOD(sale, "removal: a hold of only extras ends too", "[domain][clients]") {
+  file.groups.push_back({.id = "parking", .is_extra = true});
+  file.areas.push_back(file.areas.front());
+  file.areas.front().groups = {"parking"};
+  file.areas.back().id = "hall";
+  file.areas.back().category = 0;
+  apply();
+  holds(joins(script).ticket, 2);
+  REQUIRE(stock().held == 2);
+  CHECK(clients(script).clients.at(0).held == 0);
+  get<clients_reply>(queue, remove_client{script, {}, "root"});
+  CHECK(stock().held == 0);
+}
+
 TEST_CASE_METHOD(sale, "removal: a payment in progress goes on", "[domain][clients]") {
   file.areas.front().category = 0;
   apply();
