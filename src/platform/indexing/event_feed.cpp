@@ -4,6 +4,7 @@
 #include "platform/indexing/follower.hpp"
 #include "sluice/feed.pb.h"
 
+#include <algorithm>
 #include <stdexcept>
 
 namespace sluice::indexing {
@@ -50,36 +51,41 @@ log_index event_feed::each(const std::function<void(const told_fact&)>& visit) c
 }
 
 void event_feed::each_after(log_index after, const on_fact& visit) const {
-  // Where the event has always been, both counts are the same.
-  bool has_moved = since != 0 || !before.empty();
-  scan(has_moved ? 0 : after, [&](const told_fact& f) { return f.index <= after || visit(f); });
+  scan(after, [&](const told_fact& f) { return f.index <= after || visit(f); });
 }
 
 void event_feed::each_earlier(const std::function<void(const told_fact&)>& visit) const {
-  scan_earlier([&](const told_fact& f) {
+  scan_earlier(0, [&](const told_fact& f) {
     visit(f);
     return true;
   });
 }
 
-std::optional<log_index> event_feed::scan_earlier(const on_fact& visit) const {
+std::optional<log_index> event_feed::scan_earlier(log_index from, const on_fact& visit) const {
   for (const auto& stay : before) {
-    for (auto next = std::max<log_index>(stay.first, 1); next != 0;) {
+    // Before the first move, both counts are the same. Within a later stay, they rise alike.
+    for (auto next = stay.first == 0 ? from + 1 : stay.first; next != 0 && next <= stay.last;) {
       auto page = ask_leader({stay.partition, event, next, stay.last});
       if (!page)
         throw std::runtime_error{"the leader of partition " + std::to_string(stay.partition.value) +
                                  " did not return its records"};
-      for (const auto& entry : page->entries())
+      next = page->next();
+      for (const auto& entry : page->entries()) {
         if (!tell(entry.record(), entry.index(), event, visit))
           return entry.index();
-      next = page->next();
+        if (auto own = entry.record().items(0).index(); next != 0 && own != 0 && own < from)
+          next = std::max(next, entry.index() + (from - own));
+      }
     }
   }
   return std::nullopt;
 }
 
 log_index event_feed::scan(log_index from, const on_fact& visit) const {
-  if (auto stopped_at = scan_earlier(visit))
+  auto after = since == 0 ? 0 : since - 1;
+  if (from > after + index_shift)
+    after = from - index_shift;
+  else if (auto stopped_at = scan_earlier(from, visit))
     return *stopped_at;
   catch_up();
   log_index last = 0;
@@ -87,7 +93,6 @@ log_index event_feed::scan(log_index from, const on_fact& visit) const {
     last = index;
     return tell(record_of(bytes, event), index, event, visit);
   };
-  auto after = since == 0 ? from : since - 1;
   indexes != nullptr ? indexes->scan_event(partition, event, after, take) : store->scan_feed(partition, after, take);
   return last;
 }

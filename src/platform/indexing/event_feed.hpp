@@ -39,6 +39,7 @@ struct event_feed {
   std::function<void()> catch_up = [] {};
   /// If set, its index skips the records of other events, and `each` may return an earlier index.
   follower* indexes = nullptr;
+  log_index index_shift = 0; // since `since`, the event's own count is the partition's plus this
 
   /// Calls `visit` for each fact in order. Returns the last log index in the feed of `partition`. Throws
   /// std::runtime_error if the facts of an earlier stay cannot be read.
@@ -51,8 +52,9 @@ struct event_feed {
   void each_earlier(const std::function<void(const told_fact&)>& visit) const;
 
 private:
+  // Both skip most facts up to `from`, in the event's own count.
   /// The log index at which `visit` returned false; empty if it never did.
-  std::optional<log_index> scan_earlier(const std::function<bool(const told_fact&)>& visit) const;
+  std::optional<log_index> scan_earlier(log_index from, const std::function<bool(const told_fact&)>& visit) const;
   log_index scan(log_index from, const std::function<bool(const told_fact&)>& visit) const;
 };
 

@@ -48,6 +48,7 @@ void event_feed_source::find(event_number event, std::function<void(std::optiona
     if (const auto* s = core.slots().find(event)) {
       feed.since = s->since;
       feed.before = s->stays;
+      feed.index_shift = s->index_shift;
     }
     feed.ask_leader = [this](const rpc::calls::facts& q) { return parts_.calls.wait_for_leader(q.at, q); };
     feed.catch_up = [this] { parts_.log.drain_feed(); };

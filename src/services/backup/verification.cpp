@@ -22,6 +22,7 @@ json::document recount(storage::log_store& store, const stored_event& e, std::ui
   if (const auto* slot = e.state.slots.find(e.view.number())) {
     feed.since = slot->since;
     feed.before = slot->stays;
+    feed.index_shift = slot->index_shift;
   }
   return *json::parse_json(audit::verify_event(feed, e.view, e.plan, std::nullopt, level));
 }
