@@ -5,6 +5,7 @@
 
 #include <bit>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace merkle_tree_test {
@@ -37,6 +38,28 @@ std::optional<sha256_digest> root_from(const std::string& entry, std::size_t ind
   return sha256('\1' + (index < left ? own + sibling : sibling + own));
 }
 
+struct kept_tree {
+  void add(const std::string& entry) { tree.add(leaves.emplace_back(merkle_tree::leaf_of(entry))); }
+
+  std::size_t size() const { return tree.size(); }
+
+  sha256_digest root(std::size_t size) { return tree.root(size, source()); }
+
+  std::vector<sha256_digest> path(std::size_t index, std::size_t size) { return tree.path(index, size, source()); }
+
+  merkle_tree::leaf_source source() {
+    runs_read.clear();
+    return [this](std::size_t index) {
+      runs_read.insert(index / merkle_tree::run);
+      return leaves.at(index);
+    };
+  }
+
+  merkle_tree tree;
+  std::vector<sha256_digest> leaves;
+  std::set<std::size_t> runs_read;
+};
+
 } // namespace
 
 TEST_CASE("merkle tree: known roots") {
@@ -50,7 +73,7 @@ TEST_CASE("merkle tree: known roots") {
       bytes({0x50, 0x51, 0x52, 0x53, 0x54, 0x55, 0x56, 0x57}),
       bytes({0x60, 0x61, 0x62, 0x63, 0x64, 0x65, 0x66, 0x67, 0x68, 0x69, 0x6A, 0x6B, 0x6C, 0x6D, 0x6E, 0x6F}),
   };
-  merkle_tree tree;
+  kept_tree tree;
   CHECK(hex_of(tree.root(0)) == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
   for (const auto& entry : entries)
     tree.add(entry);
@@ -61,12 +84,13 @@ TEST_CASE("merkle tree: known roots") {
 }
 
 TEST_CASE("merkle tree: every entry proves itself in every longer list, and no other does") {
-  merkle_tree tree;
-  for (int i = 0; i < 140; ++i)
+  kept_tree tree;
+  for (int i = 0; i < 200; ++i)
     tree.add(std::to_string(i));
   for (std::size_t size = 1; size <= tree.size(); ++size)
     for (std::size_t index = 0; index < size; ++index) {
       auto path = tree.path(index, size);
+      REQUIRE(tree.runs_read.size() <= 2);
       REQUIRE(root_from(std::to_string(index), index, size, path) == tree.root(size));
       REQUIRE(root_from(std::to_string(index + 1), index, size, path) != tree.root(size));
       path.push_back(tree.root(size));

@@ -9,8 +9,6 @@
 #include "services/admission/decisions.hpp"
 #include "services/audit/verify/fairness.hpp"
 
-#include <algorithm>
-
 namespace sluice::admission {
 
 namespace {
@@ -75,25 +73,16 @@ void order_watch::look(clock::time_point now, const std::shared_ptr<views::event
       });
 }
 
-order_watch::line& order_watch::read_on(const indexing::event_feed& feed, const auth::credentials& secrets,
-                                        const std::string& event) {
+signed_order order_watch::read_on(const indexing::event_feed& feed, const auth::credentials& secrets,
+                                  const std::string& event) {
   std::erase_if(lines_, [&](const auto& known) {
     auto view = parts_.models->find(known.first);
     return !view || !view->summary(); // the event was removed
   });
-  auto& l = lines_[feed.event];
-  if (l.partition != feed.partition)
-    l = line{feed.partition, {}, {}, 0}; // the event came back, or for the first time
-  auth::order_secrets order{*secrets.keys};
-  feed.each_after(l.read, [&](const indexing::told_fact& f) {
-    if (const auto* joined = f.what ? std::get_if<domain::user_joined>(&*f.what) : nullptr) {
-      l.marks.add(order.mark_of(feed.event, event, *joined));
-      l.tickets.push_back(joined->ticket);
-    }
-    l.read = f.index;
-    return true;
-  });
-  return l;
+  auto order = std::make_shared<auth::order_secrets>(*secrets.keys);
+  return {lines_[feed.event], feed, [order, number = feed.event, event](const domain::user_joined& joined) {
+            return order->mark_of(number, event, joined);
+          }};
 }
 
 void order_watch::draw(const indexing::event_feed& feed, const views::event_view& event) {
@@ -106,9 +95,8 @@ void order_watch::draw(const indexing::event_feed& feed, const views::event_view
   });
   if (raffle.at != domain::raffle_state::stage::closed)
     return;
-  const auto& l = read_on(feed, *secrets, plan->definition().id);
-  auto entrants = std::upper_bound(l.tickets.begin(), l.tickets.end(), raffle.entrants) - l.tickets.begin();
-  auto root = hex_of(l.marks.root(static_cast<std::size_t>(entrants)));
+  auto order = read_on(feed, *secrets, plan->definition().id);
+  auto root = hex_of(order.root(order.count_up_to(raffle.entrants)));
   auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event, phase);
   bool has_steps = parts_.models->catalogue()->feature_level >= domain::stepped_draw_level;
   parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root, phase,
@@ -123,12 +111,12 @@ void order_watch::state(const indexing::event_feed& feed, const views::event_vie
   auto [last, phase] = event.with_board([](const views::serving_board& b) {
     return std::pair{b.figures().last_ticket, b.figures().phase};
   });
-  const auto& l = read_on(feed, *secrets, plan->definition().id);
+  auto order = read_on(feed, *secrets, plan->definition().id);
   std::string json;
   json::json_writer w{json};
   w.begin_object().field("iss", secrets->cluster_id).field("event", plan->definition().id);
-  w.field("at", json::to_text(wall_now())).field("tickets", l.marks.size()).field("lastTicket", last.value);
-  w.field("root", hex_of(l.marks.root(l.marks.size())));
+  w.field("at", json::to_text(wall_now())).field("tickets", order.size()).field("lastTicket", last.value);
+  w.field("root", hex_of(order.root(order.size())));
   if (phase == domain::event_phase::closed)
     w.field("final", true).key("report").raw(audit::fairness_of(feed, plan->definition().id));
   w.end_object();
@@ -143,19 +131,18 @@ result<std::string> order_watch::proof(const indexing::event_feed& feed, ticket_
     return rpc::declined();
   auto statement = event->with_board([](const views::serving_board& b) { return b.figures().order_statement; });
   auto said = read_statement(statement);
-  const auto& l = read_on(feed, *secrets, plan->definition().id);
-  auto found = std::lower_bound(l.tickets.begin(), l.tickets.end(), ticket);
-  auto index = static_cast<std::size_t>(found - l.tickets.begin());
-  if (found == l.tickets.end() || *found != ticket)
+  auto order = read_on(feed, *secrets, plan->definition().id);
+  auto index = order.count_up_to({ticket.value - 1});
+  if (order.count_up_to(ticket) == index)
     return error{errc::not_found, "nobody joined with this ticket"};
-  if (index >= said.tickets || said.tickets > l.marks.size())
+  if (index >= said.tickets || said.tickets > order.size())
     return error{errc::not_found,
                  "the latest signed statement does not cover this ticket yet; a new one is issued every ten seconds"};
   std::string json;
   json::json_writer w{json};
   w.begin_object().field("ticket", ticket.value).field("entry", index).field("entries", said.tickets);
   w.key("path").begin_array();
-  for (const auto& beside : l.marks.path(index, said.tickets))
+  for (const auto& beside : order.path(index, said.tickets))
     w.string(hex_of(beside));
   w.end_array().field("statement", statement).end_object();
   return json;

@@ -1,11 +1,11 @@
 // Signs the order of the queues led by this node, and draws their raffles.
 #pragma once
 
-#include "base/core/hash/merkle_tree.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/indexing/event_feed_source.hpp"
 #include "platform/rpc/event_port.hpp"
 #include "platform/views/read_models.hpp"
+#include "services/admission/signed_order.hpp"
 
 #include <chrono>
 #include <functional>
@@ -15,7 +15,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <vector>
 
 namespace sluice::admission {
 
@@ -40,22 +39,14 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  /// Who joined, as far as the facts were read.
-  struct line {
-    partition_id partition;
-    merkle_tree marks;
-    std::vector<ticket_number> tickets; // of each mark, ascending
-    log_index read = 0;
-  };
-
   /// `event`: its id, which is in every receipt.
-  line& read_on(const indexing::event_feed& feed, const auth::credentials& secrets, const std::string& event);
+  signed_order read_on(const indexing::event_feed& feed, const auth::credentials& secrets, const std::string& event);
   void draw(const indexing::event_feed& feed, const views::event_view& event);
   void state(const indexing::event_feed& feed, const views::event_view& event);
 
   parts parts_;
   std::map<event_number, clock::time_point> stated_; // used by `look` only
-  std::map<event_number, line> lines_;               // reading thread only
+  std::map<event_number, order_tree> lines_;         // reading thread only
   std::mutex lock_;
   std::set<event_number> at_work_;
 };

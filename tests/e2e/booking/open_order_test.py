@@ -145,6 +145,11 @@ class OpenOrder(Case):
         drawn = Line(log).draw["drawn"]
         self.assertEqual(own["ticketNumber"], len(drawn) + 1 + drawn.index(1))
         self.assertEqual(own["position"], drawn.index(1))
+        wait_for(lambda: node.client().get("/api/v1/events/large/order/proof?ticket=1").status == 200, 30, "the order is signed", 0.3)
+        ticket, mark = mark_of(receipt, "large")
+        proof = node.client().get(f"/api/v1/events/large/order/proof?ticket={ticket}").json
+        keys = node.client().get("/.well-known/jwks.json").json
+        self.assertEqual(climb(mark, proof).hex(), content_of(proof["statement"], keys)["root"])
         checked = node.ctl("verify-order", "large", "--receipt", receipt)
         self.assertEqual(checked.returncode, 0, checked)
         self.assertTrue(node.verify("large")["ok"])

@@ -42,6 +42,10 @@ void order_check::say(const std::string& what) {
     wrong_.push_back(what);
 }
 
+std::string order_check::root_of(std::size_t entries) const {
+  return hex_of(marks_.root(entries, [this](std::size_t index) { return leaves_[index]; }));
+}
+
 void order_check::take(const json::document& line) {
   auto at = text_in(line, "at");
   if (line.find("lane") != nullptr)
@@ -87,7 +91,7 @@ void order_check::take_joined(std::uint32_t ticket, const std::string& mark) {
   if (ticket != last_ + 1)
     say("ticket " + std::to_string(ticket) + " follows " + std::to_string(last_));
   last_ = ticket;
-  marks_.add(crypto::from_base64url(mark).value_or(""));
+  marks_.add(leaves_.emplace_back(merkle_tree::leaf_of(crypto::from_base64url(mark).value_or(""))));
   tickets_.push_back(ticket);
   if (ticket == own_)
     own_mark_ = mark;
@@ -127,7 +131,7 @@ void order_check::take_drawn(const json::document& line) {
     say("the places that were drawn do not follow from the seed");
   auto entrants =
       static_cast<std::size_t>(std::upper_bound(tickets_.begin(), tickets_.end(), last_entrant) - tickets_.begin());
-  if (hex_of(marks_.root(entrants)) != made.root)
+  if (root_of(entrants) != made.root)
     say("the raffle's entrants differ from the users who had joined");
   for (auto former : order) {
     ++last_;
@@ -177,8 +181,7 @@ void order_check::take_statement(const std::string& statement) {
   if (key == keys_.end() || !crypto::is_signed_by(key->second, parts[0] + "." + parts[1], signature))
     return say("a statement of " + text_in(*says, "at") + " is not signed by a key of this cluster");
   auto tickets = static_cast<std::size_t>(number_in(*says, "tickets"));
-  if (text_in(*says, "event") != event_ || tickets > marks_.size() ||
-      hex_of(marks_.root(tickets)) != text_in(*says, "root"))
+  if (text_in(*says, "event") != event_ || tickets > marks_.size() || root_of(tickets) != text_in(*says, "root"))
     say("the order differs from what was signed at " + text_in(*says, "at"));
 }
 

@@ -7,6 +7,7 @@
 #include "base/json/document.hpp"
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -55,6 +56,7 @@ private:
 
   void check_raffle(const json::document& raffle);
   void say(const std::string& what);
+  std::string root_of(std::size_t entries) const;
 
   std::uint8_t lane_of(std::uint32_t ticket) const { return ticket < lanes_.size() ? lanes_[ticket] : 0; }
 
@@ -72,6 +74,7 @@ private:
   std::string event_;
   std::map<std::string, std::string> keys_; // by id, 32 bytes each
   merkle_tree marks_;
+  std::deque<sha256_digest> leaves_;
   std::vector<std::uint32_t> tickets_; // of each mark
   std::uint32_t own_;                  // its number since the last draw
   std::optional<std::string> own_mark_;
