@@ -61,11 +61,8 @@ void sealer::take(const indexing::told_fact& f) {
 
 /// Equal for a record and for what an erasure makes of it, except for free text.
 domain::fact sealer::without_people(domain::fact record) {
-  for (auto* user : domain::users_in(record)) {
-    auto [known, is_new] = numbers_.try_emplace(*user, users_);
-    users_ += is_new ? 1 : 0;
-    *user = std::to_string(known->second);
-  }
+  for (auto* user : domain::users_in(record))
+    *user = std::to_string(users_.number_of(*user));
   if (auto* contact = std::get_if<domain::contact_noted>(&record)) {
     *contact = {contact->user, contact->reservation, {}};
   } else if (auto* joined = std::get_if<domain::user_joined>(&record)) {
@@ -76,8 +73,7 @@ domain::fact sealer::without_people(domain::fact record) {
     domain::drop_client_list(*entry);
   } else if (auto* erased = std::get_if<domain::users_erased>(&record)) {
     for (const auto& [user, alias] : std::exchange(erased->users, {})) // the earlier records will have the alias
-      if (auto known = numbers_.extract(user))
-        numbers_.emplace(alias, known.mapped());
+      users_.rename(user, alias);
     erased->event_id.clear();
   }
   return record;

@@ -5,10 +5,10 @@
 #include "base/crypto/crypto.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "platform/indexing/event_feed.hpp"
+#include "services/audit/verify/user_numbers.hpp"
 
 #include <optional>
 #include <string>
-#include <unordered_map>
 
 namespace sluice::audit {
 
@@ -44,8 +44,7 @@ private:
   std::optional<crypto::sha256_stream> lasting_hash_;
   std::optional<crypto::sha256_stream> lasting_text_hash_; // the earlier form, which covers free text
   bool issues_text_seal_ = false;
-  std::unordered_map<std::string, std::uint64_t> numbers_; // of users
-  std::uint64_t users_ = 0;
+  user_numbers users_;
   std::uint64_t facts_ = 0;
   std::optional<facts_seal> older_;
   bool holds_ = false; // until the last fact that the older seal covers is taken

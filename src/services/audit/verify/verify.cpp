@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "platform/views/json/views.hpp"
 #include "services/audit/verify/chair_index.hpp"
 #include "services/audit/verify/limit_recount.hpp"
@@ -351,8 +352,11 @@ std::string verify_event(const indexing::event_feed& feed, const views::event_vi
   rule_recount rules;
   sealer sealed{std::move(older), true, level};
   stock_pass pass{feed, event, plan, sealed, [&](const indexing::told_fact& f) {
-                    line.take(f.at, *f.what);
-                    limits.take(*f.what);
+                    std::optional<domain::fact> listed; // both recounts need a draw's order, which takes seconds
+                    if (const auto* draw = std::get_if<domain::places_drawn>(&*f.what))
+                      listed = domain::places_drawn{{}, {}, {}, draw->entrants, order_of(*draw)};
+                    line.take(f.at, listed ? *listed : *f.what);
+                    limits.take(listed ? *listed : *f.what);
                     rules.take(f.index, *f.what, f.at);
                   }};
   rules.end_entry();
