@@ -80,7 +80,13 @@ class Bench:
         self.cluster.make_lead(leader, self.home)
         time.sleep(3)
         self.measure(f"failover {when}", leader.kill)
-        self.measure("that node restarts", lambda: (leader.start(), self.cluster.await_replicated(seconds=300)))
+        self.measure("that node restarts", lambda: self.restart(leader))
+
+    def restart(self, node):
+        """Until the cluster has given it partitions to lead again."""
+        node.start()
+        self.cluster.await_replicated(seconds=300)
+        wait_for(lambda: any(self.cluster.leader_id(p) == node.id for p in range(PARTITIONS)), 300, "it leads again", 0.2)
 
     def expire(self):
         self.node.set_admission("crowd", waitingTtlSeconds=10)

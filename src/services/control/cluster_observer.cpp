@@ -49,7 +49,8 @@ node_report report_from(const proto::NodeStatus& status) {
                                .members = std::move(members),
                                .members_index = r.members_index(),
                                .members_term = r.members_term(),
-                               .can_vote = !r.rejoining() && !r.halted()});
+                               .can_vote = !r.rejoining() && !r.halted(),
+                               .applied = r.applied()});
   }
   return report;
 }

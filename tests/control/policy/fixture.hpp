@@ -97,7 +97,7 @@ inline observation healthy(std::uint32_t node_count, std::uint32_t partitions) {
   }
   node_report report{.serving = true};
   for (std::uint32_t p = 0; p < partitions; ++p)
-    report.replicas.push_back({{p}, 1, false, 1'000, local.consensus.members, 10, 1});
+    report.replicas.push_back({{p}, 1, false, 1'000, local.consensus.members, 10, 1, true, 1'000});
   observation seen;
   seen.cluster.self = {1};
   seen.cluster.catalogue = std::make_shared<const domain::catalogue_update>(std::move(catalogue));

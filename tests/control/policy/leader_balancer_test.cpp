@@ -65,6 +65,25 @@ TEST_CASE("leader_balancer: a periodic round transfers one partition with a sett
   }
 }
 
+TEST_CASE("leader_balancer: a periodic round waits for a node that is still executing its log", "[control][balancer]") {
+  leader_balancer balancer;
+  auto seen = healthy(3, 6);
+  auto round_with = [&](log_index leader, log_index followers) {
+    seen.now += leader_balancer::interval;
+    for (auto& replica : seen.replicas)
+      replica.applied = leader;
+    for (auto node : {2U, 3U}) {
+      report_of(seen, node).replicas.clear();
+      for (std::uint32_t p = 0; p < 6; ++p)
+        report_of(seen, node).replicas.push_back({.partition = {p}, .applied = followers});
+    }
+    return balance(balancer, seen, round::periodic).size();
+  };
+  for (log_index leader = 1'000; leader < 1'010; ++leader)
+    CHECK(round_with(leader, 999) == 0);
+  CHECK(round_with(2'000, 1'500) == 1); // its report is always a little behind
+}
+
 TEST_CASE("leader_balancer: a periodic round makes no transfer that would be undone", "[control][balancer]") {
   leader_balancer balancer;
   auto seen = healthy(5, 8);

@@ -20,6 +20,14 @@ bool can_take_over(const cluster_view& view, const raft::status& leader, node_id
          });
 }
 
+/// A node that has restarted has the whole log long before it has loaded its events and executed that log.
+bool has_executed(const cluster_view& view, node_id node, partition_id partition, log_index index) {
+  const auto* report = fresh_report(view, node);
+  return report == nullptr || std::ranges::none_of(report->replicas, [&](const replica_report& r) {
+           return r.partition == partition && r.applied < index;
+         });
+}
+
 /// A voter that is being removed would have to hand over again, and might never get removed.
 std::set<node_id> staying_voters(const cluster_view& view, partition_id partition) {
   return wanted_members(*view.catalogue, partition).voters;
@@ -106,10 +114,17 @@ void leader_balancer::track(const observation& seen) {
 
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
     const auto& r = seen.replicas[p];
-    if (!r.leading)
+    if (!r.leading) {
       tenures_.erase({p});
-    else if (auto& led = tenures_[{p}]; led.term != r.consensus.term)
+      continue;
+    }
+    auto& led = tenures_[{p}];
+    if (led.term != r.consensus.term)
       led = {r.consensus.term, seen.now};
+    if (seen.now - led.sampled_at >= interval) {
+      led.sampled_at = seen.now;
+      led.applied_earlier = std::exchange(led.applied, r.applied);
+    }
   }
   std::erase_if(pins_, [&](const auto& p) { return !tenures_.contains(p.first) && seen.now - p.second >= pin_grace; });
 }
@@ -174,8 +189,9 @@ void leader_balancer::balance(const observation& seen, round kind, actions& out)
     auto to = preferred[partition.value];
     if (!to || to == view.self || fitness_.own < fitness_.candidates.at(to) || !can_take_over(view, r.consensus, to))
       continue;
-    if (is_periodic && (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to) ||
-                        !staying_voters(view, partition).contains(to)))
+    if (is_periodic &&
+        (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to) ||
+         !staying_voters(view, partition).contains(to) || !has_executed(view, to, partition, led.applied_earlier)))
       continue;
     out.emplace_back(transfer_leadership{partition, to, {led.term, r.applied}});
     if (is_periodic)

@@ -53,6 +53,9 @@ private:
     log_term term = 0;
     host_time since{};
     std::optional<host_time> handed_over_at{};
+    host_time sampled_at{};
+    log_index applied = 0;         // then
+    log_index applied_earlier = 0; // at least an `interval` before that
   };
 
   struct advantage {

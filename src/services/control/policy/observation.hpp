@@ -29,6 +29,7 @@ struct replica_report {
   log_index members_index = 0; // the log entry that set `members`
   log_term members_term = 0;
   bool can_vote = true; // it is neither being refilled nor halted
+  log_index applied = 0;
 };
 
 /// A payment account on one node. If it neither fails nor works, the node has made no recent call.
