@@ -49,6 +49,15 @@ class Order(PageTest):
         self.change(sale={"opensAt": from_now(2).isoformat()})
         self.at_step("seats")
 
+    def test_no_equal_chance_is_promised_once_entry_has_closed(self):
+        raffle = {"preQueueSeconds": 600, "raffle": True, "raffleValue": "the lottery numbers of Saturday"}
+        self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, **raffle)
+        self.browser.wait_text("positions are drawn by lot")
+        self.stack.join(self.event, "ann@example.org")
+        self.change(sale={"opensAt": from_now(-60).isoformat()})
+        self.browser.wait_text("The opening is delayed")
+        self.assertNotIn("positions are drawn by lot", self.browser.text())
+
     def test_an_access_code_is_asked_for(self):
         self.sell(SMALL, lanes=[{"name": "Members", "codes": ["SPRING"]}])
         self.browser.type("#code", "winter")

@@ -144,7 +144,7 @@ test('after a large draw, a lot bounds the position without a read, and the turn
     await world.pass(30_000);
     queue.draw('seed', order, true);
     await world.pass(20_000);
-    assert.deepEqual([page.ticket.inDraw, queue.reads], [false, 1]);
+    assert.deepEqual([page.ticket.inDraw, page.ticket.isUpperBound, queue.reads], [false, true, 1]);
     assert.ok(page.ticket.position <= 2.1 * world.node.ticket.position);
     Object.assign(queue, { phase: 'QUEUEING', perSecond: 100 });
     while (queue.admittedAt === null) {
@@ -153,6 +153,23 @@ test('after a large draw, a lot bounds the position without a read, and the turn
     }
     await world.pass(2_000);
     assert.equal(page.ticket.state, 'ACTIVE');
+  }
+});
+
+test('a winner who read the new number during a large draw learns the position at once', async () => {
+  const order = setUp(1).queue.lots('seed');
+  for (const place of [500, 501, 502, 503]) {
+    const { world, queue, tab } = setUp(1);
+    Object.assign(queue, { awaitsDraw: true, phase: 'PAUSED', own: 30_000 + place }).publish();
+    const page = openPage(tab);
+    await world.pass(100);
+    assert.equal(page.ticket.inDraw, true);
+    queue.own = order[place - 1];
+    queue.draw('seed', order, true);
+    queue.cached = undefined;
+    while (!queue.cached) await world.pass(50); // until the next poll
+    await world.pass(500);
+    assert.equal(page.ticket.position, place);
   }
 });
 

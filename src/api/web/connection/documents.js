@@ -23,6 +23,7 @@
  * @property {{min: number, max: number, likely?: number, unknown?: string}} estimatedWaitSeconds
  * @property {'SCHEDULED' | 'PREQUEUE' | 'OPEN' | 'QUEUEING' | 'PAUSED' | 'DRAINING' | 'SOLD_OUT' | 'CLOSED'} phase
  * @property {boolean} [inDraw]
+ * @property {boolean} [isUpperBound] `position` comes from the lot, and can be well above the true one
  * @property {boolean} [slowed] it waits in an overflow lane
  * @property {number} [claimWindowSeconds] how long the turn can be claimed
  * @property {number} [keptAwaySeconds] how long the turn is kept for somebody who is away by then

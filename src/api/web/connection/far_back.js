@@ -118,11 +118,11 @@ export class FarBack {
    * Of an entry that is no longer behind the first marker. A draw gives new numbers, in the order of the lots.
    * @param {Progress} progress @param {Marker[]} markers
    */
-  likelyPosition({ seed, phase, waitingUsers }, markers) {
+  likelyPosition({ seed, phase, waitingUsers, lastEntrant = Infinity }, markers) {
     const { inDraw, position, ticketNumber, estimatedWaitSeconds } = this.entry;
     const laneSize = markers[markers.length - 1]?.usersAhead ?? waitingUsers;
-    if (seed && inDraw) return 1 + ((digest(`${seed}:${ticketNumber}`)[0] >>> 0) / 2 ** 32) * laneSize;
-    const isBehindDraw = seed && estimatedWaitSeconds.unknown === 'DRAW';
+    if (seed && inDraw && ticketNumber <= lastEntrant) return 1 + ((digest(`${seed}:${ticketNumber}`)[0] >>> 0) / 2 ** 32) * laneSize;
+    const isBehindDraw = seed && !inDraw && estimatedWaitSeconds.unknown === 'DRAW';
     if (isBehindDraw || phase === 'CLOSED' || waitingUsers === 0) return position; // a whole crowd has the same news
     return Math.min(position, markers[0]?.usersAhead ?? waitingUsers);
   }
@@ -147,6 +147,7 @@ export class FarBack {
       position,
       usersAhead: position - 1,
       estimatedWaitSeconds: estimateBetween(before, after, bound),
+      ...(least < most && { isUpperBound: true }),
       ...((inDraw || after.entrants) && { inDraw: Boolean(after.entrants) }),
     };
   }

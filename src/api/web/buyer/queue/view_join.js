@@ -253,7 +253,7 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
     opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own) || Boolean(event.login && who && !own && current?.eligible?.length);
     if (!opens.node.hidden) opens.until(awaited.opensAt);
     if (current) setText(opens.node.firstChild, t('{phase} begins in', { phase: (own ?? current).name || (own ?? current).id }));
-    draw.hidden = !awaited || !awaited.raffle;
+    draw.hidden = !awaited || !awaited.raffle || (isLate && awaited !== own); // by then, entry may have closed
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
     isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull && !isEarly;
     const hasLine = !isDirect && !isEarly && (p.open || s.phase === 'PREQUEUE' || s.phase === 'PAUSED' || !sells);

@@ -229,13 +229,14 @@ export async function mount(root, context) {
     if (prepare && !prepare.isConnected) root.append(prepare);
     lists.hidden = v.phase !== 'SOLD_OUT' || !hasWaitingLists(event);
     const stored = store.journey(id);
-    const most = Math.max(stored.ahead ?? 0, v.usersAhead);
+    const lots = drawsLots(event, v);
+    const most = lots ? 0 : Math.max(stored.ahead ?? 0, v.usersAhead); // a draw is no progress
     if (most !== stored.ahead) store.update(id, { ahead: most });
     if (isPassing && v.estimatedWaitSeconds.min * 1000 > passingFor) showQueue();
-    const lots = drawsLots(event, v);
-    setText(place, count(v.position));
+    const atMost = v.isUpperBound ? '≤' : '';
+    setText(place, atMost + count(v.position));
     setText(label, lots ? t('taking part in the draw') : t('your position in line'));
-    setText(ahead, lots ? t('drawn when the sale opens') : v.usersAhead === 0 ? t('nobody') : count(v.usersAhead));
+    setText(ahead, lots ? t('drawn when the sale opens') : v.usersAhead === 0 ? t('nobody') : atMost + count(v.usersAhead));
     setText(behind, count(v.waitingUsers));
     const stopped = ['PAUSED', 'SOLD_OUT', 'CLOSED'].includes(v.phase);
     const { unknown } = v.estimatedWaitSeconds;
