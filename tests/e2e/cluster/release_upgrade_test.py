@@ -1,10 +1,13 @@
 """Rolling upgrades from the real sluiced of the last release, or of the version that SLUICE_RELEASE names. Unlike upgrade_test.py,
 whose old node is built from today's source, these show whether old and new nodes compute the same from one log."""
 
+import datetime
+
 from cluster import PARTITIONS, ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller
 from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
+from order_witness import Line, read_log
 from programs import PROGRAMS
 from released import LAST, SELECTED
 from shopper import History
@@ -130,6 +133,43 @@ class CarriedOver(ReleasedCluster):
 
     def place_in(self, entry):
         return entry["state"], entry["ticketNumber"], entry["position"]
+
+
+class LargeRaffles(ReleasedCluster):
+    """Both are large enough to be drawn in steps."""
+
+    def open_in(self, event, seconds):
+        opens = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)
+        self.cluster.put_event(definition(event, raffle=True, preQueueSeconds=3600, sale={"opensAt": opens.isoformat()},
+                                          admission={"maxActiveUsers": 1}))
+
+    def draw(self, event):
+        self.open_in(event, -1)
+        wait_for(lambda: self.cluster[1].stats(event)["phase"] == "QUEUEING", 60, "the draw ends")
+
+    def test_one_is_drawn_before_the_upgrade_and_one_after_it(self):
+        node = self.cluster[1]
+        first = {}
+        for event in ("drawn", "gathered"):
+            self.open_in(event, 900)
+            first[event] = Customer(node, event)
+            first[event].join()
+            while node.stats(event)["lastTicket"] <= 33_000:
+                node.bench("join", "--event", event, "-s", 0.5, "--warm-up", 0).communicate()
+        self.draw("drawn")
+        for member in self.cluster.nodes:
+            self.restart_as(member.number, PROGRAMS)
+        self.activate()
+        self.draw("gathered")
+        for event, customer in first.items():
+            own = node.client().get(customer.base + "/queue", customer.token).json
+            node.act(event, "close")
+            drawn = Line(read_log(node.client(), event)).draw["drawn"]
+            self.assertEqual(own["ticketNumber"], len(drawn) + 1 + drawn.index(1))
+            checked = node.ctl("verify-order", event)
+            self.assertEqual(checked.returncode, 0, checked)
+            self.assertTrue(node.verify(event)["ok"])
+        self.assert_no_replica_diverged()
 
 
 if __name__ == "__main__":
