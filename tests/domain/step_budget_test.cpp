@@ -82,6 +82,12 @@ TEST_CASE("step budget: no operation's cost grows with the crowd", "[domain][bud
     g.pass(3h);
     g.pulse_until([&] { return g.waiting() == 0; });
   }
+  SECTION("asking for the largest clients, which the leader does every ten seconds") {
+    auto before = ticket_book::rows_used();
+    auto told = std::get<clients_reply>(g.the_event().ask(g.now, ask_clients{}));
+    g.costliest = ticket_book::rows_used() - before;
+    CHECK(told.clients.at(0).entries() == 256);
+  }
   SECTION("removing a client") {
     remove_client command{{5}};
     auto before = g.waiting();

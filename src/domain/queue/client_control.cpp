@@ -1,8 +1,6 @@
 #include "domain/queue/client_control.hpp"
 
 #include <algorithm>
-#include <bitset>
-#include <map>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -27,35 +25,15 @@ bool is_larger_client(const client_usage& a, const client_usage& b) {
 /// A network stands for its addresses, unless one of them has most of it.
 std::vector<client_usage> largest_clients(const event_queue& queue) {
   constexpr std::size_t clients_max = 10;
-  auto networks = queue.clients().largest_networks(2 * clients_max);
-  std::vector<client_usage> sums(networks.size());
-  std::vector<std::map<std::uint16_t, client_usage>> addresses(networks.size());
-  std::bitset<4'096> may_be_large; // spares most rows the search
-  for (auto network : networks)
-    may_be_large.set(network % may_be_large.size());
-  queue.book().each_client({}, queue.book().last(), [&](ticket_number t, const client_row& row) {
-    if (!may_be_large[row.network % may_be_large.size()])
-      return true;
-    auto found = std::ranges::lower_bound(networks, row.network);
-    if (found != networks.end() && *found == row.network && !row.has(client_row::user)) {
-      auto i = static_cast<std::size_t>(found - networks.begin());
-      add_entry(sums[i], queue, t, row);
-      add_entry(addresses[i][row.host], queue, t, row);
-    }
-    return true;
-  });
   std::vector<client_usage> largest;
-  for (std::size_t i = 0; i < networks.size(); ++i) {
-    sums[i].client = {networks[i]};
-    auto shown = sums[i];
-    for (auto& [host, usage] : addresses[i]) {
-      usage.client = {networks[i], host};
-      if (2 * usage.entries() > sums[i].entries())
-        shown = usage;
-    }
-    if (shown.entries() > 0 || shown.held > 0)
-      largest.push_back(shown);
+  client_usage network;
+  for (const auto& usage : queue.clients().usage_of(queue.clients().largest_clients(2 * clients_max), queue.room())) {
+    if (!usage.client.host)
+      largest.push_back(network = usage);
+    else if (2 * usage.entries() > network.entries())
+      largest.back() = usage;
   }
+  std::erase_if(largest, [](const client_usage& usage) { return usage.entries() == 0 && usage.held == 0; });
   std::ranges::sort(largest, is_larger_client);
   largest.resize(std::min(largest.size(), clients_max));
   return largest;
@@ -63,17 +41,19 @@ std::vector<client_usage> largest_clients(const event_queue& queue) {
 
 clients_reply one_client(const event_queue& queue, const client_id& client) {
   constexpr std::size_t users_max = 10'000;
-  clients_reply told{{{client}}};
+  clients_reply told{queue.clients().usage_of({client}, queue.room())};
+  auto buyers = told.clients.front().buyers;
   std::set<std::string_view> users;
+  auto last_holder =
+      queue.clients().state().held.empty() ? ticket_number{} : queue.clients().state().held.rbegin()->first;
   queue.book().each_client({}, queue.book().last(), [&](ticket_number t, const client_row& row) {
-    if (!client.covers(row.client()))
-      return true;
-    add_entry(told.clients.front(), queue, t, row);
-    if (!told.more_after && (row.has(client_row::has_bought) || queue.clients().holds_any(t))) {
+    if (row.has(client_row::has_held) && client.covers(row.client()) &&
+        (row.has(client_row::has_bought) || queue.clients().holds_any(t))) {
+      buyers -= row.has(client_row::has_bought) ? 1 : 0;
       users.insert(queue.book().user_of(t));
       told.more_after = users.size() == users_max ? t : ticket_number{};
     }
-    return true;
+    return !told.more_after && (buyers > 0 || t < last_holder);
   });
   told.users.assign(users.begin(), users.end());
   return told;

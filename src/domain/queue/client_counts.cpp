@@ -63,6 +63,23 @@ std::uint64_t client_counts::count(const client_id& client, std::uint64_t most) 
   return std::min(sum, most);
 }
 
+client_id client_counts::largest_address(std::uint32_t network) const {
+  client_id largest{network};
+  auto bucket = buckets_.find(count_bucket_of(largest));
+  if (bucket == buckets_.end())
+    return largest;
+  const auto& words = bucket->second;
+  auto key = first_word_of(largest);
+  std::uint64_t most = 0;
+  for (auto at = std::ranges::lower_bound(words, key);
+       at != words.end() && *at >> word_network_shift == key >> word_network_shift; ++at)
+    if ((*at & word_count_max) > most) {
+      most = *at & word_count_max;
+      largest.host = static_cast<std::uint16_t>(*at >> word_count_bits);
+    }
+  return largest;
+}
+
 void client_counts::each_network(const std::function<void(std::uint32_t, std::uint64_t)>& visit) const {
   for (const auto& [bucket, words] : buckets_)
     for (auto at = words.begin(); at != words.end();) {

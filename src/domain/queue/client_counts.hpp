@@ -21,6 +21,9 @@ public:
   /// Of an address or a network. It stops counting at `most`.
   std::uint64_t count(const client_id& client, std::uint64_t most) const;
 
+  /// The network's address with the highest count; the network itself if it has none.
+  client_id largest_address(std::uint32_t network) const;
+
   /// In ascending order.
   void each_network(const std::function<void(std::uint32_t network, std::uint64_t count)>& visit) const;
 

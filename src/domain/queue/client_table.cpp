@@ -1,6 +1,7 @@
 #include "domain/queue/client_table.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <set>
 #include <utility>
 
@@ -11,6 +12,11 @@ namespace {
 bool counts_against_allowance(const client_row& row) {
   bool has_taken = row.has(client_row::has_held) && !(row.has(client_row::user) && row.has(client_row::has_bought));
   return has_taken || (row.has(client_row::live) && !row.has(client_row::slowed));
+}
+
+bool is_counted_but_not_live(const client_row& row) {
+  return counts_against_allowance(row) &&
+         (row.has(client_row::user) || !row.has(client_row::live) || row.has(client_row::slowed));
 }
 
 /// By how much one more entry would exceed the allowance, up to `most`.
@@ -146,7 +152,12 @@ void client_table::recount(const client_row& before, const client_row& after) {
       is_counted ? counts.add(client) : counts.remove(client);
   };
   follow(counted_, counts_against_allowance(before), counts_against_allowance(after));
-  follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
+  follow(not_live_, is_counted_but_not_live(before), is_counted_but_not_live(after));
+  if (!client.is_user) {
+    follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
+    follow(slowed_entries_, before.has(client_row::slowed), after.has(client_row::slowed));
+    follow(bought_, before.has(client_row::has_bought), after.has(client_row::has_bought));
+  }
   auto total = [&](std::uint32_t sum, client_row::flag flag) {
     return sum + (after.has(flag) ? 1 : 0) - (before.has(flag) ? 1 : 0);
   };
@@ -189,20 +200,22 @@ void client_table::set_blocks(const set_blocked_clients& c) {
 
 bool client_table::is_blocked(const client_row& row, wall_time now) const {
   auto has_block = [&](const client_id& client) {
-    auto later = std::ranges::upper_bound(state_.blocks, client_block{client, now});
-    return later != state_.blocks.end() && later->client == client;
+    auto own = std::ranges::equal_range(state_.blocks, client, {}, &client_block::client);
+    return !own.empty() && now < own.back().until;
   };
   return row && !row.has(client_row::user) && (has_block(row.client()) || has_block({row.network}));
 }
 
-std::vector<std::uint32_t> client_table::largest_networks(std::size_t most) const {
+// ---- usage ----------------------------------------------------------------------------------------------------------
+
+std::vector<client_id> client_table::largest_clients(std::size_t networks_max) const {
   std::set<std::pair<std::uint64_t, std::uint32_t>> largest;
   std::set<std::uint32_t> networks;
   auto consider = [&](std::uint32_t network, std::uint64_t count) {
-    if (largest.size() == most && count <= largest.begin()->first)
+    if (largest.size() == networks_max && count <= largest.begin()->first)
       return;
     largest.emplace(count, network);
-    if (largest.size() > most)
+    if (largest.size() > networks_max)
       largest.erase(largest.begin());
   };
   auto keep = [&] {
@@ -216,7 +229,44 @@ std::vector<std::uint32_t> client_table::largest_networks(std::size_t most) cons
   for (const auto& [network, slowed] : slowed_)
     consider(network, slowed.entries);
   keep();
-  return {networks.begin(), networks.end()};
+  std::set<client_id> clients;
+  for (auto network : networks) {
+    clients.insert({network});
+    for (const auto* counts : {&counted_, &listed_, &slowed_entries_, &bought_})
+      clients.insert(counts->largest_address(network));
+  }
+  return {clients.begin(), clients.end()};
+}
+
+std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& clients,
+                                                 const waiting_room& room) const {
+  std::vector<client_usage> all;
+  for (const auto& client : clients) {
+    auto in = [&](const client_counts& counts) {
+      return static_cast<std::uint32_t>(counts.count(client, std::numeric_limits<std::uint32_t>::max()));
+    };
+    auto slowed = in(slowed_entries_);
+    all.push_back({client, in(counted_)-in(not_live_) + slowed, slowed, 0, 0, in(bought_), in(listed_)});
+  }
+  auto each_with = [&](ticket_number t, const auto& change) {
+    auto client = room.book().client_of(t).client();
+    for (auto at = std::ranges::lower_bound(all, client_id{client.network}, {}, &client_usage::client);
+         at != all.end() && at->client.network == client.network; ++at)
+      if (at->client.covers(client))
+        change(*at);
+  };
+  for (const auto& [t, visit] : room.visits())
+    each_with(t, [](client_usage& usage) {
+      --usage.waiting;
+      ++usage.visits;
+    });
+  for (const auto& held : state_.held)
+    each_with(held.first, [&](client_usage& usage) { usage.held += held.second.seats; });
+  return all;
+}
+
+std::size_t client_table::bytes() const {
+  return counted_.bytes() + not_live_.bytes() + listed_.bytes() + slowed_entries_.bytes() + bought_.bytes();
 }
 
 } // namespace sluice::domain

@@ -91,11 +91,16 @@ public:
   /// True once after the blocks have changed.
   bool take_unchecked_visits() { return std::exchange(state_.has_unchecked_visits, false); }
 
-  /// The networks with the most entries that count, wait in an overflow lane or are listed; ascending.
-  std::vector<std::uint32_t> largest_networks(std::size_t most) const;
+  // Usage, without reading the rows
+
+  /// The networks with the most entries that count, wait in an overflow lane or are listed; ascending. Each is followed by its largest
+  /// addresses.
+  std::vector<client_id> largest_clients(std::size_t networks_max) const;
+  /// Of addresses and networks, which must be ascending.
+  std::vector<client_usage> usage_of(const std::vector<client_id>& clients, const waiting_room& room) const;
 
   /// On the heap, beside the rows.
-  std::size_t bytes() const { return counted_.bytes() + listed_.bytes(); }
+  std::size_t bytes() const;
 
 private:
   /// All of a network's slowed entries share one lane.
@@ -110,7 +115,10 @@ private:
 
   stored state_;
   client_counts counted_;
-  client_counts listed_;
+  client_counts not_live_; // of those: the ended entries, and all of logins
+  client_counts listed_;   // this and the next two leave out logins
+  client_counts slowed_entries_;
+  client_counts bought_;
   std::uint32_t buyers_ = 0;
   std::uint32_t listed_total_ = 0;
   std::map<std::uint32_t, slowed_network> slowed_;
