@@ -200,8 +200,8 @@ void client_table::set_blocks(const set_blocked_clients& c) {
 
 bool client_table::is_blocked(const client_row& row, wall_time now) const {
   auto has_block = [&](const client_id& client) {
-    auto own = std::ranges::equal_range(state_.blocks, client, {}, &client_block::client);
-    return !own.empty() && now < own.back().until;
+    auto after = std::ranges::upper_bound(state_.blocks, client, {}, &client_block::client);
+    return after != state_.blocks.begin() && std::prev(after)->client == client && now < std::prev(after)->until;
   };
   return row && !row.has(client_row::user) && (has_block(row.client()) || has_block({row.network}));
 }
