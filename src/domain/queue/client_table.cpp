@@ -246,7 +246,8 @@ std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& c
       return static_cast<std::uint32_t>(counts.count(client, std::numeric_limits<std::uint32_t>::max()));
     };
     auto slowed = in(slowed_entries_);
-    all.push_back({client, in(counted_)-in(not_live_) + slowed, slowed, 0, 0, in(bought_), in(listed_)});
+    auto counted = in(counted_);
+    all.push_back({client, counted - in(not_live_) + slowed, slowed, 0, 0, in(bought_), in(listed_)});
   }
   auto each_with = [&](ticket_number t, const auto& change) {
     auto client = room.book().client_of(t).client();

@@ -151,9 +151,6 @@ void ticket_book::restore(std::shared_ptr<ticket_chunk> chunk) {
   auto size = chunk->size();
   chunks_.push_back(std::move(chunk));
   changed_.push_back(false);
-  for (std::uint32_t row = 0; row < size; ++row) // most of the time goes to the index's cache misses
-    if (auto user = chunks_.back()->user_at(row); !user.empty())
-      index_.prefetch(hash_of_user(user));
   for (std::uint32_t row = 0; row < size; ++row) {
     ticket_number t{++last_};
     const auto& formers = chunks_.back()->formers;

@@ -31,9 +31,6 @@ public:
     }
   }
 
-  /// Begins to load what a search for this hash reads first.
-  void prefetch(std::uint64_t hash) const { __builtin_prefetch(&directory_[bucket_of(hash)]->slots[slot_of(hash)]); }
-
   /// Adds a ticket under a hash. The caller made sure the user has none yet.
   void insert(std::uint64_t hash, ticket_number ticket);
   /// The user's ticket `before` is replaced by `after`.
