@@ -37,6 +37,7 @@ const std::vector<const char*> change_no_booking{
     "POST /admin/v1/events/{event}/actions/warm-up",
     "POST /admin/v1/events/{event}/group-grants",
     "POST /admin/v1/events/{event}/messages",
+    "POST /api/v1/door/events/{event}/guests",
     "POST /api/v1/events/{event}/buyer-token",
     "POST /api/v1/events/{event}/queue/heartbeat",
     "POST /api/v1/me/bookings",
