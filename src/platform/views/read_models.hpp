@@ -295,6 +295,12 @@ public:
 
   const ended_access& ended() const { return ended_; }
 
+  /// From a map whose keys are event numbers.
+  template <class Map>
+  void erase_deleted(Map& by_event) const {
+    std::erase_if(by_event, [this](const auto& entry) { return find(entry.first) == nullptr; });
+  }
+
   /// The catalogue's entry for a slug.
   std::optional<domain::catalogue_entry> entry(std::string_view slug) const;
 

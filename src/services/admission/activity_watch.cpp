@@ -20,10 +20,6 @@ void activity_watch::look(clock::time_point now, const std::shared_ptr<views::ev
   if (now - w->asked < interval)
     return;
   w->asked = now;
-  if (now - pruned_ > std::chrono::hours{1}) { // of events that are deleted or idle
-    std::erase_if(events_, [this](const auto& known) { return known.second->asked < pruned_; });
-    pruned_ = now;
-  }
   auto [count, tickets] = event->with_board([](const views::serving_board& board) {
     return std::pair{board.inside(), board.latest_inside(sample_max)};
   });

@@ -20,6 +20,8 @@ public:
   void look(std::chrono::steady_clock::time_point now, const std::shared_ptr<views::event_view>& event,
             const std::vector<node_id>& others);
 
+  void forget_deleted(const views::read_models& models) { models.erase_deleted(events_); }
+
 private:
   using clock = std::chrono::steady_clock;
 
@@ -33,7 +35,6 @@ private:
 
   silence_poll& poll_;
   std::map<event_number, std::shared_ptr<watched>> events_;
-  clock::time_point pruned_;
 };
 
 } // namespace sluice::admission

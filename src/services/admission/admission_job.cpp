@@ -4,6 +4,8 @@
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 
+#include <utility>
+
 namespace sluice::admission {
 
 admission_job::admission_job(parts p)
@@ -16,6 +18,12 @@ admission_job::admission_job(parts p)
 }
 
 void admission_job::step(time_point now) {
+  if (auto catalogue = parts_.models.catalogue(); std::exchange(catalogue_, catalogue) != catalogue) {
+    visits_.forget_deleted(parts_.models);
+    activity_.forget_deleted(parts_.models);
+    outflow_.forget_deleted(parts_.models);
+    order_.forget_deleted(parts_.models);
+  }
   auto others = parts_.reachable_others();
   std::vector<std::shared_ptr<views::event_view>> led;
   for (const auto& event : parts_.models.polled(polled_to_)) {

@@ -57,6 +57,7 @@ private:
   cap_controller caps_;
   client_watch clients_{parts_.models, parts_.queries};
   event_number polled_to_{};
+  std::shared_ptr<const domain::catalogue_update> catalogue_; // at the last step
 };
 
 } // namespace sluice::admission

@@ -33,6 +33,9 @@ public:
   /// Call once a second for each event that this node leads, from one job.
   void look(std::chrono::steady_clock::time_point now, const std::shared_ptr<views::event_view>& event);
 
+  /// From the job that calls `look`.
+  void forget_deleted(const views::read_models& models) { models.erase_deleted(stated_); }
+
   /// JSON with the Merkle path from a queue entry to the last statement. Call it within event_feed_source::read.
   result<std::string> proof(const indexing::event_feed& feed, ticket_number ticket);
 

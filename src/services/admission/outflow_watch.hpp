@@ -24,6 +24,11 @@ public:
   /// Call once a second for each event that this node leads.
   void look(std::chrono::steady_clock::time_point now, const views::event_view& event);
 
+  void forget_deleted(const views::read_models& models) {
+    models.erase_deleted(steered_);
+    models.erase_deleted(checkouts_);
+  }
+
 private:
   using clock = std::chrono::steady_clock;
 

@@ -18,6 +18,8 @@ public:
   /// Call once a second for every event, whichever node leads it.
   void look(std::chrono::steady_clock::time_point now, views::event_view& event);
 
+  void forget_deleted(const views::read_models& models) { models.erase_deleted(told_); }
+
 private:
   using clock = std::chrono::steady_clock;
 
