@@ -143,8 +143,7 @@ result<std::string> sale_report_service::compute(const rpc::calls::order_log& q,
   auto secrets = parts_.secrets();
   if (!plan || !secrets)
     return rpc::declined();
-  auth::order_secrets order{*secrets->keys};
-  return audit::order_log_page(feed, plan->definition().id, order, q.after, q.form == "compact");
+  return audit::order_log_page(feed, plan->definition().id, *secrets->keys, q.after, q.form == "compact");
 }
 
 result<std::string> sale_report_service::compute(const rpc::calls::order_proof& q,

@@ -82,4 +82,15 @@ std::string text_of_statement(std::string_view statement) {
   return crypto::from_base64url(statement.substr(first + 1, last - first - 1)).value_or("");
 }
 
+std::optional<error> refuse_inherited(const key_ring& keys, std::string_view statement) {
+  auto header = json::parse_json(crypto::from_base64url(statement.substr(0, statement.find('.'))).value_or(""));
+  const auto* key_id = header ? header->find("kid") : nullptr;
+  if (key_id == nullptr || keys.publishes(key_id->text))
+    return std::nullopt;
+  return error{
+      errc::action_not_allowed,
+      "this queue's order cannot be checked here: it was signed with secrets that a restored snapshot or a clone does "
+      "not have. Check it on the original cluster, or on one restored from its continuous backup"};
+}
+
 } // namespace sluice::auth

@@ -51,4 +51,7 @@ std::string signed_statement(const key_ring& keys, std::string_view json);
 /// What it says, unchecked; empty if it is none.
 std::string text_of_statement(std::string_view statement);
 
+/// An error if another cluster signed it. This one then lacks the secret of that queue's receipts, and would publish wrong marks.
+std::optional<error> refuse_inherited(const key_ring& keys, std::string_view statement);
+
 } // namespace sluice::auth

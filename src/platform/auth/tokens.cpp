@@ -232,6 +232,11 @@ std::optional<key_ring> key_ring::parse(std::string_view text) {
   return ring;
 }
 
+bool key_ring::publishes(std::string_view key_id) const {
+  auto has_id = [&](const auto& key) { return key.id == key_id; };
+  return key_id == next_id_ || std::ranges::any_of(admission_, has_id) || std::ranges::any_of(retired_, has_id);
+}
+
 std::string key_ring::jwks() const {
   std::string text;
   json::json_writer w{text};

@@ -46,6 +46,9 @@ public:
   /// The secret of receipts and raffles, which no renewal changes.
   const std::string& order_secret() const { return order_secret_; }
 
+  /// Whether `jwks` lists a key with this id.
+  bool publishes(std::string_view key_id) const;
+
   /// The public admission keys as a JSON Web Key Set (RFC 7517): the current one, the previous one and the next one.
   /// Retired ones stand apart, in `retiredKeys`, which verifiers of tokens ignore.
   std::string jwks() const;

@@ -75,10 +75,7 @@ void order_watch::look(clock::time_point now, const std::shared_ptr<views::event
 
 signed_order order_watch::read_on(const indexing::event_feed& feed, const auth::credentials& secrets,
                                   const std::string& event) {
-  std::erase_if(lines_, [&](const auto& known) {
-    auto view = parts_.models->find(known.first);
-    return !view || !view->summary(); // the event was removed
-  });
+  parts_.models->erase_deleted(lines_);
   auto order = std::make_shared<auth::order_secrets>(*secrets.keys);
   return {lines_[feed.event], feed, [order, number = feed.event, event](const domain::user_joined& joined) {
             return order->mark_of(number, event, joined);
@@ -132,6 +129,8 @@ result<std::string> order_watch::proof(const indexing::event_feed& feed, ticket_
   auto statement = event->with_board([](const views::serving_board& b) { return b.figures().order_statement; });
   auto said = read_statement(statement);
   auto order = read_on(feed, *secrets, plan->definition().id);
+  if (auto refusal = auth::refuse_inherited(*secrets->keys, order.first_statement()))
+    return *refusal;
   auto index = order.count_up_to({ticket.value - 1});
   if (order.count_up_to(ticket) == index)
     return error{errc::not_found, "nobody joined with this ticket"};

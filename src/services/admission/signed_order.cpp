@@ -24,6 +24,9 @@ signed_order::signed_order(order_tree& tree, const indexing::event_feed& feed, m
       tree.marks.add(last.entries.emplace_back(entry_of(*joined)).leaf);
       if (size() % merkle_tree::run == 0 && f.index - last.index <= order_tree::dense_span)
         last.entries = std::vector<entry>{};
+    } else if (f.what && tree.first_statement.empty()) {
+      if (const auto* stated = std::get_if<domain::order_stated>(&*f.what))
+        tree.first_statement = stated->statement;
     }
     tree.read = f.index;
     return true;

@@ -29,6 +29,7 @@ struct order_tree {
 
   merkle_tree marks;
   std::vector<run> runs; // of the tree
+  std::string first_statement;
   log_index read = 0;
 };
 
@@ -41,6 +42,9 @@ public:
   signed_order(order_tree& tree, const indexing::event_feed& feed, marker mark_of);
 
   std::size_t size() const { return tree_.marks.size(); }
+
+  /// Empty until there is one.
+  const std::string& first_statement() const { return tree_.first_statement; }
 
   /// How many entries have this number or a lower one.
   std::size_t count_up_to(ticket_number ticket);

@@ -6,6 +6,7 @@ import re
 import threading
 import time
 
+from backups import Destination, await_copied
 from harness import Case, Customer, definition, main, wait_for
 from order_witness import Line, climb, content_of, mark_of, read_log
 
@@ -80,6 +81,37 @@ class OpenOrder(Case):
         self.assertEqual(len(self.keys()["keys"]), 3)  # current, previous and next
         checked = self.node.ctl("verify-order", "past", "--receipt", receipt)
         self.assertEqual(checked.returncode, 0, checked)
+
+    def test_no_restored_copy_calls_a_genuine_receipt_forged(self):
+        backup = Destination(self.make_folder("backup"))
+        original = self.make_node(*backup.options, name="original", provider=self.provider).start()
+        original.put_event(definition("past", receipts=True))
+        receipt = Customer(original, "past").join()["receipt"]
+        original.act("past", "close")
+        wait_for(lambda: original.client().get("/api/v1/events/past/order").json.get("says", {}).get("final"), 30, "the report is signed")
+        self.assertEqual(original.ctl("backup", "create").returncode, 0)
+        await_copied(original)
+        original.stop()
+        copies = {"snapshot": [next((original.data / "backups").iterdir())], "clone": [backup.location, "--clone"], "continuous": [backup.location]}
+        for name, source in copies.items():
+            with self.subTest(name):
+                keeps_secrets = name == "continuous"
+                copy = self.make_node(*(backup.options if keeps_secrets else ("--payment-mode", "test")), name=name, provider=self.provider)
+                backup.run("sluiced", "--data", copy.data, "--listen", "127.0.0.1:0", "--restore", *source, "--exit-after-restore", exits=0, key=None)
+                if keeps_secrets:
+                    copy.key_file.write_text(original.key)
+                http = copy.start().client()
+                wait_for(lambda: http.get("/api/v1/events/past/order").status == 200, 20, "the event is loaded")
+                proof = http.get("/api/v1/events/past/order/proof?ticket=1")
+                checked = copy.ctl("verify-order", "past", "--receipt", receipt)
+                copy.kill()
+                self.assertNotIn("WRONG", checked.stdout)
+                self.assertEqual(checked.returncode, 0 if keeps_secrets else 1, checked)
+                if keeps_secrets:
+                    self.assertEqual(proof.status, 200, proof)
+                else:
+                    self.assert_problem(proof, 409, "ACTION_NOT_ALLOWED")
+                    self.assertIn("cannot be checked here", checked.stderr)
 
     def test_places_are_drawn_once_the_public_value_is_known(self):
         def open_in(seconds):

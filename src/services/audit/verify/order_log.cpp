@@ -65,8 +65,10 @@ void append(std::string& page, const indexing::told_fact& f, event_number number
 
 } // namespace
 
-std::string order_log_page(const indexing::event_feed& feed, const std::string& event, auth::order_secrets& secrets,
-                           log_index after, bool is_compact) {
+result<std::string> order_log_page(const indexing::event_feed& feed, const std::string& event,
+                                   const auth::key_ring& keys, log_index after, bool is_compact) {
+  auth::order_secrets secrets{keys};
+  std::optional<error> refusal;
   std::string page;
   log_index last = after;
   bool has_more = false;
@@ -76,13 +78,18 @@ std::string order_log_page(const indexing::event_feed& feed, const std::string& 
       return false;
     }
     last = f.index;
-    if (f.what)
-      append(page, f, feed.event, event, secrets, is_compact);
-    return true;
+    if (!f.what)
+      return true;
+    if (const auto* stated = std::get_if<domain::order_stated>(&*f.what))
+      refusal = auth::refuse_inherited(keys, stated->statement);
+    append(page, f, feed.event, event, secrets, is_compact);
+    return !refusal;
   });
+  if (refusal)
+    return *refusal;
   if (has_more)
     page += "{\"next\":" + std::to_string(last) + "}\n";
-  return page.empty() ? "\n" : page; // an empty text would mean no answer
+  return page.empty() ? std::string{"\n"} : page; // an empty text would mean no answer
 }
 
 } // namespace sluice::audit

@@ -9,7 +9,7 @@
 namespace sluice::audit {
 
 /// Facts after log index `after`, one JSON a line. The last line is {"next": …}, to go on from, while there are more.
-std::string order_log_page(const indexing::event_feed& feed, const std::string& event, auth::order_secrets& secrets,
-                           log_index after, bool is_compact = false);
+result<std::string> order_log_page(const indexing::event_feed& feed, const std::string& event,
+                                   const auth::key_ring& keys, log_index after, bool is_compact);
 
 } // namespace sluice::audit

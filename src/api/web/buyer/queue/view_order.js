@@ -32,6 +32,16 @@ function verdict({ isListed, isSigned, entry, tickets }, drawn) {
     : t('It holds: you were number {number} of {total} to join, and nobody can change that any more.', { number: count(entry), total: count(tickets) });
 }
 
+/**
+ * Why a receipt could not be checked.
+ * @param {{ code?: string }} problem
+ */
+function unchecked(problem) {
+  if (problem.code === 'NOT_FOUND') return { text: t('The signed order does not have this position yet.'), next: t('There is a new one every ten seconds.') };
+  if (problem.code === 'ACTION_NOT_ALLOWED') return { text: t('Receipts of this sale can no longer be checked, because it was restored from a backup without its signing keys.') };
+  return problem;
+}
+
 const isDrawn = (raffle) => ['OPEN', 'CLOSED', 'DRAWN'].includes(raffle?.state);
 
 /// With several draws, the node does not say where each one's numbers begin, so a verdict then speaks only of the order of joining.
@@ -64,7 +74,7 @@ function receiptForm(id, order, signal) {
         told.hidden = false;
         say(told.textContent);
       } catch (problem) {
-        box.show(problem.code === 'NOT_FOUND' ? { text: t('The signed order does not have this position yet.'), next: t('There is a new one every ten seconds.') } : problem);
+        box.show(unchecked(problem));
       } finally {
         busy(check, false);
       }
