@@ -74,8 +74,9 @@ std::string describe_change(const domain::fact& record, const domain::placed_eve
           },
           [](const domain::event_changed& c) { return c.by.empty() ? "" : "event.changed " + c.what + ", by " + c.by; },
           [](const domain::cluster_changed& c) {
-            return c.by.empty() ? ""
-                                : c.what + (domain::has_public_subject(c.what) ? ' ' + c.subject : "") + ", by " + c.by;
+            return c.by.empty() || c.what == "settings changed"
+                       ? "" // those stay
+                       : c.what + (domain::has_public_subject(c.what) ? ' ' + c.subject : "") + ", by " + c.by;
           },
           [](const auto&) { return ""; },
       },
@@ -114,6 +115,8 @@ void discarded_changes::read(destination& from, const restore_source& source, st
   scratch_folder folder{scratch_};
   storage::rocks_store store{{folder.path()}};
   auto end = replay_backup(from, source, store);
+  if (!end.catalogue.sealed_settings.empty() && end.cluster_key == replayed_.cluster_key)
+    latest_settings_ = end.catalogue.sealed_settings;
   std::map<event_number, domain::placed_event> plans;
   each_stored_event(store, end, [&](const stored_event& e) { plans[e.view.number()] = e.plan.placed(); });
   for (const auto& [number, event] : events_)
@@ -157,7 +160,24 @@ std::vector<std::string> discarded_changes::lines(bool with_users) const {
   return all;
 }
 
+/// Earlier ones could lack the backup and the alerts, or have a key that is retired. Below their feature level, only the node's
+/// folder gets them, from which it shares them after the activation.
+void discarded_changes::keep_latest_settings() {
+  auto& catalogue = replayed_.catalogue;
+  if (latest_settings_.empty() || latest_settings_ == catalogue.sealed_settings)
+    return;
+  catalogue.sealed_settings = latest_settings_;
+  domain::share_settings command{latest_settings_, catalogue.settings_revision, "kept by a restore"};
+  if (catalogue.feature_level < command.level())
+    return;
+  partition_map assigned{static_cast<std::uint32_t>(replayed_.indexes.size())};
+  offline_replica replica{store_, partition_id{0}, assigned};
+  replica.append(entity_ref::of_catalogue(), codec::encode(command), command.level());
+  replica.take_checkpoint();
+}
+
 void discarded_changes::protect() {
+  keep_latest_settings();
   std::map<event_number, safeguards> needed;
   for (const auto& [order, c] : changes_)
     if (events_.contains(c.event))

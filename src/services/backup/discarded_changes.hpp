@@ -17,7 +17,7 @@ public:
 
   /// Oldest first. Store them only without users, since no erasure would reach them.
   std::vector<std::string> lines(bool with_users) const;
-  /// Applies the safeguards to the store.
+  /// Applies the safeguards to the store, and gives it the cluster's latest settings.
   void protect();
 
 private:
@@ -32,6 +32,7 @@ private:
     domain::placed_event placed;
   };
 
+  void keep_latest_settings();
   void read(destination& from, const restore_source& source, std::optional<wall_time> after);
 
   storage::log_store& store_;
@@ -39,6 +40,7 @@ private:
   std::filesystem::path scratch_; // has room for another store
   std::map<event_number, restored_event> events_;
   std::set<std::string> erased_; // users
+  std::string latest_settings_;  // sealed
   /// By time, partition, entry and item. A cluster's feed begins with that of its predecessor.
   std::map<std::tuple<wall_time, partition_id, log_index, int>, change> changes_;
 };

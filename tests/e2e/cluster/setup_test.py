@@ -6,7 +6,7 @@ import re
 import shutil
 import subprocess
 
-from backups import Destination, await_copied, destroy
+from backups import Destination, await_copied, destroy, now_text
 from cluster import Cluster
 from harness import PROGRAMS, Customer, definition, free_port, main, wait_for
 from secrets_test import open_to_others
@@ -181,15 +181,20 @@ class NewCluster(SetupCase):
         self.assertIn("not from the CA that the token names", self.make_machine(6).set_up(*join, token, exits=1))
         self.assert_well()
 
-    def test_11_a_restore_brings_back_the_settings_and_the_ca(self):
+    def test_11_a_restore_to_an_earlier_time_has_the_latest_settings_and_the_ca(self):
         self.n1.run("backup", "create")
         shutil.copytree(next((self.n1.data / "backups").iterdir()), self.folder / "snapshot")
         await_copied(self.n1)
+        before = now_text()
+        self.n1.run("cluster", "settings", "--yes", self.settings_file(self.backups + 'public-url = "https://later.example"\n'))
+        await_copied(self.n1)
         sold, shown = self.n1.verify("show")["confirmed"], self.n1.run("cluster", "settings")
         destroy(*self.nodes)
-        self.backup.run("sluiced", "--config", self.n3.config, "--restore", self.backup.location, "--exit-after-restore", exits=0, key=None)
+        self.backup.run("sluiced", "--config", self.n3.config, "--restore", self.backup.location, "--until", before, "--exit-after-restore",
+                        exits=0, key=None)
         self.assertEqual(self.n3.start().run("cluster", "settings"), shown)
         self.assertEqual(self.n3.verify("show")["confirmed"], sold)
+        self.n3.resume_restored("show")
         for node in (self.n1, self.n2):
             self.join(node, self.n3)
         self.assert_well()
