@@ -35,7 +35,7 @@ export class Node {
   news = [];
   listeners = new Map();
   lastId = 0;
-  /** Hears 'admitted', 'claimed' or 'ended', and a queue number. */
+  /** Hears 'admitted', 'claimed' or 'ended', and a queue number. After 'drawn', it also gets the new number. */
   onRecord = () => {};
 
   constructor(program, level, event) {
@@ -70,7 +70,7 @@ export class Node {
       if (this.news.length) {
         for (const { what, id, text } of this.news.splice(0)) {
           if (what === 'bytes' || what === 'closed') this.listeners.get(id)?.(what === 'bytes' ? text : null);
-          else this.onRecord(what, id);
+          else this.onRecord(what, id, text);
         }
       } else if (this.timers[0]?.due <= this.now) {
         this.timers.shift().call();

@@ -32,10 +32,12 @@ function chooseSale(random) {
 async function play(seed, level) {
   const random = seeded(seed);
   const { event, ahead, behind } = chooseSale(random);
-  const node = new Node(program, level, event);
+  const hasRaffle = seed % 8 === 4;
+  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 604_800, sale: { opensAt: 'OPENING' } }) });
   const visitors = [];
-  node.onRecord = (what, number) => {
+  node.onRecord = (what, number, drawn) => {
     for (const v of visitors) {
+      if (what === 'drawn' && number === v.number) (v.note(what), (v.number = Number(drawn)));
       const isTurn = what === 'admitted' && number >= v.number && !v.endedAt && !v.turnAt;
       if (isTurn) (v.note('turn'), (v.turnAt = node.now));
       if (number === v.number) (v.note(what), (v[`${what}At`] = node.now));
@@ -44,6 +46,7 @@ async function play(seed, level) {
   };
   const isPaused = seed % 8 === 0; // the visitors are the first to be called when it resumes
   if (isPaused) (node.call({ do: 'pause' }), node.after(60_000 * 20 ** random(), () => node.call({ do: 'resume' })));
+  if (hasRaffle) node.after(60_000 * 20 ** random(), () => (node.call({ do: 'draw' }), node.call({ do: 'crowd', people: 2 })));
   node.call({ do: 'crowd', people: isPaused ? 0 : ahead });
   while (visitors.length < 3) {
     const visitor = new Visitor(node, event.admission, seeded(random() * 2 ** 31));

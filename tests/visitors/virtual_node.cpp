@@ -1,6 +1,9 @@
 // The in-process node for the visitors' test, which sends one JSON command a line and reads one line back. See README.md.
 #include "api/http/bridge.hpp"
+#include "base/core/hash/sha256.hpp"
 #include "base/json/document.hpp"
+#include "base/json/times.hpp"
+#include "domain/queue/lot_table.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/admission/presence_watch.hpp"
 #include "support/machine_host.hpp"
@@ -17,9 +20,9 @@ using namespace std::chrono_literals;
 
 class virtual_node {
 public:
-  virtual_node(std::uint32_t level, const std::string& event_file) : node_{level} {
+  virtual_node(std::uint32_t level, std::string event_file) : node_{level}, file_{std::move(event_file)} {
     node_.machines().feed = [this](log_index, event_number, const std::string& fact) { note(fact); };
-    node_.admin("PUT", "/events/show", event_file);
+    define(24h);
     event_ = node_.services().models.find(event_number{1});
   }
 
@@ -38,6 +41,8 @@ public:
       add_crowd(number("people"));
     } else if (what == "pause" || what == "resume") {
       node_.admin("POST", "/events/show/actions/" + what, "{}");
+    } else if (what == "draw") {
+      draw();
     } else if (what == "pass") {
       pass(milliseconds{number("ms")});
     }
@@ -47,6 +52,36 @@ public:
   std::string take_news() { return "[" + std::to_string(node_.now()) + std::exchange(news_, {}) + "]"; }
 
 private:
+  /// A raffle's file has "OPENING" for that time.
+  void define(milliseconds until_opening) {
+    auto file = file_;
+    constexpr std::string_view placeholder = "OPENING";
+    if (auto at = file.find(placeholder); at != std::string::npos)
+      file.replace(at, placeholder.size(), json::to_text(wall_time_from_ms(node_.now()) + until_opening));
+    node_.admin("PUT", "/events/show", file);
+  }
+
+  /// The first visitor, who has joined behind the crowd, wins one of the first places.
+  void draw() {
+    define(-1s);
+    node_.pass(1s);
+    std::string seed;
+    for (int i = 0; seed.empty() || sha256(seed + ':' + std::to_string(visitors_.front().value))[0] != 0; ++i)
+      seed = hex_of(sha256(std::to_string(i)));
+    node_.machines().execute(entity_ref::of_event(event_->number()), codec::encode(domain::draw_places{seed, seed}));
+  }
+
+  void renumber(const domain::places_drawn& drawn) {
+    std::vector<ticket_number> numbers;
+    auto next = drawn.entrants;
+    for (auto former : order_of(drawn))
+      if (++next.value; std::ranges::count(visitors_, former) > 0) {
+        numbers.push_back(next);
+        tell("drawn", former.value, std::to_string(next.value));
+      }
+    visitors_ = std::move(numbers);
+  }
+
   /// They are always present, and never claim their turn.
   void add_crowd(std::int64_t people) {
     for (; people > 0; --people) {
@@ -99,6 +134,8 @@ private:
     if (const auto* joined = std::get_if<domain::user_joined>(&fact);
         joined != nullptr && !joined->user.starts_with("crowd"))
       visitors_.push_back(joined->ticket);
+    if (const auto* drawn = std::get_if<domain::places_drawn>(&fact))
+      renumber(*drawn);
     auto tell_of = [this](std::string_view what, ticket_number t) {
       if (!visitors_.empty() && t >= visitors_.front() && t.value <= visitors_.back().value + 1)
         tell(what, t.value, {});
@@ -119,6 +156,7 @@ private:
   }
 
   test::test_node node_;
+  std::string file_;
   std::shared_ptr<views::event_view> event_;
   std::map<std::int64_t, std::unique_ptr<test::pending_request>> connections_;
   std::vector<ticket_number> visitors_;

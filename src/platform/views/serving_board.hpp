@@ -128,6 +128,9 @@ public:
 
   bool has_measured_visits() const { return estimator_.has_measured_visits(); }
 
+  /// The current phase has a raffle that is not drawn yet.
+  bool awaits_draw() const { return estimator_.awaits_draw(); }
+
   /// When the sale opens, while it has not.
   std::optional<wall_time> opens_at() const { return estimator_.opens_at(); }
 

@@ -49,6 +49,8 @@ std::optional<span> due_soon(const views::event_view& event, std::uint32_t featu
     // Lanes may be ahead of the rest.
     auto lanes = f.waiting - board.waiting_in(0);
     auto most = std::min<std::uint64_t>(soon + f.admission.max_active_users + lanes, silence_poll::tickets_max - 1);
+    if (keeps_turns && board.awaits_draw()) // anybody may be drawn first
+      most = silence_poll::tickets_max - 1;
     auto last = std::min<std::uint64_t>(f.now_serving.value + most, f.last_ticket.value);
     span s{{f.now_serving.value + 1}, {static_cast<std::uint32_t>(last)}};
     if (auto first = board.first_in_lanes(); first && first < s.first) // only the rest of the line moves what it serves

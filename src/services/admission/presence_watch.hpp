@@ -15,6 +15,7 @@
 namespace sluice::admission {
 
 /// The first and the last of the entries whose turn comes within minutes, or would if admission began now.
+/// Before a draw, that may be any entrant.
 std::optional<std::pair<ticket_number, ticket_number>> due_soon(const views::event_view& event,
                                                                 std::uint32_t feature_level);
 /// Those of them who have been silent for too long.
