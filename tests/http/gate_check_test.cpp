@@ -1,6 +1,7 @@
 // The gate check, as a proxy calls it.
 #include "api/http/bridge_services.hpp"
 #include "api/http/unattended.hpp"
+#include "base/json/times.hpp"
 #include "platform/views/newcomers.hpp"
 #include "platform/views/pass_users.hpp"
 #include "support/test_node.hpp"
@@ -70,6 +71,18 @@ TEST_CASE_METHOD(gated_site, "gate check: newcomers pass at once until the room 
   CHECK(check(from(1)).status == 401);
   CHECK(users("/activeUsers") == 3);
   CHECK(users("/waitingUsers") == 0);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: a visit from before a postponement waits for the opening", "[http][gate]") {
+  put(R"("maxActiveUsers":3)");
+  auto first = check(from(1));
+  auto opens = json::to_text(wall_time_from_ms(node.now()) + 10min);
+  put(R"("maxActiveUsers":3)", R"("identity":"anonymous","sale":{"opensAt":")" + opens + R"("})");
+  CHECK(check(from(1, pass_in(first))).status == 401);
+  CHECK(node.send("POST", base + "/queue/admission", {}, first.field("X-Queue-Token")).problem() ==
+        "409 EVENT_NOT_OPEN");
+  node.pass(10min, 1s);
+  CHECK(check(from(1, pass_in(first))).field("X-Queue-Ticket") == "1");
 }
 
 TEST_CASE_METHOD(gated_site, "gate check: a burst of newcomers waits for the rate, or leaves nothing behind",

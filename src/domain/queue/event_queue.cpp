@@ -348,7 +348,8 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const cla
   if (is_terminal(current))
     return ctx.refuse(errc::ticket_expired, "the turn is over; join again");
   bool first = current == ticket_state::admitted;
-  if (room_.count().suspended.visits && (first || room_.visit_of(*t)->deadline <= ctx.now().log))
+  bool is_at_closed_gate = ctx.definition().gate != gate_mode::off && ctx.is_active(kept_turn_level);
+  if (room_.count().suspended.visits && (first || is_at_closed_gate || room_.visit_of(*t)->deadline <= ctx.now().log))
     return ctx.refuse(errc::event_not_open, "the sale was postponed; the turn is kept, claim it when the sale opens");
   const auto& v = room_.claim(*t, ctx.now(), c.id, c.is_background);
   if (first) {

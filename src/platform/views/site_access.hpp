@@ -1,6 +1,7 @@
 // When a request without a visit may reach the site behind a gate. Pure functions of the serving board.
 #pragma once
 
+#include "domain/schedule/sale_schedule.hpp"
 #include "platform/views/serving_board.hpp"
 
 #include <chrono>
@@ -17,6 +18,14 @@ inline bool is_open_to_all(const serving_board& board) {
   auto phase = board.published_phase();
   bool is_over = phase == closed || phase == sold_out; // whoever still waits will not be admitted
   return is_over || (phase != paused && board.present() == 0);
+}
+
+/// Before the opening, and while a pause hides that a draw is due. The timeouts of visits are suspended then, so a visit that
+/// still passed would never end.
+inline bool suspends_visits(const serving_board& board) {
+  auto phase = board.published_phase();
+  bool has_closed_raffle = board.figures().raffle.at == domain::raffle_state::stage::closed;
+  return is_before_opening(phase) || (phase == domain::event_phase::paused && has_closed_raffle);
 }
 
 /// Whether the admission rate allows so many admissions within `instant_entry_wait`.

@@ -207,7 +207,10 @@ void gate(bridge& b, const call_ptr& c) {
     return b.answer(c, gate_refusal(b, c, errc::client_blocked, "blocked for a while"));
   if (d.admission.mode == domain::admission_mode::off && c->event->with_board(views::is_open_to_all))
     return b.answer(c, gate_approval({}));
-  if (shown.visit)
+  // Below that level, the waiting page could claim the visit again, and would send the visitor back here.
+  bool is_closed = b.services().models.catalogue()->feature_level >= domain::kept_turn_level &&
+                   c->event->with_board(views::suspends_visits);
+  if (shown.visit && !is_closed)
     return admit_visitor(b, c, who, shown.visit);
   auto ticket = shown.ticket();
   if (fails_open) {
