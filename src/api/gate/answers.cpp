@@ -196,6 +196,13 @@ web::response<web::string_body> to_waiting_page(const web::request_header<web::f
   return r;
 }
 
+web::response<web::string_body> back_to_site(const std::string& address) {
+  web::response<web::string_body> r{web::status::found, 11};
+  r.set(web::field::location, address);
+  r.set(web::field::cache_control, "no-store");
+  return r;
+}
+
 web::response<web::string_body> with_staff_pass(std::string_view secret) {
   constexpr std::chrono::seconds lifetime = std::chrono::days{30};
   web::response<web::string_body> r{web::status::see_other, 11};

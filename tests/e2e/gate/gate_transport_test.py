@@ -257,6 +257,12 @@ class Transport(Case):
         self.assertEqual(client.get("/sale", **BROWSER).status, 302)
         self.assertIs(client.connection, connection)
 
+    def test_an_old_waiting_page_leads_to_the_site_once_no_rule_names_its_event(self):
+        client = self.make_gate().client()
+        self.assertEqual(client.get("/line/?event=past&to=%2Fcart%3Fitem%3D7", **BROWSER).headers["Location"], "/cart?item=7")
+        for page in ("/line/?event=shop&to=%2Fcart", "/line/?event=past", "/line/?event=past&to=//other.example/"):
+            self.assertEqual(client.get(page, **BROWSER).status, 200, page)
+
     def hold_an_order(self, gate):
         self.site.release.clear()
         self.addCleanup(self.site.release.set)

@@ -9,6 +9,7 @@
 #include "base/core/gate_cookies.hpp"
 #include "base/logging/logging.hpp"
 #include "base/net/client_address.hpp"
+#include "base/net/way_back.hpp"
 
 #include <algorithm>
 #include <set>
@@ -68,6 +69,15 @@ std::optional<std::string> pass_in_link(const std::string& target) {
   return target.substr(start.size(), target.find('?') - start.size()); // messengers add tracking parameters
 }
 
+/// For a waiting page whose event no rule names any more, as in a tab that is opened again after the sale: where it leads.
+/// Otherwise empty.
+std::string way_past_removed_queue(const rule_set& rules, std::string_view target) {
+  auto start = std::string{line_path} + '?';
+  auto query = target.starts_with(start) ? target.substr(start.size()) : std::string_view{};
+  auto event = net::own_parameter(query, "event");
+  return event.empty() || std::ranges::count(rules.rules, event, &line_rule::event) > 0 ? "" : net::way_back(query);
+}
+
 said answer_pass_link(const rule_set& rules, const std::string& secret, const head& h,
                       const site_languages& languages) {
   bool is_valid = std::ranges::any_of(rules.exemptions, [&](const auto& e) { return accepts_pass(e, secret); });
@@ -113,6 +123,8 @@ private:
     if (target.starts_with(line_path)) {
       if (auto secret = pass_in_link(target))
         co_return co_await write(answer_pass_link(*rules, *secret, h, thread_.shared.memory.languages()), in);
+      if (auto address = way_past_removed_queue(*rules, target); !address.empty())
+        co_return co_await write(back_to_site(address), in);
       co_return co_await to_node(in, e, *rules);
     }
     auto match = rule_for(rules->rules, target);

@@ -115,7 +115,7 @@ export async function mount(root, context) {
   const saved = savedCourses(event, prepare, signal);
   const lists = el('a', { class: 'button', href: `#/waiting/${encodeURIComponent(id)}`, text: t('Go to the waiting list'), hidden: true });
   // A gate that fails open lets everybody in while the queue cannot be reached.
-  const toSite = el('div', { class: 'to-site', hidden: true }, el('p', { text: t('The site may be open meanwhile.') }), wayOn(id));
+  const toSite = el('div', { class: 'to-site', hidden: true }, event.gateFailsOpen !== false && el('p', { text: t('The site may be open meanwhile.') }), wayOn(id)); // or the queue has been removed
   const waiting = el(
     'section',
     { class: 'card waiting' },
@@ -275,7 +275,7 @@ export async function mount(root, context) {
     if (waiting.hidden || isStale) return;
     const reason = t('Reconnecting. You keep your position in line.');
     isStale = true;
-    toSite.hidden = event.categories.length > 0 || !event.gate || event.gateFailsOpen === false || !store.isPlaceStored(id);
+    toSite.hidden = event.categories.length > 0 || !event.gate || !store.isPlaceStored(id);
     for (const figure of [place, ahead, estimate, behind]) setText(figure, '…');
     why.hidden = false;
     setText(why, reason);
