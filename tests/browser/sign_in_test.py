@@ -158,6 +158,29 @@ class SignIn(Case, PageSteps):
         self.browser.press(".holdings a", "Continue choosing")
         self.browser.find("[data-area=drawing].picked")
 
+    def test_a_page_that_stays_open_keeps_the_courses_saved_on_another_device(self):
+        self.sell("cart", "node", sale={"opensAt": f"{NEXT_YEAR}-03-01T09:00"},
+                  areas=[course(name, day) for name, day in (("Biology", "Mon"), ("Drawing", "Tue"), ("Law", "Wed"), ("Music", "Thu"))])
+        phone = Person(self.site)
+        phone.sign_in("node", "dee")
+        token = phone.call("POST", "/api/v1/events/cart/buyer-token", {}).json["token"]
+
+        def saved():
+            return {item["area"] for item in phone.holdings().get("cart", {}).get("selection", {}).get("items", [])}
+
+        def save_on_phone(*areas):
+            self.assertEqual(self.node.client(token).request("PUT", "/api/v1/events/cart/selection", {"items": [{"area": a} for a in areas]}).status, 204)
+            wait_for(lambda: saved() == set(areas), 10, "the phone's selection is listed", 0.2)
+        save_on_phone("biology", "drawing")
+        self.on_new_device("/#/event/cart")
+        self.sign_in("dee")
+        self.browser.click(".preparation summary")
+        self.browser.find("[data-area=drawing].picked")
+        save_on_phone("biology", "law")
+        self.browser.click("[data-area=music] button.pick")
+        wait_for(lambda: saved() == {"biology", "law", "music"}, 15, lambda: f"both devices' changes are saved, not {saved()}", 0.2)
+        self.browser.find("[data-area=law].picked")
+
     def test_a_buyer_whose_login_ends_in_line_is_told_and_gets_their_position_back(self):
         self.sell("line", "node", sale={"opensAt": from_now(3_000).isoformat()}, preQueueSeconds=3_600)
         self.on_new_device("/#/event/line")

@@ -1,6 +1,7 @@
 // Saves a prepared selection on the server, for the person's other devices.
-import { hasAccounts } from '../client/account.js';
+import { hasAccounts, indexLag, loadHoldings } from '../client/account.js';
 import * as api from '../client/api.js';
+import { claimsOf } from '../client/claims.js';
 import { keepToken, tokenAt } from '../client/identity.js';
 import { Choice, requestItems } from '../purchase/choice.js';
 import * as store from '../client/store.js';
@@ -25,7 +26,7 @@ async function tokenToSave(event) {
 export function storeSelection(event, choice) {
   // The page's clock may lag behind the node's.
   const at = Math.max(api.now(), ...store.bookings().map((/** @type {{at: string}} */ b) => Date.parse(b.at) || 0));
-  store.update(event, { choice: { ...choice, at }, choiceSavedAt: undefined });
+  store.update(event, { choice: { ...choice, at, base: store.journey(event).choice?.base }, choiceSavedAt: undefined });
 }
 
 /**
@@ -41,21 +42,52 @@ export async function saveSelection(event) {
   const seen = body.items && chosen.seen;
   const put = (/** @type {object} */ sent) => api.call('PUT', `${api.at(event.id)}/selection`, { token, body: sent, tries: 3 });
   await put({ ...body, seen }).catch((problem) => (seen && problem.code === 'UNKNOWN_FIELD' ? put(body) : Promise.reject(problem))); // from an older node
-  if (JSON.stringify(store.journey(event.id).choice) === JSON.stringify(choice)) store.update(event.id, { choiceSavedAt: api.now() });
+  const latest = store.journey(event.id).choice;
+  const isLatest = JSON.stringify(latest) === JSON.stringify(choice);
+  if (latest) store.update(event.id, { choice: { ...latest, base: { items: chosen.items, at: api.now() } }, ...(isLatest && { choiceSavedAt: api.now() }) });
+  return true;
+}
+
+/**
+ * Takes over the courses that were added or removed elsewhere since this browser last had the server's selection, its `base`.
+ * @param {import('../items.js').Sale} event
+ * @returns {Promise<boolean>} whether that has changed the stored selection
+ */
+async function mergeOtherDevices(event) {
+  if (!hasAccounts(event) || store.journey(event.id).choice?.base?.at > api.now() - indexLag) return false;
+  const holdings = await loadHoldings({ tries: 1, timeout: 3_000 }).catch(() => undefined);
+  const own = holdings?.events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
+  const { choice } = store.journey(event.id);
+  if (!own || !choice) return false;
+  /** @type {(items: import('../items.js').Item[] | undefined, item: import('../items.js').Item) => boolean} */
+  const has = (items, { area }) => Boolean(items?.some((one) => one.area === area));
+  const [base, theirs] = [choice.base?.items, own.selection?.items ?? []];
+  const kept = choice.items.filter((/** @type {import('../items.js').Item} */ item) => has(theirs, item) || !has(base, item));
+  const added = theirs.filter((item) => !has(base, item) && !has(kept, item));
+  if (!added.length && kept.length === choice.items.length) return false;
+  const items = [...kept, ...added];
+  const isLeft = (/** @type {string} */ area) => has(items, { area }) || !(has(base, { area }) || has(theirs, { area }));
+  const seen = Object.fromEntries(Object.entries({ ...own.selection?.seen, ...choice.seen }).filter(([area]) => isLeft(area)));
+  store.update(event.id, { choice: { ...choice, items, seen, base: { items: theirs } } });
   return true;
 }
 
 /**
  * @param {import('../items.js').Sale} event
  * @param {(isSaved: boolean) => void} onResult not called if the server has no account for the buyer
+ * @param {() => void} [onMerged] with it, the save keeps the changes of other devices, and calls it if there are any
  * @returns {() => void} call it after each change. The save goes on if the view is left
  */
-export function selectionSaver(event, onResult) {
+export function selectionSaver(event, onResult, onMerged) {
   let timer = 0;
   // A save that arrived after the booking would bring the selection back.
   const isOrdered = () => store.journey(event.id).holding || ['checkout', 'receipt'].includes(store.stepOf(event.id));
+  async function save() {
+    if (onMerged && (await mergeOtherDevices(event))) onMerged();
+    if (!isOrdered() && (await saveSelection(event))) onResult(true);
+  }
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => isOrdered() || saveSelection(event).then((isSaved) => isSaved && onResult(true), () => onResult(false)), restFor);
+    timer = setTimeout(() => isOrdered() || save().catch(() => onResult(false)), restFor);
   };
 }

@@ -15,7 +15,7 @@ import * as store from './store.js';
  */
 
 const tokensMax = 100;
-const indexLag = 3_000; // the server's list may not have a change yet that is younger
+export const indexLag = 3_000; // the server's list may not have a change yet that is younger
 
 /**
  * @param {string} login
@@ -124,7 +124,7 @@ export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identit
 export function adoptSelection(event, selection) {
   const { items, best, seen = store.journey(event).choice?.seen } = selection ?? {}; // nodes keep `seen` from feature level 7
   const counts = best && (best.ticketTypes ?? { '': best.quantity });
-  store.update(event, { choice: items && { items, best: best && { ...best, counts }, seen, at: api.now() }, choiceSavedAt: 1 });
+  store.update(event, { choice: items && { items, best: best && { ...best, counts }, seen, at: api.now(), base: { items } }, choiceSavedAt: 1 });
 }
 
 /**

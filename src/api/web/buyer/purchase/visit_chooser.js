@@ -43,12 +43,14 @@ export function visitChooser(event, options, onChange) {
  * @param {HTMLElement} root
  * @param {import('../items.js').Sale} event
  * @param {AbortSignal} signal
+ * @param {() => void} showAgain starts the view anew, from the stored selection
  */
-export async function prepare(root, event, signal) {
+export async function prepare(root, event, signal, showAgain) {
   if (hasCourses(event)) dropUsedSelection(event.id);
   const box = problemBox();
   const saved = el('span', { class: 'saved', role: 'status' });
-  const save = selectionSaver(event, (isSaved) => setText(saved, isSaved ? t('It is also on your other devices.') : t('It could not be saved for your other devices.')));
+  const tell = (/** @type {boolean} */ isSaved) => setText(saved, isSaved ? t('It is also on your other devices.') : t('It could not be saved for your other devices.'));
+  const save = selectionSaver(event, tell, hasCourses(event) ? showAgain : undefined);
   const { node, start, show } = visitChooser(event, { signal, box }, () => (setText(saved, ''), save()));
   root.append(el('p', { class: 'muted small' }, t('Your selection is saved for your turn. Nothing is reserved until then.'), ' ', saved), box.node, node);
   const { choice, choiceSavedAt, buyerGroups: known, token = known && tokenAt(event.id) } = store.journey(event.id);

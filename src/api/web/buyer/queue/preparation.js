@@ -18,6 +18,7 @@ export function preparation(event, signal) {
   const body = el('div', { class: 'view', 'data-loading': t('Loading…') });
   const node = el('details', { class: 'preparation' }, el('summary', { text: t('Prepare your selection while you wait') }), body);
   let open = new AbortController();
+  const showAgain = () => node.dispatchEvent(new Event('toggle'));
   let isAsked = false; // opened by the person, not restored after a reload
   node.firstChild.addEventListener('click', () => (isAsked = true));
   signal.addEventListener('abort', () => open.abort());
@@ -32,7 +33,7 @@ export function preparation(event, signal) {
     try {
       const [purchase] = await Promise.all([loadPurchase(shown), syncEvent(event)]);
       if (shown.aborted) return;
-      const started = purchase.prepare(body, event, shown);
+      const started = purchase.prepare(body, event, shown, showAgain);
       if (isAsked) node.scrollIntoView(); // now: once the stock has arrived, the person may be choosing already
       await started;
     } catch (problem) {
@@ -42,12 +43,12 @@ export function preparation(event, signal) {
       box.show(problem);
     }
   });
-  // Or the next change here would overwrite what the person has chosen on another device meanwhile.
+  // The person may have chosen on another device meanwhile.
   const catchUp = async () => {
     const saved = () => JSON.stringify(store.journey(event.id).choice?.items?.map((/** @type {import('../items.js').Item} */ item) => [item.seat ?? item.area, item.quantity ?? 1, store.journey(event.id).choice.seen?.[item.area]]));
     const before = saved();
     if (node.open && !document.hidden) await syncEvent(event);
-    if (saved() !== before && store.journey(event.id).choiceSavedAt === 1) node.dispatchEvent(new Event('toggle'));
+    if (saved() !== before && store.journey(event.id).choiceSavedAt === 1) showAgain();
   };
   for (const name of ['focus', 'visibilitychange']) addEventListener(name, catchUp, { signal });
   node.open = Boolean(store.journey(event.id).preparing);
