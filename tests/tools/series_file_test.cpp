@@ -112,6 +112,14 @@ TEST_CASE_METHOD(series_files, "include: a file completes an import, and keeps i
   CHECK(d.series.id.empty());
 }
 
+TEST_CASE_METHOD(series_files, "include: an import with the event's own id gets a warning", "[tools][series]") {
+  auto warnings = [&](const std::string& id) {
+    return lines(read("include: hall.yaml\nid: " + id + "\nname: Show\nstartsAt: 2030-04-12T20:00\n").front().doubts);
+  };
+  CHECK_THAT(warnings(definition(hall).id), Contains("stay in force after you delete them here"));
+  CHECK_THAT(warnings("show"), !Contains("stay in force"));
+}
+
 TEST_CASE_METHOD(series_files, "include: an import resets no setting of another included file", "[tools][series]") {
   write("sale.yaml", "timeZone: Asia/Seoul\nidentity: anonymous\nadmission: {usersPerMinute: 7}\n");
   std::string show = "include: [sale.yaml, hall.yaml]\nid: show\nname: Show\nstartsAt: 2030-04-12T20:00\n";

@@ -118,6 +118,12 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
     if (std::string currency{domain::currency_meant(part.text_of("currency"))};
         !currency.empty() && writes_money(event) && !writes_money(part))
       rewrite_as_money(part, currency);
+    if (auto id = part.text_of("id"); !id.empty() && id == event.text_of("id") && event.find("dates") == nullptr)
+      warnings.push_back(
+          {"/id",
+           "is also that of " + file +
+               ". Importing that again copies this file's settings into it, where they "
+               "stay in force after you delete them here. Change the id in that file, and import with the new --id"});
     for (const char* own : {"id", "name", "startsAt", "series"}) // these say which event it is
       remove_field(part, own);
     std::string before{domain::currency_meant(merged.text_of("currency"))};

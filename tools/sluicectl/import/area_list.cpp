@@ -333,6 +333,8 @@ private:
       if (area.family.empty()) { // each size can have a code of its own
         area.family = role == area_column::size ? area.name : area.key;
         area.family_name = area.name;
+        if (role == area_column::size && !code.ends_with("-" + variant))
+          area.product_code = code;
       }
       if (!area.key.ends_with("-" + variant))
         area.key.append("-").append(variant);

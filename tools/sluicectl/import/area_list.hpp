@@ -21,6 +21,7 @@ struct listed_area {
   std::string name;
   std::string family; // the course or product of which it is a section or size; empty: it stands alone
   std::string family_name;
+  std::string product_code; // of a size that is grouped by its name, unless the code names the size
   std::uint32_t capacity = 0;
   std::uint32_t credits = 0; // hundredths
   std::uint32_t limit = 0;   // per user; 0: the table gives none

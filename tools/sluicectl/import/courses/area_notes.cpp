@@ -37,6 +37,25 @@ std::string mixed_types_note(const area_list& list, const std::string& heading) 
   return {};
 }
 
+/// A code may be that of a size or of a product, so the name decides. That is wrong if two products have one name.
+std::string product_codes_note(const area_list& list, const std::string& heading) {
+  std::map<std::string_view, const listed_area*> by_name;
+  std::map<std::string_view, const listed_area*> by_code;
+  auto advice = "; if the code identifies the product, give --column 'course=" + heading + "'";
+  for (const auto& area : list.areas) {
+    if (area.product_code.empty())
+      continue;
+    if (const auto* first = by_name.try_emplace(area.family, &area).first->second;
+        first->product_code != area.product_code)
+      return "sizes with one name, such as '" + first->key + "' and '" + area.key +
+             "', are one product and share its limit per user" + advice;
+    if (const auto* first = by_code.try_emplace(area.product_code, &area).first->second; first->family != area.family)
+      return "sizes with different names, such as '" + first->key + "' and '" + area.key +
+             "', are separate products, so a buyer can have both" + advice;
+  }
+  return {};
+}
+
 } // namespace
 
 std::vector<std::string> notes_about(const area_list& list, const area_header& header) {
@@ -45,6 +64,8 @@ std::vector<std::string> notes_about(const area_list& list, const area_header& h
   std::vector<std::string> notes;
   if (list.is_timetable)
     notes.push_back(unlinked_sections_note(list));
+  if (header.columns.contains(area_column::code))
+    notes.push_back(product_codes_note(list, heading(area_column::code)));
   if (header.columns.contains(area_column::type))
     notes.push_back(mixed_types_note(list, heading(area_column::type)));
   if (header.columns.contains(area_column::audience))
