@@ -134,6 +134,8 @@ std::vector<std::string> cells_to_show(const json::document& row, const std::vec
       text = domain::amount_text(number_in(row, c.key), text_in(row, "currency"));
     else if (c.type == "count")
       text = figure_in(row, c.key);
+    else if (c.type == "boolean")
+      text = flag_in(row, c.key) ? "yes" : "";
     else if (c.type == "time" && text.size() > without_offset)
       text = text.substr(0, without_offset).replace(text.find('T'), 1, " ");
     cells.push_back(printable(text));
