@@ -162,6 +162,10 @@ TEST_CASE("notices: only those about a booking or an offer ask for an address, a
   CHECK(told(entry).asks_contact);
   CHECK(told(entry).cause == notice_cause::offer);
   CHECK_THAT(told(entry).text, Contains("Accept before") && Contains("https://t.example/#/waiting/term"));
+  entry.state = domain::waiting_state::expired;
+  CHECK_FALSE(delivery::has_notice(entry));
+  entry.skipped_for = errc::requirement_missing;
+  CHECK_THAT(told(entry).text, Contains("no longer held for you") && Contains("something that it requires"));
   CHECK_THAT(told(domain::items_exchanged{reservation_id{}, {}, "ann", {}, {}, lab()}).text,
              Contains("exchanged") && Contains("lab × 2") && Contains("LINK"));
 }

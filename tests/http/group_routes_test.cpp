@@ -1,4 +1,6 @@
 // Rules between items: requirements, shared capacities, restricted groups and extras, and waiting lists that meet them.
+#include "formats/codec/fact.hpp"
+#include "support/machine_host.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
@@ -193,6 +195,122 @@ TEST_CASE("groups: a restriction holds for positions, and ends holds and turns w
   s.node.pass(1s);
   CHECK(s.send("POST", held.field("Location") + "/payment", R"({"method":"free"})", ann).status == 410);
   CHECK(s.entries(bob).text("/entries/0/skippedFor") == "NOT_ELIGIBLE");
+}
+
+TEST_CASE("groups: an offer that loses its lab ends with that reason", "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto booking = s.book(ann, "bio lab1");
+  s.book(s.enter("bob"), "bio lab1");
+  auto cat = s.enter("cat");
+  REQUIRE(s.wait(cat, R"({"area":"bio","with":[{"area":"lab2"}]})").status == 201);
+  s.drop(ann, booking, "bio lab1");
+  REQUIRE(s.node.within(5s, [&] { return s.entries(cat).text("/entries/0/state") == "OFFERED"; }));
+  auto reason = sluice::errc::ok;
+  s.node.machines().feed = [&](auto, auto, const std::string& bytes) {
+    auto fact = sluice::codec::decode_fact(bytes).value();
+    if (const auto* moved = std::get_if<sluice::domain::waiting_entry_moved>(&fact))
+      reason = moved->skipped_for;
+  };
+  s.node.admin("POST", "/events/show/areas/lab2/cancel", R"({"reason":"flooded"})");
+  CHECK(s.node.within(2s, [&] { return s.state(id) == "CANCELLED"; }));
+}
+
+SECTION("staff can let the student keep one") {
+  s.send("POST", "/admin/v1/reservations/" + id + "/refunds",
+         R"({"reason":"passed last year","overrides":["limits"],"items":)" + sale::items("lab2") + "}");
+  s.node.pass(1s);
+  CHECK(s.node.admin("GET", "/reservations/" + id).text("/items/0/area") == "bio");
+}
+}
+
+TEST_CASE("groups: areas share a capacity, and so do their waiting lists", "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto bob = s.enter("bob");
+  auto cat = s.enter("cat");
+  s.book(ann, "art");
+  auto id = s.book(bob, "history");
+  auto full = s.hold(cat, "art");
+  CHECK(full.problem() == "409 SEAT_NOT_AVAILABLE");
+  CHECK(full.number("/rule/limit") == 2);
+  CHECK(s.node.get("/api/v1/events/show/availability").number("/areas/3/available") == 0);
+  REQUIRE(s.wait(cat, R"({"area":"art"})").status == 201);
+  s.drop(bob, id, "history");
+  CHECK(s.entries(cat).text("/entries/0/state") == "OFFERED");
+  CHECK(s.hold(bob, "history").status == 409);
+}
+
+TEST_CASE("groups: a waiting entry shows its obstacle, and can give up the fallback without losing its position",
+          "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto bob = s.enter("bob");
+  auto cat = s.enter("cat");
+  auto id = s.book(ann, "art history");
+  auto entry = std::to_string(s.wait(bob, R"({"area":"art"})").number("/entryId"));
+  s.wait(cat, R"({"area":"art"})");
+  auto fallback = s.book(bob, "design");
+  CHECK(s.entries(bob).text("/entries/0/blockedBy/code") == "TIME_CLASH");
+  CHECK(s.entries(bob).text("/entries/0/blockedBy/conflictsWith/area") == "design");
+  auto path = "/api/v1/events/show/waiting-list/" + entry;
+  auto give = R"({"give":{"reservationId":")" + fallback + R"(","items":)" + sale::items("design") + "}}";
+  CHECK(s.send("PUT", path, "{}", cat).problem() == "404 NOT_FOUND");
+  CHECK(s.send("PUT", path, give, bob).number("/position") == 1);
+  CHECK_FALSE(s.entries(bob).has("/entries/0/blockedBy"));
+  s.drop(ann, id, "art");
+  CHECK(s.entries(bob).text("/entries/0/state") == "EXCHANGED");
+}
+
+TEST_CASE("groups: an entry takes a lab with its lecture", "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto cat = s.enter("cat");
+  auto id = s.book(ann, "bio lab1");
+  s.book(s.enter("bob"), "bio lab1");
+  REQUIRE(s.wait(cat, R"({"area":"bio","with":[{"area":"lab2"}]})").status == 201);
+  s.drop(ann, id, "bio");
+  auto offer = s.node.get("/api/v1/events/show/holds/" + s.entries(cat).text("/entries/0/offer/holdId"), cat);
+  CHECK(offer.text("/items/1/area") == "lab2");
+}
+
+TEST_CASE("groups: a restriction holds for positions, and ends holds and turns when the grant ends", "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto bob = s.enter("bob");
+  CHECK(s.hold(ann, "logic").problem() == "422 NOT_ELIGIBLE");
+  s.grant("ann", true);
+  auto held = s.hold(ann, "logic");
+  REQUIRE(held.status == 201);
+  CHECK(s.wait(bob, R"({"area":"logic"})").problem() == "422 NOT_ELIGIBLE");
+  s.grant("bob", true);
+  REQUIRE(s.wait(bob, R"({"area":"logic"})").status == 201);
+  s.grant("bob", false);
+  s.grant("ann", false);
+  s.node.pass(1s);
+  CHECK(s.send("POST", held.field("Location") + "/payment", R"({"method":"free"})", ann).status == 410);
+  CHECK(s.entries(bob).text("/entries/0/skippedFor") == "NOT_ELIGIBLE");
+}
+
+TEST_CASE("groups: an offer that loses its lab ends with that reason", "[http][rules]") {
+  sale s{courses};
+  auto ann = s.enter("ann");
+  auto booking = s.book(ann, "bio lab1");
+  s.book(s.enter("bob"), "bio lab1");
+  auto cat = s.enter("cat");
+  REQUIRE(s.wait(cat, R"({"area":"bio","with":[{"area":"lab2"}]})").status == 201);
+  s.drop(ann, booking, "bio lab1");
+  REQUIRE(s.node.within(5s, [&] { return s.entries(cat).text("/entries/0/state") == "OFFERED"; }));
+  std::vector<std::string> notices;
+  auto plan = s.node.services().models.find("show")->plan();
+  s.node.machines().feed = [&](log_index, event_number, const std::string& fact) {
+    if (auto notice = delivery::notice_of(codec::decode_fact(fact).value(), plan->placed()))
+      notices.push_back(notice->text);
+  };
+  s.node.admin("POST", "/events/show/areas/lab2/cancel", R"({"reason":"no assistant"})");
+  s.node.pass(2s);
+  CHECK(s.entries(cat).text("/entries/0/state") == "EXPIRED");
+  CHECK(reason == sluice::errc::requirement_missing);
 }
 
 TEST_CASE("extras: parking needs a seat, counts as none, and is redeemed separately", "[http][rules]") {

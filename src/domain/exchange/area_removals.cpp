@@ -13,12 +13,23 @@ namespace sluice::domain {
 
 namespace {
 
+/// The owner of an offer was told that it stands until its deadline, so they get a notice.
+void end_early(const area_removals::dependencies& d, hold_id hold, errc why) {
+  d.holds.lapse(d.ctx, hold);
+  d.offers.erase_if([&](const hold_id& id, const standing_offer& offer) {
+    bool has_ended = id == hold && d.ctx.now.level >= group_rules_level;
+    if (has_ended)
+      d.ctx.tell_event(offer_ended{.entry = offer.entry, .state = waiting_state::expired, .why = why});
+    return has_ended;
+  });
+}
+
 void remove_from_hold(const area_removals::dependencies& d, const hold_id& hold, const cancelled_area& cancelled) {
   auto parts = split_off(d.holds.at(hold).parts, cancelled.block);
   if (parts.returned.empty())
     return;
   if (parts.kept.empty() || d.holds.at(hold).replaces) { // the rest is not what the buyer gives the old items for
-    d.holds.lapse(d.ctx, hold);
+    end_early(d, hold, errc::requirement_missing);
     return end_visit_if_done(d.ctx, d.buyer);
   }
   items_exchanged change{std::nullopt, hold, d.ctx.user, std::move(parts.returned), {}, std::move(parts.kept)};
@@ -31,6 +42,9 @@ void remove_from_hold(const area_removals::dependencies& d, const hold_id& hold,
 void remove_from_booking(reservation_handle r, const cancelled_area& cancelled) {
   auto parts = split_off(r->parts, cancelled.block);
   if (r->state != reservation_state::confirmed || parts.returned.empty())
+    return;
+  // It was scanned after the buyer's change had been accepted, such as during the payment of a rebooking.
+  if (cancelled.lost_by == refund_source::buyer && r->tickets.would_void_used(r->parts, parts.kept))
     return;
   refund_record refund;
   refund.source = cancelled.lost_by.value_or(refund_source::event);
@@ -75,7 +89,7 @@ void end_holds_of_lost_groups(const area_removals::dependencies& d, const loss_c
     const auto& [id, h] = *next++;
     auto items = items_of(h.parts);
     if (!d.buyer.pins.contains(id) && count_obstacles(*t.rules, now, items) > count_obstacles(*t.rules, before, items))
-      d.holds.lapse(d.ctx, hold_id{id});
+      end_early(d, id, errc::not_eligible);
   }
 }
 

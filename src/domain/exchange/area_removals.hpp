@@ -12,6 +12,7 @@ class item_exchanger;
 class reservation_table;
 class session_holds;
 struct buyer_view;
+class offer_table;
 struct session_context;
 
 class area_removals {
@@ -20,6 +21,7 @@ public:
     const session_context& ctx;
     const buyer_view& buyer;
     session_holds& holds;
+    offer_table& offers;
     reservation_table& reservations;
     const item_exchanger& exchanger;
   };

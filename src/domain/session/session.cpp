@@ -129,7 +129,9 @@ private:
 
   exchange_handler::dependencies for_exchanges() { return {ctx_, buyer_, state_.exchanges, placer_, exchanger_}; }
 
-  area_removals::dependencies for_areas() { return {ctx_, buyer_, state_.holds, state_.reservations, exchanger_}; }
+  area_removals::dependencies for_areas() {
+    return {ctx_, buyer_, state_.holds, state_.offers, state_.reservations, exchanger_};
+  }
 
   offer_handler::dependencies for_offers() {
     return {ctx_, buyer_, state_.holds, state_.offers, placer_, exchanger_, state_.groups};

@@ -507,11 +507,14 @@ void event_waitlists::settle_offer(event_context& ctx, const offer_settled& t) {
 
 void event_waitlists::end_offer(event_context& ctx, const offer_ended& t, bool is_cancelled) {
   if (!t.has_waited) // otherwise its stock would count as held by the public, and a sold-out event would admit people
-    return ctx.send_to_self(offer_ended{t.entry, t.state, t.by, true});
+    return ctx.send_to_self(offer_ended{t.entry, t.state, t.by, true, t.why});
   const auto& list = lists().find(t.entry)->list;
   if (t.state == waiting_state::expired && !lists().exists(list))
     return record_end(ctx, state_.lists.end(t.entry, waiting_state::closed), t.by, is_cancelled);
-  end_entry(ctx, t.entry, t.state, t.by);
+  auto moved = moved_record(state_.lists.end(t.entry, t.state));
+  moved.by = t.by;
+  moved.skipped_for = t.why;
+  record_entry(ctx, std::move(moved));
 }
 
 void event_waitlists::set_standing(event_context& ctx, const buyer_standing& t, const waiting_lists::screen& screen) {

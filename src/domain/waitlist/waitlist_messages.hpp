@@ -237,6 +237,7 @@ struct offer_ended {
   waiting_state state{};
   std::string by = {};
   bool has_waited = false; // a superstep, for the blocks to report the hold's end
+  errc why = errc::ok;     // it has ended before its deadline, by this rule. Feature level 8
 };
 
 /// Tell of the event, for `leave_waiting_list`. The session answers the command.

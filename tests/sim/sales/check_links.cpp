@@ -61,7 +61,11 @@ void link_checker::on(const entry_stamp& at, event_number event, const domain::r
       return fail_at(run_, "links", at, event, f.user + " loses an item that required nothing that they have lost");
   }
   note_loss(at, event, f.user);
-  b.is_excused |= f.refund.keeps_dependants;
+  b.is_excused |= f.refund.keeps_dependants || (f.refund.source == domain::refund_source::buyer && b.has_used_ticket);
+}
+
+void link_checker::on(const entry_stamp&, event_number event, const domain::ticket_scanned& f) {
+  sales_[event].buyers[f.user].has_used_ticket = true;
 }
 
 void link_checker::on(const entry_stamp&, event_number event, const domain::payment_noted& f) {

@@ -17,12 +17,14 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::payment_noted& f);
+  void on(const entry_stamp& at, event_number event, const domain::ticket_scanned& f);
   void end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired);
 
 private:
   struct buyer {
     items booked; // after the last entry
     std::optional<log_index> lost_at;
+    bool has_used_ticket = false; // their own changes do not take it from them
     // These two are of the present entry.
     bool is_changed = false;
     bool is_excused = false; // by an override, or by a hold from before the rule

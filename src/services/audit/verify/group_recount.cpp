@@ -107,8 +107,13 @@ void group_recount::take(const domain::fact& f) {
           [&](const domain::refund_moved& m) {
             if (m.is_new)
               add_places(change(m.user, m.reservation), m.refund.parts, -1);
-            if (m.is_new && m.refund.keeps_dependants)
+            bool may_keep_used = m.refund.source == domain::refund_source::buyer && scanned_.contains(m.user);
+            if (m.is_new && (m.refund.keeps_dependants || may_keep_used))
               excused_.insert(m.user);
+          },
+          [&](const domain::ticket_scanned& m) {
+            if (has_groups_)
+              scanned_.insert(m.user);
           },
           [](const auto&) {},
       },

@@ -32,6 +32,7 @@ private:
   places taken_;
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
   std::set<hold_id> checked_holds_;                                  // unbooked, and made under the present rules
+  std::set<std::string> scanned_; // buyers with a used ticket, which their own changes do not take from them
   bool has_groups_ = false;
   // The rest are of the current entry.
   places moved_;

@@ -95,7 +95,8 @@ notice_content content_of(const domain::refund_moved& f) {
     told.phrase = r.parts.empty() ? &notice_wording::refund_checked
                   : f.cancels     ? &notice_wording::cancelled
                                   : &notice_wording::seats_cancelled;
-  } else if (is_credit && r.parts.empty()) {
+  } else if (is_credit &&
+             (r.parts.empty() || (f.cancels && *f.due > 0))) { // the cancellation's own notice names no amount
     told.phrase = &notice_wording::invoice_reduced;
   } else if (r.state == domain::refund_state::failed && f.before != r.state) {
     told.phrase = f.cancels ? &notice_wording::cancelled_unrefunded : &notice_wording::refund_failed;
@@ -176,6 +177,8 @@ notice_content content_of(const domain::waiting_entry_moved& f) {
   bool lacks_other_place = f.skipped_for == errc::seat_not_available && !f.wish.with.empty();
   if (f.state == domain::waiting_state::waiting && (obstacle_of(f.skipped_for) != nullptr || lacks_other_place))
     return {.phrase = &notice_wording::passed_over, .user = f.user, .cause = notice_cause::buyer, .skipped = &f};
+  if (f.state == domain::waiting_state::expired && f.skipped_for != errc::ok)
+    return {.phrase = &notice_wording::offer_withdrawn, .user = f.user, .skipped = &f};
   if (f.state != domain::waiting_state::offered || f.skipped_for != errc::ok)
     return {};
   notice_content told{&notice_wording::offered, f.user, nullptr, f.expires, f.parts};

@@ -21,7 +21,7 @@ struct notice_wording {
   notice_phrase postponed, brought_forward, rescheduled, relocated, sale_postponed, sale_rescheduled;
   notice_phrase resent, exchanged, rebooked, offered, area_cancelled, area_refunded, areas_moved, message;
   notice_phrase credits_changed, awaited_changed, awaited_cancelled, list_closed, awaited_event_cancelled;
-  notice_phrase passed_over, selection_left;
+  notice_phrase passed_over, offer_withdrawn, selection_left;
   std::string_view dependant, reason, for_clash, for_credits, for_limit, for_eligibility, for_requirement, for_demand,
       for_other_cause;
   std::string_view exchange_paused, times, credits, previous_credits, list_link;
