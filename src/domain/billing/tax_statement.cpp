@@ -199,6 +199,10 @@ std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, 
   return positive_shares(shares);
 }
 
+std::vector<amount_share> shares_beyond(const std::vector<priced_part>& gave, const std::vector<amount_share>& moved) {
+  return positive_shares(difference_of(share_table_of(gave), table_of(moved)));
+}
+
 bool raises_a_share(const std::vector<amount_share>& given_up) {
   return std::ranges::any_of(given_up, [](const amount_share& share) { return share.amount < 0; });
 }
@@ -211,8 +215,10 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
   unassigned_value unassigned;
   std::vector<amount_share> first;
   for (const auto& refund : refunds) {
+    bool is_move = refund.moved > 0; // its `given_up` names only what is refunded
     if (refund.split_from == 0 || refund.split_from + 1 != refund.number)
-      first = refund.parts.empty() || !refund.given_up.empty() ? refund.given_up : shares_of(refund.parts);
+      first =
+          refund.parts.empty() || (!refund.given_up.empty() && !is_move) ? refund.given_up : shares_of(refund.parts);
     else // what the record before it has not taken
       first = positive_shares(difference_of(table_of(first), statement.purposes.back().shares));
     for (std::size_t i = 0; i < statement.refunds.size(); ++i)
@@ -244,7 +250,7 @@ tax_statement statement_of(const std::vector<priced_part>& bought, std::int64_t 
       shift = left.take(0, first);
     } else {
       other = left.take(aside + returned, first);
-      refunded = other.take(returned);
+      refunded = other.take(returned, is_move ? refund.given_up : std::vector<amount_share>{});
       set_aside.add(other);
     }
     statement.purposes.push_back(refunded);

@@ -40,6 +40,8 @@ std::vector<amount_share> shares_of(const std::vector<priced_part>& parts);
 /// if the new items have more of it, such as the fees of two seats for one.
 std::vector<amount_share> shares_given_up(const std::vector<priced_part>& gave, const std::vector<priced_part>& took,
                                           std::uint32_t level);
+/// What the refund of a move is for: the shares that the new items do not take over.
+std::vector<amount_share> shares_beyond(const std::vector<priced_part>& gave, const std::vector<amount_share>& moved);
 bool raises_a_share(const std::vector<amount_share>& given_up);
 
 struct tax_statement {

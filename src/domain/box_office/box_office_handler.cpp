@@ -1,5 +1,6 @@
 #include "domain/box_office/box_office_handler.hpp"
 
+#include "domain/billing/tax_statement.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
@@ -117,6 +118,8 @@ keyed_refusal box_office_handler::settle(const dependencies& d, settled_hold&& s
   }
   if (held.replaces && ctx.now.level >= group_rules_level)
     held.replaces->keeps_dependants = c.sale.ignores_limits || (settled.spec.takes_over && needs.which.limits);
+  if (held.replaces && held.replaces->moved && held.replaces->refund > 0 && ctx.now.level >= accounting_level)
+    held.replaces->moved_shares = shares_of(held.parts);
   d.placer.record(settled.spec, held);
   auto r = d.reservations.add_pinned(ctx, c.reservation, c.hold, std::move(held));
   r->pay.method = payment_method::box_office;

@@ -209,9 +209,9 @@ struct refund_record {
   /// Part of its id, because a restored cluster uses numbers again: when it was made, or when the event or area was cancelled.
   /// Zero below feature level 6.
   wall_time stamp{};
-  wall_time replacement_stamp{};                      // of `replaced_by`
-  std::vector<amount_share> given_up = {};            // of an exchange of items with tax or a fee: what it refunds
-  std::optional<payout_record> payout = std::nullopt; // if it was OWED before
+  wall_time replacement_stamp{};           // of `replaced_by`
+  std::vector<amount_share> given_up = {}; // of an exchange or a move of items with tax or a fee: what it refunds
+  std::optional<payout_record> payout = std::nullopt;       // if it was OWED before
   std::optional<reservation_id> rebooked_to = std::nullopt; // the booking that has replaced `parts`
   // The rest since feature level 7. These three are part of the items' value beside `amount`. Each is negative in a record that
   // turns such money into a refund after all.

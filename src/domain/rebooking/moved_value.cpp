@@ -80,11 +80,12 @@ void forward_to_original(reservation_handle r, const resolve_refund& c, std::opt
 void ask_original(reservation_handle r, const refund_record& refund, provider_refund_is decision) {
   const auto& ctx = r.context();
   const auto& old = r->replaces.value().old;
+  bool names_shares = refund.parts.empty() || (refund.moved > 0 && !refund.given_up.empty());
   // A note also within one event, so that a long chain of moves takes no more supersteps.
   ctx.out.emplace_back(
       note{entity_ref::of_event(old.event),
            forward_refund{old.reservation, r.id(), ctx.event, refund_id(r.id(), refund), refund.amount,
-                          refund.payout.value().by, refund.parts.empty() ? refund.given_up : shares_of(refund.parts),
+                          refund.payout.value().by, names_shares ? refund.given_up : shares_of(refund.parts),
                           attempt_of(refund.payout.value()), decision}});
 }
 

@@ -57,7 +57,7 @@ refusal being_replaced_refusal() {
 }
 
 refusal other_series_refusal() {
-  return {errc::not_exchangeable, "a booking can be moved only to another date of its series", {}};
+  return {errc::not_exchangeable, "a booking can be rebooked only for another date of its series", {}};
 }
 
 refund_source source_of(const replaced_items& old) {

@@ -5,6 +5,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/billing/tax.hpp"
 #include "domain/feature_level.hpp"
 #include "domain/stock/parts.hpp"
 
@@ -62,6 +63,8 @@ struct replaced_items {
   bool is_pinned = false;                // by `pin`, or because both bookings are in that session
   std::vector<priced_part> carried = {}; // new items that their blocks still count as the old booking's
   bool keeps_dependants = false;         // since feature level 8, and also set by it: staff have set the rules aside
+  std::vector<amount_share> moved_shares =
+      {}; // likewise: what the new items' prices consist of, if the move also refunds
 
   std::uint32_t level() const {
     return keeps_dependants ? group_rules_level : moved || pin ? pin_level : rebooking_level;
@@ -69,7 +72,7 @@ struct replaced_items {
 
   static void fields(auto& m, auto& f) {
     f(1, m.reservation)(2, m.event)(3, m.parts)(4, m.refund)(5, m.currency)(6, m.by)(7, m.amount)(8, m.is_paid_out);
-    f(9, m.moved)(10, m.pin)(11, m.is_pinned)(12, m.carried)(13, m.keeps_dependants);
+    f(9, m.moved)(10, m.pin)(11, m.is_pinned)(12, m.carried)(13, m.keeps_dependants)(14, m.moved_shares);
   }
 
   friend bool operator==(const replaced_items&, const replaced_items&) = default;

@@ -1,5 +1,6 @@
 #include "domain/rebooking/replaced_booking.hpp"
 
+#include "domain/billing/tax_statement.hpp"
 #include "domain/changes/change_rules.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/key_store.hpp"
@@ -148,6 +149,8 @@ errc replaced_booking_handler::replace(reservation_handle r, const relayed<repla
   if (!is_promised) {
     refund.amount = old.moved ? old.refund : plan.amount;
     refund.moved = old.moved.value_or(0);
+    if (!old.moved_shares.empty())
+      refund.given_up = shares_beyond(plan.parts.returned, old.moved_shares);
     refund.withheld = plan.withheld;
     make_refund(r, std::move(refund), std::move(plan.parts), old.carried);
   } else if (!plan.parts.returned.empty()) {
