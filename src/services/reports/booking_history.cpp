@@ -2,6 +2,7 @@
 
 #include "base/core/overloaded.hpp"
 #include "domain/billing/apportion.hpp"
+#include "domain/placed_lookups.hpp"
 #include "domain/stock/parts.hpp"
 
 #include <algorithm>
@@ -285,7 +286,14 @@ booking_history::amounts booking_history::value_of(const item_list& items) const
 }
 
 void booking_history::set_items(item_list items, domain::ticket_status of_removed) {
-  tickets_.replace(domain::parts_of(items_), domain::parts_of(items), of_removed);
+  domain::extra_areas extras; // an exchange passes a check-in on only among extras, or among admissions
+  if (of_removed == domain::ticket_status::exchanged)
+    for (const auto* side : {&items_, &items})
+      for (const auto& item : *side)
+        if (const auto* area = item.area ? domain::area_at(*placed_, item.block) : nullptr;
+            area != nullptr && extra_group_of(placed_->definition, *area) != nullptr)
+          extras.push_back(item.block);
+  tickets_.replace(domain::parts_of(items_), domain::parts_of(items), of_removed, extras);
   items_ = std::move(items);
 }
 
