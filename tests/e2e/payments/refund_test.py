@@ -142,6 +142,18 @@ class Refunds(RefundCase):
         self.buy_by_redirect("late", "A-1-2")
         self.assert_agrees("late")
 
+    def test_a_cancelled_date_reports_the_refunds_of_its_moved_bookings(self):
+        for habit, state, code in (("refuse", "FAILED", 1), ("pending", "PENDING", 0)):
+            self.provider.behave()
+            for date in ("fri", "sat"):
+                self.node.put_event(definition(f"{date}-{habit}", payment="stripe"))
+            original = self.buy_by_redirect(f"fri-{habit}", "A-1-1")
+            self.ctl("reservation", "create", f"sat-{habit}", "--items", "A-1-1", "--replaces", original, "--yes")
+            wait_for(lambda: self.shown(original)["state"] != "CONFIRMED", 20, "the value has moved")
+            self.provider.habits(refunds=habit)
+            self.assertIn(f"50.00 EUR is {state} at its original payment; see: sluicectl reservation show {original}",
+                          self.ctl("event", "cancel", f"sat-{habit}", "--reason", "storm", "--yes", expect=code))
+
     def test_a_refund_in_the_dashboard_waits_for_its_purpose_and_open_money_keeps_the_date(self):
         self.node.put_event(definition("open", payment="stripe", notices="en"))
         ann, bob = (self.buy_by_redirect("open", *seats) for seats in (("A-1-1", "A-1-2", "A-1-3"), ("A-1-4",)))

@@ -1,4 +1,5 @@
 // event cancel and area cancel.
+#include "sluicectl/bookings/refund_chain.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -10,6 +11,9 @@
 namespace sluice::ctl {
 
 namespace {
+
+/// How long the command waits for the refunds of moved bookings, before it names them as open.
+constexpr std::chrono::seconds original_wait{30};
 
 std::string money_in_stats(const json::document& stats, std::int64_t amount) {
   return printable(money(amount, text_in(stats, "currency")));
@@ -62,7 +66,35 @@ std::string cancellation_line(const json::document& stats, const json::document&
          ", failed refunds: " + figure_in(stats, "refundsFailed");
 }
 
-void check_nothing_is_left(const std::string& event, const json::document& stats) {
+/// Moved bookings are refunded from their original payments, which this event's statistics do not cover. Names the refunds
+/// that are open there, and returns the amount of those that have failed.
+std::int64_t report_original_refunds(admin_api& api, const refund_arguments& a, const json::document& stats) {
+  auto is_unanswered = [](const original_refund& r) {
+    auto state = text_in(r.refund, "state");
+    return state == "PENDING" ? text_in(r.refund, "providerId").empty()
+                              : state == "OWED" && flag_in(r.refund, "forwarded");
+  };
+  auto deadline = std::chrono::steady_clock::now() + (a.no_wait ? std::chrono::seconds{0} : original_wait);
+  auto refunds = original_refunds(api, a.subject);
+  while (std::ranges::any_of(refunds, is_unanswered) && std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::sleep_for(std::chrono::milliseconds{500});
+    refunds = original_refunds(api, a.subject);
+  }
+  std::int64_t failed = 0;
+  for (const auto& [reservation, refund] : refunds) {
+    auto state = text_in(refund, "state");
+    if (state == "SUCCEEDED" || state == "RESOLVED")
+      continue;
+    failed += state == "FAILED" || state == "UNCERTAIN" ? number_in(refund, "amount") : 0;
+    say("sluicectl: a moved booking's refund of " + money_in_stats(stats, number_in(refund, "amount")) + " is " +
+        printable(state) + " at its original payment; see: sluicectl reservation show " + printable(reservation));
+  }
+  return failed;
+}
+
+void check_nothing_is_left(admin_api& api, const refund_arguments& a, const json::document& stats) {
+  const auto& event = a.subject;
+  auto failed_at_originals = report_original_refunds(api, a, stats);
   if (auto open = open_money_text(stats); !open.empty())
     say("sluicectl: money is still open (" + open + "); see: sluicectl report open " + event);
   if (auto owed = number_in(stats, "payoutAmount") - open_in(stats, "forwarded", "amount"); owed > 0)
@@ -76,6 +108,9 @@ void check_nothing_is_left(const std::string& event, const json::document& stats
         exit_code::refused,
         "some bookings could not be cancelled, and must be refunded at the payment provider; see: sluicectl reservations " +
             event + " --state CONFIRMED"};
+  if (failed_at_originals > 0)
+    throw failure{exit_code::refused,
+                  money_in_stats(stats, failed_at_originals) + " is owed for moved bookings; see above"};
 }
 
 /// The area's element in the `areas` of an event or of its availability.
@@ -103,7 +138,7 @@ void begin_area_cancellation(admin_api& api, const refund_arguments& a) {
             " places sold.\nThis takes it out of every hold and booking, refunds it, and closes its waiting list." +
             (dependants.empty() ? ""
                                 : "\nIts buyers also lose what requires it (" + dependants +
-                                      "); to spare them, move them to another area first.") +
+                                      "); to spare them, first exchange their places for another area.") +
             "\nIts tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
             "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
         a.area);
@@ -120,6 +155,7 @@ void cancel_event(const settings& s, const refund_arguments& a) {
   std::optional stats = api.get(path);
   if (stats->body.find("cancellation") == nullptr)
     begin_cancellation(api, a, stats->body);
+  std::optional<std::chrono::steady_clock::time_point> forwarded_by;
   std::string last_line;
   auto show = [&](const std::string& line, const admin_api::answer* told) {
     if (std::exchange(last_line, line) != line)
@@ -130,8 +166,12 @@ void cancel_event(const settings& s, const refund_arguments& a) {
       show("sluicectl: the node does not answer; the cancellation goes on without this command. Trying again", nullptr);
     } else if (const auto* so_far = stats->body.find("cancellation")) {
       show(cancellation_line(stats->body, *so_far), &*stats);
-      if (flag_in(*so_far, "finished"))
-        return check_nothing_is_left(a.subject, stats->body);
+      if (flag_in(*so_far, "finished")) {
+        auto now = std::chrono::steady_clock::now();
+        forwarded_by = forwarded_by.value_or(now + original_wait);
+        if (open_in(stats->body, "forwarded") == 0 || a.no_wait || now >= *forwarded_by)
+          return check_nothing_is_left(api, a, stats->body);
+      }
       if (a.no_wait)
         return;
     }

@@ -5,6 +5,7 @@
 #include "base/crypto/crypto.hpp"
 #include "domain/money.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"
+#include "sluicectl/bookings/refund_chain.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/events/event_series.hpp"
@@ -17,10 +18,6 @@
 namespace sluice::ctl {
 
 namespace {
-
-std::string reservation_path(const std::string& id) {
-  return "/admin/v1/reservations/" + id;
-}
 
 /// "A-1-1,A-1-2" or "floor × 2" or "A-1-1 (child),parking × 1", of a reservation or a refund.
 std::string tickets_in(const json::document& d) {
@@ -86,40 +83,6 @@ std::string reservation_summary(const json::document& r) {
                    text_in(r, "event") + " is " + text_in(r, "state")) +
          ": " + tickets_in(r) + (is_unpaid(r) ? ", invoiced " : ", paid ") + amount_in(r, "amount", r) + ", refunded " +
          amount_in(r, "refundedAmount", r) + ".\n";
-}
-
-/// `id` may lack its stamp.
-const json::document& refund_called(const json::document& reservation, const std::string& id) {
-  const auto& all = list_in(reservation, "refunds");
-  auto found = std::find_if(all.begin(), all.end(), [&](const auto& refund) {
-    auto whole = text_in(refund, "id");
-    return whole == id || whole.starts_with(id + "_");
-  });
-  if (found == all.end())
-    throw failure{exit_code::refused, "there is no refund " + id + "; see: sluicectl reservation show " +
-                                          text_in(reservation, "reservationId")};
-  return *found;
-}
-
-/// Goes from a forwarded refund to the one that the original payment has made for it, in `told` and `id`.
-void follow_to_original(admin_api& api, admin_api::answer& told, std::string& id) {
-  const auto* old = told.body.find("replaces");
-  if (old == nullptr || !flag_in(refund_called(told.body, id), "forwarded"))
-    return;
-  auto original = api.get(reservation_path(text_in(*old, "reservationId")));
-  for (const auto& refund : list_in(original.body, "refunds"))
-    if (text_in(refund, "forwardedFrom") == id) {
-      id = text_in(refund, "id");
-      told = std::move(original);
-      return follow_to_original(api, told, id);
-    }
-}
-
-/// A refund that meets one made at the provider is replaced by what remains of it.
-void follow_replacement(const json::document& reservation, std::string& id) {
-  const auto& all = list_in(reservation, "refunds");
-  while (auto next = number_in(refund_called(reservation, id), "replacedBy"))
-    id = text_in(all.at(static_cast<std::size_t>(next - 1)), "id");
 }
 
 /// Says if this refund, or the rest of it, waits for unassigned money. That is a failure only for a user who waits for the money.

@@ -103,7 +103,7 @@ void ask_postponements(admin_api& api, std::span<loaded_event> dates) {
     if (added.empty())
       return;
     auto typed =
-        ask(question + "Type its number to move the bookings and tell the holders, or 'no' to leave both on sale");
+        ask(question + "Type its number to postpone the date and tell the holders, or 'no' to leave both on sale");
     std::size_t number = 0;
     if (typed == "no")
       continue;

@@ -5,11 +5,11 @@ import { moment, money, t, tickets } from '../ui/format.js';
 import { itemsOf } from '../items.js';
 import { hasMovedPayment } from './reservation_words.js';
 
-/** @type {(r: import('./reservation_words.js').Reservation) => Record<string, string>} */
-const states = (r) => ({
+/** @type {(r: import('./reservation_words.js').Reservation, refund: import('./reservation_words.js').Refund) => Record<string, string>} */
+const states = (r, { forwarded }) => ({
   PENDING: t('On its way'),
   OWED: hasMovedPayment(r) ? t('To be refunded by the organiser') : t('To collect at the box office'),
-  SUCCEEDED: t('Refunded'),
+  SUCCEEDED: forwarded ? t('Passed on to your original booking') : t('Refunded'),
   FAILED: t('Refund failed: contact the organiser'),
   UNCERTAIN: t('Not confirmed yet: the organiser has to check it'),
   RESOLVED: t('Settled by the organiser'),
@@ -32,7 +32,7 @@ function row(refund, r) {
     el(
       'th',
       { scope: 'row' },
-      refund.waiting ? t('The organiser is checking whether an earlier refund has paid this') : paysOut ? (states(r)[refund.state] ?? refund.state) : returned ? t('Returned') : t('Price reduced'),
+      refund.waiting ? t('The organiser is checking whether an earlier refund has paid this') : paysOut ? (states(r, refund)[refund.state] ?? refund.state) : returned ? t('Returned') : t('Price reduced'),
       returned ? note(returned) : null,
       refund.moved > 0 ? note(t('Used to pay for your new booking: {amount}', { amount: money(refund.moved, currency) })) : null,
       refund.credited > 0 ? note(t('Taken off your unpaid invoice: {amount}', { amount: money(refund.credited, currency) })) : null,

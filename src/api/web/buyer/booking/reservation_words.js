@@ -6,7 +6,7 @@ import { explain } from '../ui/problems.js';
 
 /**
  * @typedef {{amount: number, state: string, waiting?: boolean, source: string, createdAt: string, seats: {id: string, row: string, number: string}[],
- *   quantity?: number, replacedBy?: number, moved?: number, credited?: number}} Refund
+ *   quantity?: number, replacedBy?: number, moved?: number, credited?: number, forwarded?: boolean}} Refund
  * @typedef {{state: string, reason?: string, method?: string, amount: number, currency: string, redirectUrl?: string,
  *   payBefore?: string, providerSilentSince?: string, refunds?: Refund[], refundedAmount?: number,
  *   boxOffice?: {payment: string, unpaid?: boolean, originalPayment?: string}}} Reservation
@@ -42,6 +42,7 @@ export const headings = () => ({
   CANCELLING: t('Your booking is being cancelled'),
   CANCELLED: t('Your booking is cancelled'),
   PAYOUT_DUE: t('Your booking is cancelled'),
+  FORWARDED: t('Your booking is cancelled'),
   REFUND_PENDING: t('Your refund is on its way'),
   REFUNDED: t('Your refund is complete'),
   REFUND_FAILED: t('Your refund has not been completed'),
@@ -66,6 +67,7 @@ export function stageOf(r, known) {
   if (r.state === 'STUCK' && !isPaymentPending(r)) return 'REFUND_PENDING';
   if (r.state === 'CONFIRMED' && known.eventCancelled) return 'CANCELLING';
   if (r.state === 'REFUND_PENDING' && r.method === 'box_office') return 'PAYOUT_DUE';
+  if (r.state === 'REFUNDED' && r.refunds?.some((refund) => refund.forwarded)) return 'FORWARDED'; // it may still be pending or fail there
   if (r.state !== 'PAYING') return r.state;
   if (known.abandoning) return 'ABANDONING';
   if (known.leaving) return 'OPENING';
@@ -80,6 +82,12 @@ export function stageOf(r, known) {
 function refundsIn(r, ...states) {
   const sum = r.refunds?.reduce((all, refund) => all + (states.includes(refund.state) ? refund.amount : 0), 0);
   return money(sum || r.amount, r.currency);
+}
+
+/** Of an unpaid invoice whose booking was cancelled for a fee. */
+function stillToPay(/** @type {Reservation} */ { amount, currency, refunds = [], boxOffice }) {
+  const due = refunds.reduce((rest, refund) => rest - refund.amount - (refund.credited ?? 0), amount);
+  return boxOffice?.payment === 'invoice' && Boolean(boxOffice.unpaid) && due > 0 && t('Still to pay: {amount}', { amount: money(due, currency) });
 }
 
 /**
@@ -152,11 +160,13 @@ function sentences(r, known) {
       if (r.boxOffice?.unpaid) return [];
       return [r.amount > 0 && (r.method === 'external' ? t('Ask the shop about your refund.') : t('Your payment will be refunded. You do not need to do anything.'))];
     case 'CANCELLED':
-      if (r.method === 'box_office') return [backOnSale, hasRefund && t('Ask the organiser about your refund.')];
+      if (r.method === 'box_office') return [backOnSale, hasRefund && t('Ask the organiser about your refund.'), stillToPay(r)];
       return [backOnSale, r.method === 'external' && hasRefund && t('Ask the shop about your refund.')];
     case 'PAYOUT_DUE':
       if (hasMovedPayment(r)) return [backOnSale, t('The organiser owes you a refund: {amount}', { amount: refundsIn(r, 'OWED') })];
       return [backOnSale, t('Collect your refund at the box office: {amount}', { amount: refundsIn(r, 'OWED') })];
+    case 'FORWARDED':
+      return [backOnSale, t('Your refund comes from the payment of your original booking, whose page shows its progress: {amount}', { amount: refundsIn(r, 'SUCCEEDED') })];
     case 'REFUND_PENDING':
       return [backOnSale, t('Your refund is on its way to your card: {amount}', { amount: refundsIn(r, 'PENDING') })];
     case 'REFUNDED': {

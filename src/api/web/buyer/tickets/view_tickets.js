@@ -40,7 +40,7 @@ export async function mount(root, { id, rest: [key], signal, title }) {
         { class: 'card booking-summary' },
         el('h2', { text: heading }),
         cancelled && el('p', { class: 'message', text: t('The organiser has cancelled this event.') }),
-        stage === 'PAYOUT_DUE' && el('p', { text: words(order, known) }),
+        ['PAYOUT_DUE', 'FORWARDED'].includes(stage) && el('p', { text: words(order, known) }),
         orderTable(order, event),
         refundList(order),
         el('p', { class: 'muted small' }, t('Booking number'), ' ', el('code', { text: order.bookingNumber ?? id }), booked.name && ` · ${booked.name}`),
