@@ -84,7 +84,7 @@ class Changes(PageTest):
         self.browser.open(f"{self.stack.url}/#/event/run-11")
         old = self.book("A-1-1")
         self.browser.press("a", "Exchange")
-        self.browser.press("button", "Move to another date")
+        self.browser.press("button", "Rebook for another date")
         self.browser.find(".other-dates")
         self.look("change-dates")
         self.browser.click(".other-dates button")

@@ -166,7 +166,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     alsoLost.hidden = !lost;
     actions.replaceChildren(
       ...(may.exchange && !noExchange ? [button(t('Choose a replacement'), choose, { class: 'main', disabled: isEmpty })] : []),
-      ...(may.otherDate ? [button(t('Move to another date'), chooseDate, { disabled: isEmpty })] : []),
+      ...(may.otherDate ? [button(t('Rebook for another date'), chooseDate, { disabled: isEmpty })] : []),
       ...(may.partialReturn ? [giveBack] : []),
       el('a', { class: 'button', href: address, text: t('Back to the booking') }),
     );

@@ -249,19 +249,20 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
         ? t('The opening is delayed. You can join the line already.')
         : t('The opening is delayed. You can join here as soon as the sale begins.');
     const notOpen = s.suspended ? Object.values(explain({ code: 'EVENT_SUSPENDED' })).join(' ') : isLate ? delay : isEarly ? outside : `${p.name}. ${outside}`;
-    const awaited = own && own !== current ? own : isBeforeOpening(s.phase) && { opensAt, raffle: event.raffle };
-    opens.node.hidden = !awaited || !awaited.opensAt || (isLate && awaited !== own) || Boolean(event.login && who && !own && current?.eligible?.length);
+    // A late opening has no countdown, and entry to its draw may have closed.
+    const awaited = own && own !== current ? own : isBeforeOpening(s.phase) && !isLate && { opensAt, raffle: event.raffle };
+    opens.node.hidden = !awaited || !awaited.opensAt || Boolean(event.login && who && !own && current?.eligible?.length);
     if (!opens.node.hidden) opens.until(awaited.opensAt);
     if (current) setText(opens.node.firstChild, t('{phase} begins in', { phase: (own ?? current).name || (own ?? current).id }));
-    draw.hidden = !awaited || !awaited.raffle || (isLate && awaited !== own); // by then, entry may have closed
+    draw.hidden = !awaited || !awaited.raffle;
     const isFull = p.open && !s.waitingUsers && s.activeUsers >= s.maxActiveUsers;
     isDirect = sells && !event.gate && s.phase === 'OPEN' && !s.waitingUsers && !isFull && !isEarly;
     const hasLine = !isDirect && !isEarly && (p.open || s.phase === 'PREQUEUE' || s.phase === 'PAUSED' || !sells);
     step(sells && hasLine ? 'line' : null);
     naming.hidden = isDirect || isEarly;
     setText(invitation, hasLine ? t('Get in line') : t('Book'));
-    const moves = store.rebooking(id) && t("To move your booking, open this date from the organiser's own website, in this tab.");
-    setText(elsewhere, moves || (hasLine ? t("Join this line on the organiser's own website.") : t("Book on the organiser's own website.")));
+    const rebooks = store.rebooking(id) && t("To rebook, open this date from the organiser's own website, in this tab.");
+    setText(elsewhere, rebooks || (hasLine ? t("Join this line on the organiser's own website.") : t("Book on the organiser's own website.")));
     const onlyFor = requiredGroups(event, current);
     needsCode = !event.login && onlyFor.length > 0 && !isEarly && takesCodes;
     setText(codeLabel, needsCode ? t('Access code') : t('Access code (optional)'));
