@@ -56,7 +56,14 @@ public:
     for (const auto& line : batch.lines) {
       auto mismatch = test::schema_mismatch("FeedRecord", line.json);
       expect(mismatch.empty(), "a record is as described", mismatch);
+      if (json_value record{line.json}; record["type"].text().starts_with("refund."))
+        refund_records_[record["data"]["reservationId"].text()].push_back(record["data"]);
     }
+  }
+
+  const std::vector<json_value>& refund_records(const std::string& reservation) {
+    check_records();
+    return refund_records_[reservation];
   }
 
   void reconcile(const reservation_id& id, const domain::provider_answer& read) {
@@ -157,6 +164,7 @@ private:
   std::vector<std::pair<event_number, std::string>> undelivered_;
   std::vector<std::pair<event_number, std::string>> unchecked_;
   std::map<std::string, std::vector<std::string>> notices_;
+  std::map<std::string, std::vector<json_value>> refund_records_;
   std::vector<std::pair<entity_ref, std::string>> reports_; // that reconciliation has sent
 };
 
@@ -178,6 +186,10 @@ void back_office::repeat_report(std::size_t choice) {
 
 void back_office::erase(const std::string& reservation, const std::string& user) {
   services_->erase(reservation_id_from(reservation).value().event(), user);
+}
+
+const std::vector<json_value>& back_office::refund_records(const std::string& reservation) {
+  return services_->refund_records(reservation);
 }
 
 void back_office::check_records() {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "domain/payment/charge_course.hpp"
+#include "model/api_client.hpp"
 #include "support/test_node.hpp"
 
 #include <memory>
@@ -22,6 +23,8 @@ public:
 
   /// Validates the new feed records against the API description.
   void check_records();
+  /// The `data` of the records about a reservation's refunds, oldest first.
+  const std::vector<json_value>& refund_records(const std::string& reservation);
 
   /// Does what reconciliation does with the provider's record of one payment.
   void reconcile(const std::string& reservation, const domain::provider_answer& read);

@@ -263,12 +263,19 @@ void rebook_at_counter(sale& s, dice& d, const std::string& payment) {
     const auto& given = is_whole ? old->tickets : named;
     if (keeps_extras && s.loses_admission(*old, given))
       s.on[old->date].may_lack_admission.insert(old->user);
+    bool is_plain =
+        !amount && !old->has_chosen_refund && old->dispute.empty() && old->source == nullptr && old->credited == 0;
     auto done = payment == "moved" ? old->move(given, made.answer["amount"].number(), amount, is_paid_out)
                                    : old->give_back(given, amount, is_paid_out);
     check_preview(made.preview["replaces"], done);
     book(made);
     auto& b = s.bookings.back();
     b.source = payment == "moved" ? old : nullptr;
+    auto fees = total(b.tickets, &ticket::fee);
+    auto fees_left = total(done.gave, &ticket::fee) - fees;
+    if (b.source != nullptr && is_plain && fees_left >= 0 && fees_left <= done.refund &&
+        s.level >= domain::accounting_level)
+      b.arriving_fees = fees;
     b.replaced_refund = done.is_known ? std::optional{done.refund} : std::nullopt;
     if (b.date == old->date && b.user == old->user)
       b.party = old->party;

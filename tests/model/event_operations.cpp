@@ -105,7 +105,9 @@ void scan(sale& s, dice& d) {
   auto t = std::ranges::find(b->tickets, shown[shown["seat"] ? "seat" : "area"].text(), &ticket::place);
   expect(is_valid && t != b->tickets.end() && !t->is_used, "only a valid ticket admits, and only once", b->id);
   call.path += "/undo";
-  t->is_used = !(d.chance(30) && s.api.send(call).is_ok()) && t->is_seat();
+  bool stands = !(d.chance(30) && s.api.send(call).is_ok());
+  t->is_used = stands && t->is_seat();
+  b->has_parked = b->has_parked || (stands && t->place == "park");
 }
 
 void send_tickets(sale& s, dice& d) {

@@ -45,17 +45,34 @@ bool sale::loses_admission(const booking& b, const ticket_list& given) const {
   return returned > 0 && returned == admissions_among(booked(b.date, b.user)).size();
 }
 
+void sale::take_parking(booking& b) {
+  if (b.give_back(matching(b.tickets, "park")).gave.empty())
+    return;
+  for (auto& h : holds)
+    if (h.replaces == &b && !h.reservation.empty())
+      h.replaced_extras = matching(h.replaced, "park");
+}
+
+void sale::spare_used_parking(const std::string& date, const std::string& user) {
+  auto is_own = [&](const booking& b) { return b.date == date && b.user == user && count(b.tickets, "park") > 0; };
+  auto has_parked = [&](const booking& b) { return is_own(b) && b.has_parked; };
+  if (!admissions_among(booked(date, user)).empty() || std::ranges::none_of(bookings, has_parked))
+    return;
+  on[date].may_lack_admission.insert(user);
+  for (auto& b : bookings)
+    if (is_own(b) && !b.has_parked)
+      take_parking(b);
+}
+
 void sale::follow_extras() {
   auto has_admission = [this](const auto& of) { return !admissions_among(booked(of.date, of.user)).empty(); };
-  for (auto& b : bookings)
-    if (auto& excused = on[b.date].may_lack_admission; has_admission(b)) {
+  for (auto& b : bookings) {
+    if (auto& excused = on[b.date].may_lack_admission; has_admission(b))
       excused.erase(b.user);
-    } else if (!excused.contains(b.user) && count(b.tickets, "park") > 0) {
-      b.give_back(matching(b.tickets, "park"));
-      for (auto& h : holds)
-        if (h.replaces == &b && !h.reservation.empty())
-          h.replaced_extras = matching(h.replaced, "park");
-    }
+    else if (!excused.contains(b.user) && count(b.tickets, "park") > 0)
+      take_parking(b);
+    b.has_parked = b.has_parked && count(b.tickets, "park") > 0;
+  }
   for (auto& h : holds) {
     h.loses_extras = h.loses_extras || (count(h.tickets, "park") == std::ssize(h.tickets) && !has_admission(h) &&
                                         !on[h.date].may_lack_admission.contains(h.user));
@@ -83,6 +100,8 @@ bool sale::follow_payment(hold& h) {
     auto left = without(h.replaced, h.replaced_extras);
     auto done = old->give_back(without(left, on[old->date].cancelled_among(left)));
     expect(std::ranges::none_of(done.gave, &ticket::is_used), "a buyer cannot rebook a used ticket", old->id);
+    if (!admissions_among(done.gave).empty())
+      spare_used_parking(old->date, old->user);
     made.replaced_refund = done.is_known ? std::optional{done.refund} : std::nullopt;
     if (old->date == h.date)
       made.party.insert(old->party.begin(), old->party.end());

@@ -73,6 +73,9 @@ private:
   bool follow_payment(hold& h);
   void follow_waiting_list(const std::string& date);
   /// Parking goes with its buyer's last admission.
+  void take_parking(booking& b);
+  /// A buyer's rebooking refunds no parking that they have used.
+  void spare_used_parking(const std::string& date, const std::string& user);
   void follow_extras();
 };
 

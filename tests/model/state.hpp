@@ -37,10 +37,13 @@ struct booking {
   std::optional<std::int64_t> replaced_refund = std::nullopt; // what the booking that it replaced has got back
   std::int64_t house_places = 0;                              // of the floor; they were off sale
   std::string paid_by = payment;                              // as the ledger names it
-  bool was_reversed = false;                                  // a recorded payment of its invoice
-  std::int64_t lost = 0;                                      // by the dispute, as Sluice understands it
-  bool knows_loss = false;                                    // otherwise Sluice takes it for the whole payment
-  std::int64_t by_dispute = 0;                                // the part of `refunded` that this has returned
+  bool has_parked = false;                                    // one of its parking tickets was redeemed
+  std::optional<std::int64_t> arriving_fees =
+      std::nullopt;            // of a move that has only refunded what the new tickets lack
+  bool was_reversed = false;   // a recorded payment of its invoice
+  std::int64_t lost = 0;       // by the dispute, as Sluice understands it
+  bool knows_loss = false;     // otherwise Sluice takes it for the whole payment
+  std::int64_t by_dispute = 0; // the part of `refunded` that this has returned
   // The provider or staff know something that they have not told Sluice yet:
   bool is_unclear = false;
   bool is_reconciled = true;        // only the staff do

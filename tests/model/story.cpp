@@ -20,6 +20,7 @@ const std::vector<std::set<std::string_view>> themes{
     {"buy", "return as the buyer", "refund in the dashboard", "refuse or accept refunds", "end a refund later",
      "settle money owed", "look at a payment"},
     {"buy", "move at the counter", "refund in the dashboard", "refuse or accept refunds", "cancel a date"},
+    {"buy", "scan a ticket", "rebook", "pay", "exchange as staff"},
 };
 
 } // namespace

@@ -83,6 +83,24 @@ void check_places(const booking& b, const ticket_list& expected, const rows& lis
   expect_equal(names_of(tickets), names_of(expected), promise, b.id);
 }
 
+void check_scans(const booking& b, const rows& scanned, const rows& attendees) {
+  auto is_inside = [](const json_value& row) { return row["checkedIn"].is_true(); };
+  expect_equal(std::ranges::count_if(attendees, is_inside),
+               std::ssize(scanned) - std::ssize(where(scanned, "area", "park")),
+               "the attendee list agrees with the door", b.id);
+}
+
+/// The refund of a move is for what the new tickets lack, so its receipt has their tax.
+void check_move(const booking& b, const rows& ledger) {
+  if (!b.arriving_fees || b.amount == 0)
+    return;
+  auto is_own = [&](const json_value& line) {
+    return line["amount"].number() == -b.amount && line["bookingFee"].number() == -*b.arriving_fees;
+  };
+  expect(std::ranges::any_of(where(where(ledger, "reservationId", b.source->id), "kind", "move"), is_own),
+         "a move takes the fees and tax of the new tickets along", b.id);
+}
+
 void check_notices(sale& s, const booking& b, const rows& refunds) {
   auto is_told = [&](std::int64_t amount) {
     auto figure = ": €" + std::to_string(amount / 100) + '.' + std::to_string(100 + amount % 100).substr(1);
@@ -90,6 +108,8 @@ void check_notices(sale& s, const booking& b, const rows& refunds) {
                                  [&](const auto& text) { return text.find(figure) != text.npos; });
   };
   expect(b.amount == 0 ? !s.office.notices(b.id).empty() : is_told(b.amount) > 0, "a booking has a notice", b.id);
+  if (!b.is_paid && !b.was_reversed && b.revenue() > 0 && s.level >= domain::accounting_level)
+    expect(is_told(b.revenue()) > 0, "a notice says what is still to pay", b.id);
   if ((!b.is_paid || refunds.empty()) && !b.was_reversed) // refunds were due until then
     return expect(std::ranges::none_of(s.office.notices(b.id),
                                        [](const auto& text) { return text.find("Refund: ") != text.npos; }),
@@ -102,6 +122,25 @@ void check_notices(sale& s, const booking& b, const rows& refunds) {
     if (auto amount = refund["amount"].number();
         amount > 0 && refund["source"].text() != "provider" && !is_from_cancelled_date(refund))
       expect(is_told(amount) > (amount == b.amount ? 1 : 0), "a refund has a notice", refund["refundId"].text());
+}
+
+/// Follows the manual's rules for a program that keeps accounts from the feed, and for a shop that pays refunds.
+void check_refund_records(sale& s, const booking& b) {
+  std::map<std::string, json_value> latest;
+  std::map<std::string, std::int64_t> paid_by_shop;
+  for (const auto& record : s.office.refund_records(b.id)) {
+    latest[record["refundId"].text()] = record;
+    if (b.payment == "external" && record["state"].text() == "SUCCEEDED")
+      paid_by_shop.emplace(record["refundId"].text(), record["amount"].number());
+  }
+  std::int64_t counted = 0;
+  std::int64_t paid = 0;
+  for (const auto& [id, record] : latest) {
+    counted += record["replacedBy"] || record["forwarded"] ? 0 : record["amount"].number();
+    paid += paid_by_shop[id];
+  }
+  expect_equal(counted, b.refunded - b.forwarded, "accounts that are kept from the feed agree", b.id);
+  expect_equal(paid, b.payment == "external" ? b.refunded : 0, "a shop pays the refunds of its orders, once", b.id);
 }
 
 void check_open_money(sale& s, const std::string& date, const json_value& totals) {
@@ -284,9 +323,12 @@ void check_views(sale& s) {
     std::ranges::copy(where(page["tickets"].items(), "status", "CHECKED_IN"), std::back_inserter(valid));
     check_places(b, b.tickets, valid, "the valid tickets agree");
     check_places(b, admissions_among(b.tickets), where(attendees, "reservationId", b.id), "the attendee list agrees");
+    check_scans(b, where(page["tickets"].items(), "status", "CHECKED_IN"), where(attendees, "reservationId", b.id));
     auto own_refunds = where(refunds, "reservationId", b.id);
     expect_equal(sum(own_refunds, "amount"), b.refunded - b.forwarded, "the refund report agrees", b.id);
+    check_refund_records(s, b);
     check_ledger(s, b, lines);
+    check_move(b, ledger);
     check_receipts(b, page["salesReceipts"].items(), lines);
     std::ranges::copy(page["salesReceipts"].items(), std::back_inserter(receipts));
     check_notices(s, b, own_refunds);
