@@ -105,12 +105,12 @@ TEST_CASE("import-areas: where codes and names group sizes differently, a note s
   auto [lines, note, products] = GENERATE(Catch::Generators::table<std::string, std::string, std::size_t>(
       {{"beanie,Classic,Black,5,24\ngoggle,Classic,Blue,5,40\n", "are one product", 2},
        {"hoodie,Hoodie small,S,5,24\nhoodie,Hoodie medium,M,5,24\n", "are separate products", 1}}));
-  CHECK_THAT(read_area_list(heading + lines, "EUR").notes.at(0), Contains(note) && Contains("--column 'course=Code'"));
+  CHECK_THAT(read_area_list(heading + lines, "EUR").notes.back(), Contains(note) && Contains("--column 'course=Code'"));
   auto advised = read_area_list(heading + lines, "EUR", {{area_column::course, "Code"}});
-  CHECK(advised.notes.empty());
+  CHECK_THAT(advised.notes.back(), StartsWith("columns"));
   CHECK(build_areas(advised, usual_options(), {}, {}).definition.groups.size() == products);
   for (const auto* clear : {"H,Hoodie,S,5,24\nH,Hoodie,M,5,24\n", "H-S,Hoodie,S,5,24\nH-M,Hoodie,M,5,24\n"})
-    CHECK(read_area_list(heading + clear, "EUR").notes.empty());
+    CHECK_THAT(read_area_list(heading + clear, "EUR").notes.back(), StartsWith("columns"));
 }
 
 TEST_CASE("import-areas: groups, eligibility and waiting lists", "[tools][areas]") {

@@ -33,7 +33,7 @@ async function play(seed, level) {
   const random = seeded(seed);
   const { event, ahead, behind } = chooseSale(random);
   const hasRaffle = seed % 8 === 4;
-  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 604_800, sale: { opensAt: 'OPENING' } }) });
+  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) });
   const visitors = [];
   node.onRecord = (what, number, drawn) => {
     for (const v of visitors) {

@@ -22,7 +22,7 @@ class virtual_node {
 public:
   virtual_node(std::uint32_t level, std::string event_file) : node_{level}, file_{std::move(event_file)} {
     node_.machines().feed = [this](log_index, event_number, const std::string& fact) { note(fact); };
-    define(24h);
+    define(25min);
     event_ = node_.services().models.find(event_number{1});
   }
 

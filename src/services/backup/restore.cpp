@@ -2,6 +2,7 @@
 
 #include "base/logging/logging.hpp"
 #include "platform/auth/tokens.hpp"
+#include "platform/configuration/folder.hpp"
 #include "services/backup/clocks.hpp"
 #include "services/backup/discarded_changes.hpp"
 #include "services/backup/engine/ownership.hpp"
@@ -100,8 +101,11 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
     control::write_seal_key(data, control::new_seal_key());
   } else {
     control::write_seal_key(data, replayed.cluster_key);
-    if (auto shared = configuration::unseal_bundle(replayed.cluster_key, replayed.catalogue.sealed_settings))
+    if (auto shared = configuration::unseal_bundle(replayed.cluster_key, replayed.catalogue.sealed_settings)) {
       control::install_settings(data, *shared, name);
+      if (replayed.catalogue.feature_level < domain::cluster_settings_level) // it goes back to before the activation
+        configuration::write_file(configuration::folder{data}.proposal_file(), to_text(*shared));
+    }
   }
   control::remember_inherited(store, epoch, founding);
   store.put_fact(control::clone_fact, options.is_clone ? options.from.location : "");

@@ -118,9 +118,8 @@ notice_wording wording_in(const domain::placed_event& event, const std::string& 
           {t(msg("A waiting list has passed you over")),
            t(msg(
                "A place was free, but you could not be given it. You keep your position. To get the next one, open the page and remove the obstacle."))},
-      .offer_withdrawn =
-          {t(msg("Your offer has ended early")),
-           t(msg("The place that you were offered is no longer held for you. You can join the waiting list again."))},
+      .offer_withdrawn = {t(msg("Your offer has ended early")),
+                          t(msg("The place that you were offered is no longer held for you."))},
       .selection_left =
           {t(msg("Not all of your selection was booked")),
            t(msg("The items below were not booked in advance. They stay in your selection for your turn."))},

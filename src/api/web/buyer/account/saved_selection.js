@@ -54,9 +54,10 @@ export async function saveSelection(event) {
  * @returns {Promise<boolean>} whether that has changed the stored selection
  */
 async function mergeOtherDevices(event) {
-  if (!hasAccounts(event) || store.journey(event.id).choice?.base?.at > api.now() - indexLag) return false;
-  const holdings = await loadHoldings({ tries: 1, timeout: 3_000 }).catch(() => undefined);
-  const own = holdings?.events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
+  if (!hasAccounts(event)) return false;
+  const { events, incomplete } = await loadHoldings({ tries: 3 });
+  const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
+  if (!own && incomplete) throw new Error('the saved selection is not known');
   const { choice } = store.journey(event.id);
   if (!own || !choice) return false;
   /** @type {(items: import('../items.js').Item[] | undefined, item: import('../items.js').Item) => boolean} */
@@ -88,6 +89,8 @@ export function selectionSaver(event, onResult, onMerged) {
   }
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => isOrdered() || save().catch(() => onResult(false)), restFor);
+    // A merge must see this browser's last save, or it would take that for a change elsewhere.
+    const untilListed = onMerged ? (store.journey(event.id).choice?.base?.at ?? 0) + indexLag - api.now() : 0;
+    timer = setTimeout(() => isOrdered() || save().catch(() => onResult(false)), Math.max(restFor, untilListed));
   };
 }
