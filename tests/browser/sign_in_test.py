@@ -159,7 +159,7 @@ class SignIn(Case, PageSteps):
         self.browser.find("[data-area=drawing].picked")
 
     def test_a_page_that_stays_open_keeps_the_courses_saved_on_another_device(self):
-        self.sell("cart", "node", sale={"opensAt": f"{NEXT_YEAR}-03-01T09:00"},
+        self.sell("cart", "node", wording="courses", sale={"opensAt": f"{NEXT_YEAR}-03-01T09:00"},
                   areas=[course(name, day) for name, day in (("Biology", "Mon"), ("Drawing", "Tue"), ("Law", "Wed"), ("Music", "Thu"))])
         phone = Person(self.site)
         phone.sign_in("node", "dee")

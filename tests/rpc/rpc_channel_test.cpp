@@ -101,6 +101,8 @@ TEST_CASE("questions: proofs and sale reports carry their errors", "[node][quest
   CHECK(encoded<rpc::calls::order_proof>(unknown) == "!no such entry");
   CHECK(decoded<rpc::calls::order_proof>("!no such entry").why() == unknown);
   CHECK(encoded<rpc::calls::order_proof>(rpc::declined()).empty());
+  error inherited{errc::action_not_allowed, "it has other secrets"};
+  CHECK(decoded<rpc::calls::order_log>(encoded<rpc::calls::order_log>(inherited)).why() == inherited);
   CHECK(decoded<rpc::calls::order_proof>("{}")->text == "{}");
 
   CHECK(encoded<rpc::calls::sale>(error{errc::bad_value, "x"}) == "\x0A\x05\x08\x36\x12\x01x");

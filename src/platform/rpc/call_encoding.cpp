@@ -7,6 +7,7 @@ namespace sluice::rpc::encoding {
 namespace {
 
 constexpr char marker = '!';
+constexpr std::string_view refusal_marker = "!!"; // in a proof, version 1.0 reads it as `not_found`
 constexpr std::string_view slots_moving = "moving";
 constexpr std::string_view slots_settled = "settled";
 constexpr std::string_view node_is_warm = "warm";
@@ -89,12 +90,16 @@ std::string write(const proto::FeedPage& page) {
 std::string reply<calls::order_proof>::write(const result<calls::document>& r) {
   if (r)
     return r->text;
+  if (r.why().code == errc::action_not_allowed)
+    return std::string{refusal_marker} + r.why().detail;
   return r.why().code == errc::not_found ? marker + r.why().detail : std::string{};
 }
 
 result<calls::document> reply<calls::order_proof>::read(std::string text) {
   if (text.empty())
     return declined();
+  if (text.starts_with(refusal_marker))
+    return error{errc::action_not_allowed, text.substr(refusal_marker.size())};
   if (text.starts_with(marker))
     return error{errc::not_found, text.substr(1)};
   return calls::document{std::move(text)};

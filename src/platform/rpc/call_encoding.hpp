@@ -83,12 +83,15 @@ struct reply {
   }
 };
 
-/// Carries `not_found` with its detail.
+/// Carries `not_found` and `action_not_allowed` with their details.
 template <>
 struct reply<calls::order_proof> {
   static std::string write(const result<calls::document>& r);
   static result<calls::document> read(std::string text);
 };
+
+template <>
+struct reply<calls::order_log> : reply<calls::order_proof> {};
 
 struct sale_reply {
   errc why{};

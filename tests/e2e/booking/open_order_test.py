@@ -3,6 +3,7 @@ import datetime
 import hashlib
 import http.server
 import re
+import shutil
 import threading
 import time
 
@@ -99,7 +100,7 @@ class OpenOrder(Case):
                 copy = self.make_node(*(backup.options if keeps_secrets else ("--payment-mode", "test")), name=name, provider=self.provider)
                 backup.run("sluiced", "--data", copy.data, "--listen", "127.0.0.1:0", "--restore", *source, "--exit-after-restore", exits=0, key=None)
                 if keeps_secrets:
-                    copy.key_file.write_text(original.key)
+                    shutil.copy(original.key_file, copy.key_file)
                 http = copy.start().client()
                 wait_for(lambda: http.get("/api/v1/events/past/order").status == 200, 20, "the event is loaded")
                 proof = http.get("/api/v1/events/past/order/proof?ticket=1")
