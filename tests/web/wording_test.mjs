@@ -23,7 +23,7 @@ const otherFeatures = new RegExp(
     /seat|ticket type|of the type/,
     /entrance|unused tickets|as PDF|Print tickets|^Your tickets$|^Ticket |^Short code|QR code/,
     /^One (fewer|more)|^Quantity|^At most|^(Also a|A)vailable|of \{\w+\} (still )?available/,
-    /replaces|take back|other date|move your booking|Buy it|as well$|^Exchange or return$|^Return some$/,
+    /replaces|take back|other date|^To rebook|Buy it|as well$|^Exchange or return$|^Return some$/,
   ]
     .map((part) => part.source)
     .join('|'),

@@ -9,7 +9,7 @@ import { hasMovedPayment } from './reservation_words.js';
 const states = (r, { forwarded }) => ({
   PENDING: t('On its way'),
   OWED: hasMovedPayment(r) ? t('To be refunded by the organiser') : t('To collect at the box office'),
-  SUCCEEDED: forwarded ? t('Passed on to your original booking') : t('Refunded'),
+  SUCCEEDED: forwarded ? t('Refund passed on to your original booking') : t('Refunded'),
   FAILED: t('Refund failed: contact the organiser'),
   UNCERTAIN: t('Not confirmed yet: the organiser has to check it'),
   RESOLVED: t('Settled by the organiser'),

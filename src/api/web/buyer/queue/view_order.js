@@ -38,7 +38,7 @@ function verdict({ isListed, isSigned, entry, tickets }, drawn) {
  */
 function unchecked(problem) {
   if (problem.code === 'NOT_FOUND') return { text: t('The signed order does not have this position yet.'), next: t('There is a new one every ten seconds.') };
-  if (problem.code === 'ACTION_NOT_ALLOWED') return { text: t('Receipts of this sale can no longer be checked, because it was restored from a backup without its signing keys.') };
+  if (problem.code === 'ACTION_NOT_ALLOWED') return { text: t('These receipts can no longer be checked, because the data was restored from a backup without its signing keys.') };
   return problem;
 }
 
