@@ -61,11 +61,26 @@ void link_checker::on(const entry_stamp& at, event_number event, const domain::r
       return fail_at(run_, "links", at, event, f.user + " loses an item that required nothing that they have lost");
   }
   note_loss(at, event, f.user);
-  b.is_excused |= f.refund.keeps_dependants || (f.refund.source == domain::refund_source::buyer && b.has_used_ticket);
+  b.is_excused |= f.refund.keeps_dependants;
+  b.gave_up |= f.refund.source == domain::refund_source::buyer;
 }
 
 void link_checker::on(const entry_stamp&, event_number event, const domain::ticket_scanned& f) {
-  sales_[event].buyers[f.user].has_used_ticket = true;
+  auto& b = sales_[event].buyers[f.user];
+  b.undone.erase({f.reservation, f.ticket});
+  (f.undone ? b.undone : b.used).emplace(f.reservation, f.ticket);
+}
+
+items link_checker::used_items(event_number event, const buyer& b) const {
+  std::map<reservation_id, std::set<block_number>> blocks;
+  for (const auto& [booking, ticket] : b.used)
+    blocks[booking].insert(ticket.block);
+  items found;
+  for (const auto& [booking, used] : blocks)
+    for (const auto& i : model_.items_of_booking(event, booking))
+      if (used.contains(i.block))
+        found = merged(found, {i});
+  return found;
 }
 
 void link_checker::on(const entry_stamp&, event_number event, const domain::payment_noted& f) {
@@ -99,11 +114,15 @@ void link_checker::end_entry(const entry_stamp& at, event_number event, const st
     check_room(at, event, rules.front(), acquired);
   for (auto& [user, b] : sales_[event].buyers) {
     bool is_excused = std::exchange(b.is_excused, false) || model_.was_assigned(at, event, user);
+    auto spared = std::exchange(b.gave_up, false) ? used_items(event, b) : items{};
+    for (const auto& ticket : std::exchange(b.undone, {}))
+      b.used.erase(ticket);
     if (!std::exchange(b.is_changed, false) && !is_excused)
       continue;
     auto before = std::exchange(b.booked, model_.booked_by(event, user));
     if (!rules.empty() && !is_excused &&
-        rules.front().lacking(b.booked, b.booked).size() > rules.front().lacking(before, before).size())
+        rules.front().lacking(beyond(b.booked, spared), b.booked).size() >
+            rules.front().lacking(beyond(before, spared), before).size())
       return fail_at(run_, "links", at, event, user + " has booked an item without what it requires");
   }
 }

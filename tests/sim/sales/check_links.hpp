@@ -21,11 +21,15 @@ public:
   void end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired);
 
 private:
+  using used_tickets = std::set<std::pair<reservation_id, domain::ticket_key>>;
+
   struct buyer {
     items booked; // after the last entry
     std::optional<log_index> lost_at;
-    bool has_used_ticket = false; // their own changes do not take it from them
-    // These two are of the present entry.
+    used_tickets used;
+    // The rest are of the present entry.
+    used_tickets undone;
+    bool gave_up = false; // items, by their own change
     bool is_changed = false;
     bool is_excused = false; // by an override, or by a hold from before the rule
   };
@@ -36,6 +40,8 @@ private:
   };
 
   void note_loss(const entry_stamp& at, event_number event, const std::string& user);
+  /// What may stay without its requirement: a booking's places in an area where one of them is used.
+  items used_items(event_number event, const buyer& b) const;
   void check_room(const entry_stamp& at, event_number event, const naive_rules& rules,
                   const std::vector<acquisition>& acquired);
 

@@ -270,6 +270,12 @@ items sale_model::items_of_hold(const hold_id& hold) const {
   return found == holdings.end() ? items{} : found->second.all;
 }
 
+items sale_model::items_of_booking(event_number event, const reservation_id& booking) const {
+  const auto& hold_of = sale_of(event).hold_of;
+  auto found = hold_of.find(booking);
+  return found == hold_of.end() ? items{} : items_of_hold(found->second);
+}
+
 group_ids sale_model::least_groups(event_number event, const std::string& user) const {
   auto groups = buyer_of(event, user).groups;
   for (const auto& [group, revoked_at] : buyer_of(event, user).grants)

@@ -78,6 +78,7 @@ public:
   std::uint64_t count_of_type(event_number event, const std::string& type) const;
   /// Empty if the hold is gone.
   items items_of_hold(const hold_id& hold) const;
+  items items_of_booking(event_number event, const reservation_id& booking) const;
   /// By holds and running payments of this user, or of everybody.
   items items_being_replaced(event_number event, const std::string& user = {}) const;
   /// The user is certainly in these; a later join with a live queue entry may have added more.

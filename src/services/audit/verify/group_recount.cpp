@@ -27,14 +27,18 @@ std::vector<std::string> kinds_of(const domain::rule_set& rules, block_number bl
   return kinds;
 }
 
-/// For each required kind, how many items lack it.
-std::map<std::string, std::int64_t> lacking_in(const domain::rule_set& rules, const place_counts& booked) {
+/// For each required kind, how many items lack it, apart from the `spared` ones.
+std::map<std::string, std::int64_t> lacking_in(const domain::rule_set& rules, const place_counts& booked,
+                                               place_counts spared) {
   std::map<std::string, std::int64_t> has;
+  std::map<std::string, std::int64_t> checked;
   for (const auto& [block, count] : booked)
-    for (const auto& kind : kinds_of(rules, block))
+    for (const auto& kind : kinds_of(rules, block)) {
       has[kind] += count;
+      checked[kind] += std::max<std::int64_t>(count - spared[block], 0);
+    }
   std::map<std::string, std::int64_t> lacking;
-  for (const auto& [kind, count] : has)
+  for (const auto& [kind, count] : checked)
     if (const auto* group = rules.group(kind))
       for (const auto& required : group->needs)
         if (auto found = has.find(required); found == has.end() || found->second <= 0)
@@ -50,6 +54,16 @@ group_recount::places group_recount::booked_by(const std::string& user) const {
     for (const auto& [id, booking] : own->second)
       for (const auto& [block, count] : booking)
         all[block] += count;
+  return all;
+}
+
+group_recount::places group_recount::used_by(const std::string& user) const {
+  places all;
+  for (const auto& [id, booking] : bookings_.at(user))
+    if (auto tickets = used_.find(id); tickets != used_.end())
+      for (const auto& [block, count] : booking)
+        if (std::ranges::count(tickets->second, block, &domain::ticket_key::block) > 0)
+          all[block] += count;
   return all;
 }
 
@@ -107,13 +121,18 @@ void group_recount::take(const domain::fact& f) {
           [&](const domain::refund_moved& m) {
             if (m.is_new)
               add_places(change(m.user, m.reservation), m.refund.parts, -1);
-            bool may_keep_used = m.refund.source == domain::refund_source::buyer && scanned_.contains(m.user);
-            if (m.is_new && (m.refund.keeps_dependants || may_keep_used))
+            if (m.is_new && m.refund.keeps_dependants)
               excused_.insert(m.user);
+            if (m.is_new && m.refund.source == domain::refund_source::buyer)
+              gave_up_.insert(m.user);
           },
           [&](const domain::ticket_scanned& m) {
-            if (has_groups_)
-              scanned_.insert(m.user);
+            if (m.undone) {
+              undone_scans_.emplace(m.reservation, m.ticket);
+            } else {
+              undone_scans_.erase({m.reservation, m.ticket});
+              used_[m.reservation].insert(m.ticket);
+            }
           },
           [](const auto&) {},
       },
@@ -147,11 +166,16 @@ group_recount::breaches group_recount::end_entry(const domain::rule_set& rules) 
   if (!rules.groups.empty()) {
     if (!may_exceed_capacity_)
       check_capacities(rules, found);
-    for (const auto& [user, had] : before_)
-      for (const auto& [required, count] : lacking_in(rules, booked_by(user)))
-        if (!excused_.contains(user) && count > lacking_in(rules, had)[required])
+    for (const auto& [user, had] : before_) {
+      auto spared = gave_up_.contains(user) ? used_by(user) : places{};
+      for (const auto& [required, count] : lacking_in(rules, booked_by(user), spared))
+        if (!excused_.contains(user) && count > lacking_in(rules, had, spared)[required])
           found.emplace_back(domain::rule_kind::requirement, required);
+    }
   }
+  for (const auto& [booking, ticket] : std::exchange(undone_scans_, {}))
+    used_[booking].erase(ticket);
+  gave_up_.clear();
   moved_.clear();
   leaving_.clear();
   before_.clear();

@@ -13,7 +13,8 @@
 namespace sluice::audit {
 
 /// A log entry breaks a rule if it takes a group further above its capacity, or leaves a buyer with more booked items that lack
-/// what they require, unless staff have overridden that. So what was sold before the rule, or restored, may stay.
+/// what they require, unless staff have overridden that. So what was sold before the rule, or restored, may stay. So may
+/// a booking's places in an area where one of them is used, if the buyer has given up what they require.
 class group_recount {
 public:
   using breaches = std::vector<std::pair<domain::rule_kind, std::string>>;
@@ -27,18 +28,21 @@ private:
   /// What the buyer has booked, for a change. It remembers what they had before this entry.
   places& change(const std::string& user, const reservation_id& booking);
   places booked_by(const std::string& user) const;
+  places used_by(const std::string& user) const;
   void check_capacities(const domain::rule_set& rules, breaches& found) const;
 
   places taken_;
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
   std::set<hold_id> checked_holds_;                                  // unbooked, and made under the present rules
-  std::set<std::string> scanned_; // buyers with a used ticket, which their own changes do not take from them
+  std::map<reservation_id, std::set<domain::ticket_key>> used_;
   bool has_groups_ = false;
   // The rest are of the current entry.
   places moved_;
   places leaving_; // that its holds replace later: moving from one area of a full room to another adds nobody
   std::map<std::string, places> before_;
   std::set<std::string> excused_;
+  std::set<std::string> gave_up_; // buyers who have returned items themselves
+  std::set<std::pair<reservation_id, domain::ticket_key>> undone_scans_;
   bool may_exceed_capacity_ = false;
 };
 

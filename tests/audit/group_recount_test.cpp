@@ -1,0 +1,86 @@
+// The recount of requirements, on feeds in which a buyer keeps her parking without a ticket.
+#include "services/audit/verify/group_recount.hpp"
+
+#include <catch2/catch.hpp>
+
+namespace group_recount_test {
+
+using namespace sluice;
+using namespace sluice::domain;
+
+namespace {
+
+constexpr block_number floor_area{1};
+constexpr block_number parking{2};
+constexpr block_number dinner{3};
+
+struct feed {
+  rule_set rules;
+  audit::group_recount recount;
+  reservation_id booking = {};
+
+  explicit feed(const std::vector<block_number>& booked) {
+    scope_rules extras{.id = "extras"};
+    extras.needs = {std::string{any_admission}};
+    extras.is_extra = true;
+    rules.groups = {extras};
+    rules.areas = {
+        {.block = floor_area}, {.block = parking, .groups = {"extras"}}, {.block = dinner, .groups = {"extras"}}};
+    reservation_moved confirmed;
+    confirmed.user = "ann";
+    confirmed.state = reservation_state::confirmed;
+    for (auto block : booked)
+      confirmed.parts.push_back(place_in(block));
+    recount.take(confirmed);
+    recount.end_entry(rules);
+  }
+
+  static priced_part place_in(block_number block) {
+    priced_part part;
+    part.block = block;
+    part.quantity = 1;
+    return part;
+  }
+
+  void scan(block_number block, bool undone = false) {
+    recount.take(ticket_scanned{.reservation = booking, .user = "ann", .ticket = {block}, .undone = undone});
+    recount.end_entry(rules);
+  }
+
+  bool accepts_refund_of_ticket(refund_source source = refund_source::buyer) {
+    refund_moved refunded{.reservation = booking, .user = "ann", .is_new = true};
+    refunded.refund.source = source;
+    refunded.refund.parts = {place_in(floor_area)};
+    recount.take(refunded);
+    return recount.end_entry(rules).empty();
+  }
+};
+
+} // namespace
+
+TEST_CASE("group recount: only a used item may outlast its requirement, after its buyer's own change", "[audit]") {
+  feed f{{floor_area, parking}};
+  SECTION("unused") {
+    CHECK_FALSE(f.accepts_refund_of_ticket());
+  }
+  SECTION("used") {
+    f.scan(parking);
+    CHECK(f.accepts_refund_of_ticket());
+  }
+  SECTION("the scan was undone") {
+    f.scan(parking);
+    f.scan(parking, true);
+    CHECK_FALSE(f.accepts_refund_of_ticket());
+  }
+  SECTION("staff have refunded the ticket") {
+    f.scan(parking);
+    CHECK_FALSE(f.accepts_refund_of_ticket(refund_source::admin));
+  }
+  SECTION("another item is used") {
+    feed more{{floor_area, parking, dinner}};
+    more.scan(dinner);
+    CHECK_FALSE(more.accepts_refund_of_ticket());
+  }
+}
+
+} // namespace group_recount_test
