@@ -68,17 +68,19 @@ std::string cancellation_line(const json::document& stats, const json::document&
 
 /// Moved bookings are refunded from their original payments, which this event's statistics do not cover. Names the refunds
 /// that are open there, and returns the amount of those that have failed.
-std::int64_t report_original_refunds(admin_api& api, const refund_arguments& a, const json::document& stats) {
+std::int64_t report_original_refunds(admin_api& api, const refund_arguments& a, const json::document& stats,
+                                     std::chrono::steady_clock::time_point deadline) {
   auto is_unanswered = [](const original_refund& r) {
     auto state = text_in(r.refund, "state");
     return state == "PENDING" ? text_in(r.refund, "providerId").empty()
                               : state == "OWED" && flag_in(r.refund, "forwarded");
   };
-  auto deadline = std::chrono::steady_clock::now() + (a.no_wait ? std::chrono::seconds{0} : original_wait);
   auto refunds = original_refunds(api, a.subject);
   while (std::ranges::any_of(refunds, is_unanswered) && std::chrono::steady_clock::now() < deadline) {
     std::this_thread::sleep_for(std::chrono::milliseconds{500});
-    refunds = original_refunds(api, a.subject);
+    for (auto& r : refunds)
+      if (is_unanswered(r))
+        refresh(api, r);
   }
   std::int64_t failed = 0;
   for (const auto& [reservation, refund] : refunds) {
@@ -92,9 +94,7 @@ std::int64_t report_original_refunds(admin_api& api, const refund_arguments& a, 
   return failed;
 }
 
-void check_nothing_is_left(admin_api& api, const refund_arguments& a, const json::document& stats) {
-  const auto& event = a.subject;
-  auto failed_at_originals = report_original_refunds(api, a, stats);
+void check_nothing_is_left(const std::string& event, const json::document& stats, std::int64_t failed_at_originals) {
   if (auto open = open_money_text(stats); !open.empty())
     say("sluicectl: money is still open (" + open + "); see: sluicectl report open " + event);
   if (auto owed = number_in(stats, "payoutAmount") - open_in(stats, "forwarded", "amount"); owed > 0)
@@ -155,7 +155,7 @@ void cancel_event(const settings& s, const refund_arguments& a) {
   std::optional stats = api.get(path);
   if (stats->body.find("cancellation") == nullptr)
     begin_cancellation(api, a, stats->body);
-  std::optional<std::chrono::steady_clock::time_point> forwarded_by;
+  std::optional<std::chrono::steady_clock::time_point> deadline;
   std::string last_line;
   auto show = [&](const std::string& line, const admin_api::answer* told) {
     if (std::exchange(last_line, line) != line)
@@ -168,9 +168,9 @@ void cancel_event(const settings& s, const refund_arguments& a) {
       show(cancellation_line(stats->body, *so_far), &*stats);
       if (flag_in(*so_far, "finished")) {
         auto now = std::chrono::steady_clock::now();
-        forwarded_by = forwarded_by.value_or(now + original_wait);
-        if (open_in(stats->body, "forwarded") == 0 || a.no_wait || now >= *forwarded_by)
-          return check_nothing_is_left(api, a, stats->body);
+        deadline = deadline.value_or(a.no_wait ? now : now + original_wait);
+        if (open_in(stats->body, "forwarded") == 0 || now >= *deadline)
+          return check_nothing_is_left(a.subject, stats->body, report_original_refunds(api, a, stats->body, *deadline));
       }
       if (a.no_wait)
         return;

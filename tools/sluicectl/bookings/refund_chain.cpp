@@ -37,15 +37,16 @@ void follow_replacement(const json::document& reservation, std::string& id) {
     id = text_in(all.at(static_cast<std::size_t>(next - 1)), "id");
 }
 
+void refresh(admin_api& api, original_refund& r) {
+  auto id = text_in(r.refund, "id");
+  auto told = api.get(reservation_path(r.reservation));
+  follow_to_original(api, told, id);
+  follow_replacement(told.body, id);
+  r = {text_in(told.body, "reservationId"), refund_called(told.body, id)};
+}
+
 std::vector<original_refund> original_refunds(admin_api& api, const std::string& event) {
   std::vector<original_refund> found;
-  auto follow = [&](const json::document& row) {
-    auto id = text_in(*row.find("refund"), "id");
-    auto told = api.get(reservation_path(text_in(row, "reservationId")));
-    follow_to_original(api, told, id);
-    follow_replacement(told.body, id);
-    found.push_back({text_in(told.body, "reservationId"), refund_called(told.body, id)});
-  };
   api_fields f;
   f.texts = {{"state", "SUCCEEDED"}, {"limit", "10000"}};
   while (f.texts["after"] != "0") {
@@ -53,8 +54,11 @@ std::vector<original_refund> original_refunds(admin_api& api, const std::string&
     f.texts["after"] = figure_in(page.body, "next");
     for (const auto& row : list_in(page.body, "refunds"))
       try {
-        if (const auto* refund = row.find("refund"); refund != nullptr && flag_in(*refund, "forwarded"))
-          follow(row);
+        if (const auto* refund = row.find("refund"); refund != nullptr && flag_in(*refund, "forwarded")) {
+          original_refund r{text_in(row, "reservationId"), *refund};
+          refresh(api, r);
+          found.push_back(std::move(r));
+        }
       } catch (const failure& why) {
         if (why.is_temporary())
           throw;

@@ -23,6 +23,9 @@ struct original_refund {
   json::document refund;
 };
 
+/// Reads it again, and follows it if it has been forwarded or replaced since.
+void refresh(admin_api& api, original_refund& r);
+
 /// For each refund that the event's moved bookings have forwarded. It warns of those whose original it cannot read.
 std::vector<original_refund> original_refunds(admin_api& api, const std::string& event);
 
