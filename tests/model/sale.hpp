@@ -72,10 +72,10 @@ private:
   /// True: the hold has become a booking.
   bool follow_payment(hold& h);
   void follow_waiting_list(const std::string& date);
-  /// Parking goes with its buyer's last admission.
   void take_parking(booking& b);
   /// A buyer's rebooking refunds no parking that they have used.
   void spare_used_parking(const std::string& date, const std::string& user);
+  /// Parking goes with its buyer's last admission.
   void follow_extras();
 };
 

@@ -188,15 +188,13 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment) {
-  web::response<web::string_body> r{web::status::found, 11};
   auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
-  r.set(web::field::location, waiting_page_for(event, text_of(h.target())) + fragment);
-  r.set(web::field::cache_control, "no-store");
+  auto r = redirect_to(waiting_page_for(event, text_of(h.target())) + fragment);
   r.set("X-Robots-Tag", "noindex");
   return r;
 }
 
-web::response<web::string_body> back_to_site(const std::string& address) {
+web::response<web::string_body> redirect_to(const std::string& address) {
   web::response<web::string_body> r{web::status::found, 11};
   r.set(web::field::location, address);
   r.set(web::field::cache_control, "no-store");

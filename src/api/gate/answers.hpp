@@ -42,8 +42,8 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
 web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
                                                 bool keeps_fragment);
 
-/// From a waiting page that is no longer needed to the address that it was to lead back to.
-web::response<web::string_body> back_to_site(const std::string& address);
+/// A temporary redirect that no cache keeps.
+web::response<web::string_body> redirect_to(const std::string& address);
 
 /// To the site's front page, with the cookie that carries a staff pass.
 web::response<web::string_body> with_staff_pass(std::string_view secret);

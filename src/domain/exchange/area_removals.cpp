@@ -16,11 +16,12 @@ namespace {
 /// The owner of an offer was told that it stands until its deadline, so they get a notice.
 void end_early(const area_removals::dependencies& d, hold_id hold, errc why) {
   d.holds.lapse(d.ctx, hold);
+  if (d.ctx.now.level < group_rules_level)
+    return;
   d.offers.erase_if([&](const hold_id& id, const standing_offer& offer) {
-    bool has_ended = id == hold && d.ctx.now.level >= group_rules_level;
-    if (has_ended)
+    if (id == hold)
       d.ctx.tell_event(offer_ended{.entry = offer.entry, .state = waiting_state::expired, .why = why});
-    return has_ended;
+    return id == hold;
   });
 }
 

@@ -103,8 +103,10 @@ void record_entry(event_context& ctx, waiting_entry_moved moved) {
   ctx.mark_board_changed();
 }
 
-void record_end(event_context& ctx, const waiting_entry& entry, std::string by, bool is_cancelled = false) {
+void record_end(event_context& ctx, const waiting_entry& entry, std::string by, bool is_cancelled = false,
+                std::optional<errc> why = {}) {
   auto moved = moved_record(entry);
+  moved.skipped_for = why.value_or(moved.skipped_for);
   moved.by = std::move(by);
   moved.is_event_cancelled = is_cancelled && ctx.is_active(correction_level);
   record_entry(ctx, std::move(moved));
@@ -511,10 +513,7 @@ void event_waitlists::end_offer(event_context& ctx, const offer_ended& t, bool i
   const auto& list = lists().find(t.entry)->list;
   if (t.state == waiting_state::expired && !lists().exists(list))
     return record_end(ctx, state_.lists.end(t.entry, waiting_state::closed), t.by, is_cancelled);
-  auto moved = moved_record(state_.lists.end(t.entry, t.state));
-  moved.by = t.by;
-  moved.skipped_for = t.why;
-  record_entry(ctx, std::move(moved));
+  record_end(ctx, state_.lists.end(t.entry, t.state), t.by, false, t.why);
 }
 
 void event_waitlists::set_standing(event_context& ctx, const buyer_standing& t, const waiting_lists::screen& screen) {

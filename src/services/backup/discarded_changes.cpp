@@ -162,31 +162,30 @@ std::vector<std::string> discarded_changes::lines(bool with_users) const {
 
 /// Earlier ones could lack the backup and the alerts, or have a key that is retired. Below their feature level, only the node's
 /// folder gets them, from which it shares them after the activation.
-void discarded_changes::keep_latest_settings() {
+std::optional<domain::share_settings> discarded_changes::keep_latest_settings() {
   auto& catalogue = replayed_.catalogue;
   if (latest_settings_.empty() || latest_settings_ == catalogue.sealed_settings)
-    return;
+    return std::nullopt;
   catalogue.sealed_settings = latest_settings_;
   domain::share_settings command{latest_settings_, catalogue.settings_revision, "kept by a restore"};
-  if (catalogue.feature_level < command.level())
-    return;
-  partition_map assigned{static_cast<std::uint32_t>(replayed_.indexes.size())};
-  offline_replica replica{store_, partition_id{0}, assigned};
-  replica.append(entity_ref::of_catalogue(), codec::encode(command), command.level());
-  replica.take_checkpoint();
+  return catalogue.feature_level < command.level() ? std::nullopt : std::optional{command};
 }
 
 void discarded_changes::protect() {
-  keep_latest_settings();
   std::map<event_number, safeguards> needed;
   for (const auto& [order, c] : changes_)
     if (events_.contains(c.event))
       needed[c.event].add(c.record);
   partition_map assigned{static_cast<std::uint32_t>(replayed_.indexes.size())};
   std::map<partition_id, offline_replica> replicas;
+  auto replica_of = [&](partition_id p) -> auto& {
+    return replicas.try_emplace(p, store_, p, assigned).first->second;
+  };
+  if (auto command = keep_latest_settings())
+    replica_of({0}).append(entity_ref::of_catalogue(), codec::encode(*command), command->level());
   for (const auto& [number, guards] : needed) {
     const auto& event = events_.at(number);
-    auto& replica = replicas.try_emplace(event.partition, store_, event.partition, assigned).first->second;
+    auto& replica = replica_of(event.partition);
     for (const auto& command : guards.withholdings(event.placed))
       replica.append(entity_ref::of_event(number), codec::encode(command), command.level());
     if (guards.reissues().empty())

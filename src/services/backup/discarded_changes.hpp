@@ -32,7 +32,8 @@ private:
     domain::placed_event placed;
   };
 
-  void keep_latest_settings();
+  /// Returns the command that shares them, if the log can take it.
+  std::optional<domain::share_settings> keep_latest_settings();
   void read(destination& from, const restore_source& source, std::optional<wall_time> after);
 
   storage::log_store& store_;

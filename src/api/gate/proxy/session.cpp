@@ -124,7 +124,7 @@ private:
       if (auto secret = pass_in_link(target))
         co_return co_await write(answer_pass_link(*rules, *secret, h, thread_.shared.memory.languages()), in);
       if (auto address = way_past_removed_queue(*rules, target); !address.empty())
-        co_return co_await write(back_to_site(address), in);
+        co_return co_await write(redirect_to(address), in);
       co_return co_await to_node(in, e, *rules);
     }
     auto match = rule_for(rules->rules, target);

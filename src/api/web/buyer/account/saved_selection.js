@@ -1,7 +1,6 @@
 // Saves a prepared selection on the server, for the person's other devices.
-import { hasAccounts, indexLag, loadHoldings } from '../client/account.js';
+import { hasAccounts, holdingsAt, indexLag } from '../client/account.js';
 import * as api from '../client/api.js';
-import { claimsOf } from '../client/claims.js';
 import { keepToken, tokenAt } from '../client/identity.js';
 import { Choice, requestItems } from '../purchase/choice.js';
 import * as store from '../client/store.js';
@@ -55,9 +54,7 @@ export async function saveSelection(event) {
  */
 async function mergeOtherDevices(event) {
   if (!hasAccounts(event)) return false;
-  const { events, incomplete } = await loadHoldings({ tries: 3 });
-  const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
-  if (!own && incomplete) throw new Error('the saved selection is not known');
+  const own = await holdingsAt(event, { tries: 3 });
   const { choice } = store.journey(event.id);
   if (!own || !choice) return false;
   /** @type {(items: import('../items.js').Item[] | undefined, item: import('../items.js').Item) => boolean} */

@@ -99,6 +99,18 @@ export async function loadHoldings(options) {
 }
 
 /**
+ * @param {{id: string}} event
+ * @param {import('../../connection/request.js').Options} options
+ * @returns {Promise<Holdings | undefined>} the person's own; it fails if the answer may have left them out
+ */
+export async function holdingsAt(event, options) {
+  const { events, incomplete } = await loadHoldings(options);
+  const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
+  if (!own && incomplete) throw new Error('the holdings are not known');
+  return own;
+}
+
+/**
  * @param {string} id
  * @param {AbortSignal} signal
  * @returns {Promise<any>} the stored booking; it may have been made on another device
@@ -152,11 +164,10 @@ export async function syncEvent(event) {
   const key = [event.id, store.erasure()].join();
   if (!hasAccounts(event) || (!tokenAt(event.id) && store.person()?.login !== (event.login ?? ''))) return;
   if (lastSync?.key !== key || lastSync.at < api.now() - 1_000) {
-    const adopt = (/** @type {{events: Holdings[], incomplete: boolean}} */ { events, incomplete }) => {
-      const own = events.find((one) => one.event.id === event.id && !claimsOf(one.token).adr);
-      if ((own || !incomplete) && key === [event.id, store.erasure()].join()) adoptHoldings(event, own);
+    const adopt = (/** @type {Holdings | undefined} */ own) => {
+      if (key === [event.id, store.erasure()].join()) adoptHoldings(event, own);
     };
-    lastSync = { key, at: api.now(), done: loadHoldings({ tries: 1, timeout: 3_000 }).then(adopt, () => {}) };
+    lastSync = { key, at: api.now(), done: holdingsAt(event, { tries: 1, timeout: 3_000 }).then(adopt, () => {}) };
   }
   await lastSync.done;
 }
