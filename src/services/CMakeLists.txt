@@ -1,7 +1,8 @@
 # One feature in each folder.
 # The parts without I/O that the simulator runs.
 sluice_library(sluice_service_logic SPEED background LINKS sluice_records sluice_snapshot
-  SOURCES backup/engine/*.cpp control/policy/*.cpp privacy/feed_*.cpp reconciliation/*.cpp
+  SOURCES audit/verify/access_recount.cpp audit/verify/group_recount.cpp audit/verify/rule_recount.cpp
+    backup/engine/*.cpp control/policy/*.cpp privacy/feed_*.cpp reconciliation/*.cpp
     reports/booking_history.cpp bookings/*.cpp reports/payout_log.cpp)
 if(SLUICE_PURE_ONLY)
   return()

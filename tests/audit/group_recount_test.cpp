@@ -38,17 +38,18 @@ struct feed {
   static priced_part place_in(block_number block) {
     priced_part part;
     part.block = block;
+    part.area = true;
     part.quantity = 1;
     return part;
   }
 
   void scan(block_number block, bool undone = false) {
-    recount.take(ticket_scanned{.reservation = booking, .user = "ann", .ticket = {block}, .undone = undone});
+    recount.take(ticket_scanned{booking, "ann", {block}, "adult", "scan", "door", undone});
     recount.end_entry(rules);
   }
 
   bool accepts_refund_of_ticket(refund_source source = refund_source::buyer) {
-    refund_moved refunded{.reservation = booking, .user = "ann", .is_new = true};
+    refund_moved refunded{booking, "ann", "EUR", {}, true};
     refunded.refund.source = source;
     refunded.refund.parts = {place_in(floor_area)};
     recount.take(refunded);

@@ -186,6 +186,7 @@ void checkers::tell(partition_id partition, log_index index, const std::string& 
     for (const auto& fact : first.first(first.size() - rest.size())) {
       if (run_.telling())
         run_.say("fact " + to_string(at) + " event " + std::to_string(event.value) + ": " + words_for(fact));
+      sales.recount(at, event, fact);
       if (on_fact && !std::holds_alternative<domain::cluster_changed>(fact))
         on_fact(event, at.wall, fact);
     }

@@ -30,6 +30,11 @@ void sales_checkers::on(const entry_stamp& at, event_number event, const domain:
       fact);
 }
 
+void sales_checkers::recount(const entry_stamp& at, event_number event, const domain::fact& fact) {
+  if (is_active())
+    recounts_[event].take(at.index, fact, at.wall);
+}
+
 void sales_checkers::end_entry(const entry_stamp& at, event_number event) {
   if (!is_active() || run_.failed())
     return;
@@ -43,6 +48,12 @@ void sales_checkers::end_entry(const entry_stamp& at, event_number event) {
   changes.end_entry(at, event, acquired);
   groups.end_entry(at, event, acquired);
   links.end_entry(at, event, acquired);
+  auto& recount = recounts_[event];
+  recount.end_entry();
+  if (!recount.listed().empty() && !run_.failed())
+    fail_at(run_, "verify", at, event,
+            "verify reports a broken rule: " + std::string{word_of(recount.listed().front().kind)} + ' ' +
+                recount.listed().front().id);
 }
 
 void sales_checkers::compare(const entry_stamp& at, const domain::board_update& board) {

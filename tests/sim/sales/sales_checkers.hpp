@@ -12,6 +12,7 @@
 #include "sim/sales/sale_model.hpp"
 
 #include "actors/entity_shell.hpp"
+#include "services/audit/verify/rule_recount.hpp"
 #include "sim/sales/check_links.hpp"
 
 namespace sluice::simulation {
@@ -40,6 +41,8 @@ public:
   bool is_active() const { return run_.settings.kind == scenario::sales; }
 
   void on(const entry_stamp& at, event_number event, const domain::fact& fact);
+  /// Gets the feed as it is, with the records that `on` gets as one exchange.
+  void recount(const entry_stamp& at, event_number event, const domain::fact& fact);
   void end_entry(const entry_stamp& at, event_number event);
   void compare(const entry_stamp& at, const domain::board_update& board);
   /// An event's machine, as of the entry that the models have reached.
@@ -55,6 +58,7 @@ private:
   scene& run_;
   const line_checker& lines_;
   stock_checker& stock_;
+  std::map<event_number, audit::rule_recount> recounts_; // those of `verify`, which must pass a correct sale
 };
 
 } // namespace sluice::simulation

@@ -92,18 +92,20 @@ void group_recount::take(const domain::fact& f) {
             add_places(given_up, m.takes_over ? m.replaces : m.gives);
             add_places(given_up, m.parts, -1);
             for (const auto& [block, count] : given_up)
-              leaving_[block] += std::max<std::int64_t>(count, 0);
+              leaving_[m.hold][block] = std::max<std::int64_t>(count, 0);
           },
           [&](const domain::stock_moved& m) {
             using enum domain::stock_move;
             auto sign = m.move == held ? 1 : m.move == released || m.move == lapsed || m.move == returned ? -1 : 0;
             taken_[m.block] += sign * std::int64_t{m.quantity};
             moved_[m.block] += sign * std::int64_t{m.quantity};
-            leaving_[m.block] -= m.move == returned ? m.quantity : 0;
+            if (m.move == released || m.move == lapsed)
+              leaving_.erase(m.hold);
           },
           [&](const domain::reservation_moved& m) {
             if (m.state != domain::reservation_state::confirmed)
               return;
+            leaving_.erase(m.hold);
             add_places(change(m.user, m.reservation) = {}, m.parts);
             if (checked_holds_.erase(m.hold) == 0)
               excused_.insert(m.user);
@@ -145,9 +147,10 @@ void group_recount::check_capacities(const domain::rule_set& rules, breaches& fo
     for (const auto& kind : kinds_of(rules, block))
       grown[kind] += count;
   std::map<std::string, std::int64_t> leaving;
-  for (const auto& [block, count] : leaving_)
-    for (const auto& kind : kinds_of(rules, block))
-      leaving[kind] += std::max<std::int64_t>(count, 0);
+  for (const auto& [hold, replaced] : leaving_)
+    for (const auto& [block, count] : replaced)
+      for (const auto& kind : kinds_of(rules, block))
+        leaving[kind] += count;
   for (const auto& [id, count] : grown) {
     const auto* group = rules.group(id);
     if (count <= leaving[id] || group == nullptr || !group->capacity)

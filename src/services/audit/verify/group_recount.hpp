@@ -38,7 +38,7 @@ private:
   bool has_groups_ = false;
   // The rest are of the current entry.
   places moved_;
-  places leaving_; // that its holds replace later: moving from one area of a full room to another adds nobody
+  std::map<hold_id, places> leaving_; // what its holds replace later: a change within a full room adds nobody
   std::map<std::string, places> before_;
   std::set<std::string> excused_;
   std::set<std::string> gave_up_; // buyers who have returned items themselves
