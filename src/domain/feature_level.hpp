@@ -212,6 +212,12 @@ constexpr std::uint32_t key_expiry_level = 8;
 constexpr std::uint32_t console_level = 8;
 /// A large raffle is drawn in steps.
 constexpr std::uint32_t stepped_draw_level = 8;
+/// A sold-out event admits nobody for places that staff or an exchange hold in passing.
+constexpr std::uint32_t passing_hold_level = 8;
+/// An event that a restore has discarded with its bookings waits for the operator when it is applied again.
+constexpr std::uint32_t discarded_event_level = 8;
+/// A shop's order stays refused, also without `items`.
+constexpr std::uint32_t keyed_order_level = 8;
 
 /// The level that a program needs to execute this command.
 template <class Command>

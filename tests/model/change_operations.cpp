@@ -97,8 +97,9 @@ change by_staff(const booking& b, const std::string& action, dice& d) {
 void check_buyers_change(const sale& s, const booking& b, const outcome& done) {
   expect(b.has_provider() && !b.is_disputed() && std::ranges::none_of(done.gave, &ticket::is_used),
          "buyers change only their own undisputed purchases, and no used ticket", b.id);
-  expect(!s.is_after(s.show.cancel_until) || (done.refund == 0 && done.took.size() >= done.gave.size()),
-         "cancelUntil holds", b.id);
+  bool keeps_as_many =
+      done.took.size() >= done.gave.size() && admissions_among(done.took).size() >= admissions_among(done.gave).size();
+  expect(!s.is_after(s.show.cancel_until) || (done.refund == 0 && keeps_as_many), "cancelUntil holds", b.id);
 }
 
 /// A booking's parking goes in the same refund as its buyer's last admission, and a preview names that of their other bookings.

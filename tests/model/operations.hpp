@@ -70,6 +70,8 @@ inline ticket_list free_seats(const sale& s, dice& d, const std::string& date, s
 inline ticket_list instead_of(ticket_list tickets, const sale& s, dice& d, const std::string& date) {
   if (d.chance(s.show.percent_careful))
     return free_seats(s, d, date, tickets.size());
+  if (s.show.has_group_rules && d.chance(15)) // extras that cost as much
+    return ticket_list(static_cast<std::size_t>(total(tickets) / s.show.prices.at("parking") + 1), {"park", "adult"});
   if (!d.chance(10))
     return s.show.random_tickets(d);
   tickets.front().type = tickets.front().type == "child" ? "adult" : "child";

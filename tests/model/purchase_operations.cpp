@@ -121,6 +121,7 @@ void hold_tickets(sale& s, dice& d, hold h, const ticket_list& wanted, json_fiel
   s.check_prices(h.tickets);
   if (h.replaces != nullptr && s.is_after(s.show.cancel_until))
     expect(h.replaces->date == h.date && h.tickets.size() >= h.replaced.size() &&
+               admissions_among(h.tickets).size() >= admissions_among(h.replaced).size() &&
                total(h.tickets) >= answer["replaces"]["refund"].number(),
            "cancelUntil holds", h.id);
   auto& made = s.holds.emplace_back(std::move(h));

@@ -180,7 +180,9 @@ bool event::awaits_warm_up() const {
 }
 
 phase_factors event::factors(std::uint32_t level) const {
-  auto left = waitlists_.public_stock(stock_.admissions(), level);
+  auto stock = stock_.admissions();
+  stock.held -= stock_.surplus_held();
+  auto left = waitlists_.public_stock(stock, level);
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
           .awaits_draw = raffle_.is_pending(*current_phase()) || queue_.is_renumbering(),

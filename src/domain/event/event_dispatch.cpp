@@ -168,6 +168,8 @@ void event::on(event_context& ctx, const pulse&) {
 // ---- holds and sales ------------------------------------------------------------------------------------------------
 
 void event::on(event_context& ctx, const route_hold& t) {
+  if (ctx.is_active(passing_hold_level) && phase(ctx.now()) == event_phase::sold_out)
+    queue_.note_sold_out(ctx);
   // A block decides a hold under the pending definition, so it must not be priced under the old one.
   bool awaits_definition = review_.is_pending() && ctx.is_active(deferral_level);
   if (awaits_definition || (routing_.needs_seats(ctx, t) && !ensure_seats_tracked(ctx)))

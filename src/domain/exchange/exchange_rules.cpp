@@ -23,7 +23,8 @@ part_stock stock_in(const priced_part& part) {
 } // namespace
 
 std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector<priced_part>& taken,
-                                        const std::optional<wall_time>& cancel_deadline, wall_time now) {
+                                        const extra_areas& extras, const std::optional<wall_time>& cancel_deadline,
+                                        wall_time now) {
   if (!wish.terms.is_booking && wish.replaces.empty())
     return std::nullopt;
   const auto& leaving = wish.terms.is_booking ? wish.gives : wish.replaces;
@@ -32,7 +33,12 @@ std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector
     return refusal{errc::exchange_costs_more,
                    "the new items cost more than the old ones; book them as a replacement for the old ones",
                    {}};
-  bool is_for_less = difference > 0 || count_of(taken) < count_of(leaving);
+  auto admissions_in = [&](std::vector<priced_part> parts) {
+    std::erase_if(parts, [&](const priced_part& part) { return std::ranges::count(extras, part.block) > 0; });
+    return parts;
+  };
+  auto is_less = [](const auto& a, const auto& b) { return price_of(a) < price_of(b) || count_of(a) < count_of(b); };
+  bool is_for_less = is_less(taken, leaving) || is_less(admissions_in(taken), admissions_in(leaving));
   return is_for_less && wish.terms.is_by_buyer ? why_too_late(cancel_deadline, now) : std::nullopt;
 }
 

@@ -12,7 +12,8 @@ namespace sluice::domain {
 
 /// Refuses the exchange of booked items for dearer ones, and a buyer's exchange or rebooking for less after `cancel_deadline`.
 std::optional<refusal> why_not_at_price(const hold_spec& wish, const std::vector<priced_part>& taken,
-                                        const std::optional<wall_time>& cancel_deadline, wall_time now);
+                                        const extra_areas& extras, const std::optional<wall_time>& cancel_deadline,
+                                        wall_time now);
 
 /// Refuses a buyer's cancellation, whole or in part. `deadline` is empty if buyers can never cancel.
 std::optional<refusal> why_too_late(const std::optional<wall_time>& deadline, wall_time now);

@@ -96,6 +96,8 @@ public:
 
   // For other components
 
+  void note_sold_out(const event_context& ctx) { by_stock_.note_sold_out(ctx.entry()); }
+
   void note_stock_changed(const event_context& ctx) { by_stock_.note_stock_changed(ctx.entry()); }
 
   /// Gives everybody who waits a new queue number. Returns the former ones, in the new order.

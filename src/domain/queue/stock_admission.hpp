@@ -30,9 +30,12 @@ public:
 
   void note_stock_changed(log_index entry) { changed_in_ = entry; }
 
-  /// Who lost the stock that became free is known only at the end of the entry, so people enter with the next one.
+  void note_sold_out(log_index entry) { sold_out_in_ = entry; }
+
+  /// Who lost the stock that became free is known only at the end of the entry, so people enter with the next one. So is
+  /// whether a hold in a sold-out event lasts.
   bool defers_admission(const event_context& ctx) const {
-    return ctx.definition().admission.admit_by_stock && changed_in_ == ctx.entry();
+    return (ctx.definition().admission.admit_by_stock || sold_out_in_ == ctx.entry()) && changed_in_ == ctx.entry();
   }
 
   void note_admitted(const event_context& ctx, ticket_number t);
@@ -44,6 +47,7 @@ public:
 private:
   bool counts_seekers_;
   log_index changed_in_ = 0;           // the last entry that changed the stock
+  log_index sold_out_in_ = 0;          // the last entry that asked for a hold while the event was sold out
   std::vector<ticket_number> unasked_; // admitted in this superstep
 };
 

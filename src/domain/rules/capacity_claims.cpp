@@ -19,7 +19,8 @@ std::optional<refusal> capacity_claims::check(log_index entry, const inventory& 
     std::uint64_t taken = more;
     for (auto area : shared.areas)
       taken += taken_in(entry, stock, area);
-    if (taken <= shared.places)
+    auto replaced = entry == entry_ ? replaced_.find(index) : replaced_.end();
+    if (taken <= shared.places + (replaced != replaced_.end() ? replaced->second : 0))
       continue;
     needed.capacity = true;
     auto wanted = std::ranges::find_first_of(takes, shared.areas, {}, &priced_part::block);
@@ -33,15 +34,29 @@ std::optional<refusal> capacity_claims::check(log_index entry, const inventory& 
 }
 
 void capacity_claims::add(log_index entry, const placed_event& placed, const inventory& stock, const hold_spec& wish,
-                          const std::vector<wanted_part>& asked) {
-  if (std::exchange(entry_, entry) != entry)
+                          const std::vector<priced_part>& takes, const std::vector<wanted_part>& asked) {
+  if (std::exchange(entry_, entry) != entry) {
     taken_.clear();
+    replaced_.clear();
+  }
+  const auto& layout = stock.layout();
+  if (wish.purpose == hold_purpose::exchange) {
+    for (const auto& part : wish.gives) // they stay counted when their area reports them returned
+      if (!layout.capacities_of(part.block).empty())
+        taken_[part.block] = taken_in(entry, stock, part.block);
+    for (const auto& part : asked)
+      for (auto index : layout.capacities_of(part.block))
+        replaced_[index] += part.quantity;
+    for (auto [index, more] : layout.growth(takes, wish.reusable()))
+      replaced_[index] -= more;
+  }
   for (const auto& part : asked) {
-    if (stock.layout().capacities_of(part.block).empty())
+    if (layout.capacities_of(part.block).empty())
       continue;
     auto before = taken_in(entry, stock, part.block);
     auto most = std::max<std::uint64_t>(before, placed.blocks[part.block.value - 1].capacity); // the area refuses more
-    taken_[part.block] = wish.terms.allowed.capacity ? before + part.quantity : std::min(before + part.quantity, most);
+    bool may_exceed = wish.terms.allowed.capacity || !replaced_.empty(); // `before` may then have replaced places
+    taken_[part.block] = may_exceed ? before + part.quantity : std::min(before + part.quantity, most);
   }
 }
 

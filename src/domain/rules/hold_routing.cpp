@@ -124,12 +124,13 @@ bool changes_frozen_booking(const event_context& ctx, const hold_routing::source
   return (wish.terms.is_booking || !wish.replaces.empty()) && from.guard.is_frozen(ctx.now(), wish.terms.reservation);
 }
 
-std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase phase, const hold_spec& wish,
+std::optional<refusal> why_not_exchange(const event_context& ctx, event_phase phase, const route_hold& t,
                                         const std::vector<priced_part>& taken) {
+  const auto& wish = t.wish;
   if (wish.terms.has_no_visit)
     if (auto why = why_needs_visit(ctx.definition(), phase))
       return why;
-  return why_not_at_price(wish, taken, ctx.definition().cancel_deadline(), ctx.now().wall);
+  return why_not_at_price(wish, taken, t.extras, ctx.definition().cancel_deadline(), ctx.now().wall);
 }
 
 /// Staff can end a buyer group while its members wait, or have a visit.
@@ -151,7 +152,7 @@ std::optional<refusal> clear_for_grant(const event_context& ctx, const hold_rout
                                        const std::vector<priced_part>& taken, override_set& needed) {
   if (t.wish.terms.is_by_buyer && changes_frozen_booking(ctx, from, t.wish))
     return frozen_refusal();
-  if (auto why = why_not_exchange(ctx, from.phase, t.wish, taken))
+  if (auto why = why_not_exchange(ctx, from.phase, t, taken))
     return why;
   if (auto why = why_phase_is_lost(ctx, from.phase, t))
     return why;
@@ -464,7 +465,7 @@ void hold_routing::grant(event_context& ctx, const sources& from, const route_ho
   if (terms.is_trial)
     return;
   from.seats.claim(ctx, from.guard, seats_among(net));
-  claims_.add(ctx.entry(), ctx.placed(), from.stock, wish, net);
+  claims_.add(ctx.entry(), ctx.placed(), from.stock, wish, routed.parts, net);
   router_.note_granted(t, items_of(routed.parts));
   types_changed taken;
   add_tickets(taken.by, routed.parts);

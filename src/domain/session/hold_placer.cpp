@@ -26,6 +26,20 @@ std::optional<refusal> why_offered(const buyer_view& buyer, const std::vector<pr
   return std::nullopt;
 }
 
+/// The booked items without those that rebookings of other bookings replace. Two changes must not rely on each other's old items.
+std::vector<priced_part> lasting_items(const buyer_view& buyer, const reservation_id& changed) {
+  std::vector<priced_part> all;
+  for (const auto& [id, r] : buyer.reservations) {
+    if (r.state != reservation_state::confirmed)
+      continue;
+    auto pinned = id != changed ? pinned_items(buyer, id) : std::nullopt;
+    auto divided = pinned ? divide(r.parts, *pinned) : std::nullopt;
+    const auto& kept = divided ? divided->kept : r.parts;
+    all.insert(all.end(), kept.begin(), kept.end());
+  }
+  return all;
+}
+
 } // namespace
 
 void hold_placer::place(const request_hold& c, std::vector<priced_part> replaced) const {
@@ -76,7 +90,9 @@ void hold_placer::route(pending_hold&& hold) const {
       t.asked.insert(t.asked.end(), other.spec.parts.begin(), other.spec.parts.end());
     else
       t.pending.push_back(id);
-  t.relies_on = buyer_.booked();
+  t.relies_on = hold.spec.gives.empty() && hold.spec.replaces.empty()
+                    ? buyer_.booked()
+                    : lasting_items(buyer_, hold.spec.terms.reservation);
   if (const auto* exchanged = hold.spec.terms.of_hold ? buyer_.holds.find(*hold.spec.terms.of_hold) : nullptr)
     t.relies_on.insert(t.relies_on.end(), exchanged->parts.begin(), exchanged->parts.end());
   t.extras = limit_.extras();

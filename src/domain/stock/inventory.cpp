@@ -15,6 +15,7 @@ void inventory::update(block_number block, const stock_counts& counts, const are
       (*rooms_)[index] = layout_.room_left(index, lookup());
   if (!shared.empty() || layout_.is_extra(block)) {
     admissions_.reset();
+    surplus_held_.reset();
   } else if (admissions_) {
     *admissions_ -= before;
     *admissions_ += counts;
@@ -29,6 +30,7 @@ void inventory::follow(const placed_event& placed) {
   layout_ = stock_layout{placed};
   rooms_.reset();
   admissions_.reset();
+  surplus_held_.reset();
 }
 
 stock_layout::count_lookup inventory::lookup() const {
@@ -41,6 +43,10 @@ const stock_layout::rooms& inventory::rooms() const {
 
 const stock_counts& inventory::admissions() const {
   return admissions_ ? *admissions_ : admissions_.emplace(layout_.admissions(total_, lookup(), rooms()));
+}
+
+std::uint32_t inventory::surplus_held() const {
+  return surplus_held_ ? *surplus_held_ : surplus_held_.emplace(layout_.surplus_held(lookup()));
 }
 
 std::uint32_t inventory::available_in(block_number area) const {

@@ -61,6 +61,8 @@ public:
 
   /// The total without extras, and without the places that shared capacities keep from sale.
   const stock_counts& admissions() const;
+  /// Those of its held places that are in a shared capacity which is booked up, such as a rebooking's. They cannot come on sale.
+  std::uint32_t surplus_held() const;
   /// What the area can give out, within its shared capacities.
   std::uint32_t available_in(block_number area) const;
 
@@ -80,6 +82,7 @@ private:
   // Derived on first use.
   mutable std::optional<stock_layout::rooms> rooms_;
   mutable std::optional<stock_counts> admissions_;
+  mutable std::optional<std::uint32_t> surplus_held_;
 };
 
 } // namespace sluice::domain

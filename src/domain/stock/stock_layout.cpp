@@ -153,4 +153,17 @@ stock_counts stock_layout::admissions(stock_counts total, const count_lookup& co
   return total;
 }
 
+std::uint32_t stock_layout::surplus_held(const count_lookup& counts_of) const {
+  auto unbooked = rooms_left([&](block_number block) {
+    auto counts = counts_of(block);
+    counts.held = 0;
+    return counts;
+  });
+  std::uint32_t held = 0;
+  for (const auto& [block, indexes] : capacities_of_)
+    if (!is_extra(block) && std::ranges::any_of(indexes, [&](auto index) { return unbooked[index] == 0; }))
+      held += counts_of(block).held;
+  return held;
+}
+
 } // namespace sluice::domain

@@ -52,6 +52,8 @@ public:
   stock_counts allotted(block_number block, stock_counts own, rooms& left) const;
   /// `total`, of all blocks, without extras and with the shared capacities.
   stock_counts admissions(stock_counts total, const count_lookup& counts_of, rooms left) const;
+  /// See `inventory::surplus_held`.
+  std::uint32_t surplus_held(const count_lookup& counts_of) const;
 
 private:
   extra_areas extras_;

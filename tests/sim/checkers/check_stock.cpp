@@ -566,7 +566,7 @@ bool stock_checker::sold_out(event_number event, std::uint64_t reserved, std::ui
     return false;
   std::uint64_t held = 0;
   for (const auto& [number, b] : s->second.blocks)
-    held += is_extra(event, number) ? 0 : b.held;
+    held += is_extra(event, number) || room_left(event, number, false) == 0 ? 0 : b.held;
   return available(event) <= reserved && held + available(event) <= offered + reserved;
 }
 
@@ -620,7 +620,7 @@ std::uint64_t stock_checker::available(event_number event) const {
   return free + in_room;
 }
 
-std::uint32_t stock_checker::room_left(event_number event, block_number number) const {
+std::uint32_t stock_checker::room_left(event_number event, block_number number, bool with_holds) const {
   const auto* d = lines_.definition(event);
   const auto* room = d != nullptr ? with_id(d->groups, "room") : nullptr;
   const auto* names = room != nullptr ? placed(event) : nullptr;
@@ -632,7 +632,7 @@ std::uint32_t stock_checker::room_left(event_number event, block_number number) 
     return std::numeric_limits<std::uint32_t>::max();
   auto left = room->capacity.value();
   for (const auto& [other, b] : events_.at(event).blocks)
-    left -= is_in_room(other) ? std::min(left, b.held + b.confirmed) : 0;
+    left -= is_in_room(other) ? std::min(left, (with_holds ? b.held : 0) + b.confirmed) : 0;
   return left;
 }
 

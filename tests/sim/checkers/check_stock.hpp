@@ -109,7 +109,7 @@ public:
   /// Admissions, within the shared capacity.
   std::uint64_t available(event_number event) const;
   /// How many more places the areas that share a capacity with this one can give out. Unlimited if it shares none.
-  std::uint32_t room_left(event_number event, block_number number) const;
+  std::uint32_t room_left(event_number event, block_number number, bool with_holds = true) const;
   /// Held or sold.
   std::uint32_t taken(event_number event, block_number number) const;
   bool is_extra(event_number event, block_number number) const;

@@ -60,6 +60,7 @@ void line_checker::end_entry(const entry_stamp& at, event_number event) {
   check_raffle_record(at, event, l);
   if (std::exchange(l.owes_rescheduled, false))
     fail(at, event, "the start or the opening moved without a 'rescheduled' record");
+  check_sold_out(at, event, l);
   check_progress(at, event, l);
   follow_schedule(at, event, l);
   l.flags_before = l.flags;

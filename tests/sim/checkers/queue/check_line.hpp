@@ -204,6 +204,8 @@ private:
     std::uint32_t away = 0;        // of those
     std::set<ticket_number> first; // who came back after the line had gone past them
     std::uint64_t available = 0;   // as of the end of the last entry
+    bool was_sold_out = false;     // likewise
+    log_index called_without_stock_at = 0;
     std::uint32_t active = 0;
     bool is_free = false; // mode `off`
     std::uint64_t admitted_total = 0;
@@ -303,6 +305,7 @@ private:
   static void settings_changed(const entry_stamp& at, line& l);
   void check_rate(const entry_stamp& at, event_number event, const line& l);
   void check_stock_at_level_4(const entry_stamp& at, event_number event, const line& l, ticket_number t);
+  void check_sold_out(const entry_stamp& at, event_number event, line& l);
   void check_progress(const entry_stamp& at, event_number event, line& l);
 
   // check_line_timeouts.cpp

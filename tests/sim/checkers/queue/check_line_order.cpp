@@ -75,6 +75,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
     return;
   if (!may_pass(*l, at.wall))
     return fail(at, event, "people were let through while it is paused or not on sale");
+  if (available(event) == 0)
+    l->called_without_stock_at = at.index;
   for (auto t : f.tickets) {
     auto* k = l->at(t);
     if (k == nullptr || k->state != ticket_state::waiting)

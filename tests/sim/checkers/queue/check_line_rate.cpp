@@ -85,6 +85,13 @@ void line_checker::check_stock_at_level_4(const entry_stamp& at, event_number ev
              std::to_string(without) + " people inside");
 }
 
+/// Nobody is called to a sale that was sold out and still is, with no place free in between.
+void line_checker::check_sold_out(const entry_stamp& at, event_number event, line& l) {
+  bool was_sold_out = std::exchange(l.was_sold_out, l.definition->sells() && sold_out(event));
+  if (was_sold_out && l.was_sold_out && at.level >= domain::passing_hold_level && l.called_without_stock_at == at.index)
+    fail(at, event, "somebody was let through while it is sold out");
+}
+
 /// Whoever can pass passes: as soon as the rate allows, give or take a batch.
 void line_checker::check_progress(const entry_stamp& at, event_number event, line& l) {
   const auto& a = l.definition->admission;
