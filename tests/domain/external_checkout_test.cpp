@@ -56,6 +56,29 @@ TEST_CASE("scenario 22: a book that comes too late books nothing", "[domain][ext
   g.check_quiet();
 }
 
+TEST_CASE("external: a late order does not undo the end of a hold by staff", "[domain][external]") {
+  paid_sale g{"external"};
+  g.now.level = clients_level;
+  auto late = order("A", 1);
+  late.late_items = wanted_of(g.of("alice").state().holds.at(the_hold).parts);
+  g.get<done>(g.alice, release_hold{{}, the_hold, "staff"});
+  CHECK(g.refused(g.alice, late) == errc::hold_unknown);
+  CHECK(g.head().sales.sold == 0);
+}
+
+TEST_CASE("external: an order that was refused stays refused", "[domain][external]") {
+  paid_sale g{"external"};
+  g.now.level = keyed_order_level;
+  auto first = order("A", 1);
+  first.is_keyed = true;
+  auto queue = entity_ref::of_event(g.number);
+  g.run(queue, note_mismatches{{1, "stopped", {{1}}}});
+  auto why = g.refused(g.alice, first);
+  g.run(queue, note_mismatches{});
+  first.reservation = group::reservation_named(2);
+  CHECK(g.refused(g.alice, first) == why);
+}
+
 TEST_CASE("external: a hold with time left can be booked after its checkout has ended", "[domain][external]") {
   paid_sale g{"external"};
   CHECK(g.refused(g.alice, release_external{the_hold}) == errc::reservation_unknown);

@@ -8,3 +8,10 @@ test('an order with a goodwill refund is resent at the price that was paid', asy
   const sent = await orders.resend({ state: 'CONFIRMED', area: 'shirt', quantity: 2, unitPrice: 2000, amount: 4000, refunds: [{ amount: 500 }] });
   assert.deepEqual([sent.prices, sent.amount, sent.extraAmount], [[2000], 3500, undefined]);
 });
+
+test('an order is resent with the items of the moves that the restore has lost', async () => {
+  const call = async (_method, _path, { body }) => (body.items?.length > 1 ? Promise.reject({ code: 'ORDER_CONFLICT' }) : body);
+  const refunds = [{ amount: 0, moved: 900, area: 'cap', quantity: 1 }, { amount: 2000, moved: 3000, area: 'shirt', quantity: 2 }];
+  const sent = await new Orders({ authorization: () => ({}), call }, 'drop').resend({ state: 'CANCELLED', amount: 5900, refunds });
+  assert.deepEqual([sent.items.map((item) => [item.area, item.quantity]), sent.prices, sent.amount], [[['shirt', 2]], [2500], 3900]);
+});

@@ -43,7 +43,7 @@ std::optional<idempotency> key_of(const request_hold& c) {
 }
 
 std::optional<idempotency> key_of(const pay_hold& c) {
-  return c.method == payment_method::external ? std::nullopt : std::optional{c.once}; // a shop's has no key
+  return c.method == payment_method::external && c.once.key.empty() ? std::nullopt : std::optional{c.once};
 }
 
 std::optional<idempotency> key_of(const extend_hold& c) {
@@ -71,11 +71,12 @@ std::optional<idempotency> key_of(const book_at_box_office& c) {
   return key_within("book", c.reservation, std::to_string(digest_of(c) ^ c.change.expected.value_or(0)));
 }
 
-/// The shop voids the payment of a late order that is refused, so a delayed copy must not book it.
+/// The shop voids the payment of an order that is refused, so a delayed copy must not book it.
 std::optional<idempotency> key_of(const book_external& c) {
-  if (c.late_items.empty())
+  if (c.late_items.empty() && !c.is_keyed)
     return std::nullopt;
   auto order = c;
+  order.is_keyed = false;
   order.reservation = {};
   order.contact = {};
   return key_within("order", c.hold, std::to_string(hash_of(wire::write(order))));
@@ -86,6 +87,8 @@ std::optional<idempotency> key_of(const send_tickets& c) {
 }
 
 std::optional<idempotency> key_of(const deferred_payment& t) {
+  if (const auto* order = std::get_if<book_external>(&t.wish))
+    return order->is_keyed ? key_of(*order) : std::nullopt;
   const auto* payment = std::get_if<pay_hold>(&t.wish);
   return payment != nullptr ? key_of(*payment) : std::nullopt;
 }

@@ -65,15 +65,18 @@ struct book_external {
   std::string currency = {}; // if given, must be the hold's
   buyer_contact contact = {};
   std::vector<wanted_part> late_items = {}; // booked instead if the hold has ended and they are available
+  bool is_keyed = false;                    // a refusal is remembered; with `late_items` it always is
 
   static constexpr std::uint32_t wire_number = 76;
 
   static void fields(auto& m, auto& f) {
     f(1, m.hold)(2, m.reservation)(3, m.order_id)(4, m.amount)(5, m.currency);
-    f.unless(buyer_contact{}, 160, m.contact)(240, m.late_items);
+    f.unless(buyer_contact{}, 160, m.contact)(240, m.late_items)(260, m.is_keyed);
   }
 
   std::uint32_t level() const {
+    if (is_keyed)
+      return keyed_order_level;
     if (!contact.language.empty())
       return languages_level;
     return !late_items.empty() ? counter_level : contact.name.empty() ? accounts_level : billing_level;

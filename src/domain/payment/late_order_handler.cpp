@@ -11,7 +11,7 @@
 namespace sluice::domain {
 
 bool late_order_handler::is_late(const dependencies& d, const book_external& c) {
-  if (c.late_items.empty() || d.buyer.is_in_use(c.hold))
+  if (c.late_items.empty() || d.buyer.is_in_use(c.hold) || d.buyer.holds.was_revoked(c.hold))
     return false;
   // The shop chooses the id. Blocks could not tell it from that of somebody else's hold.
   auto has_hold = [&](const auto& r) { return r.second.hold == c.hold; };

@@ -1,5 +1,7 @@
 #include "domain/payment/shop_handler.hpp"
 
+#include "domain/idempotency/request_keys.hpp"
+
 #include <utility>
 
 namespace sluice::domain {
@@ -86,6 +88,8 @@ void shop_handler::pin_and_book(const book_external& c) {
     return ctx_.respond(std::move(*why));
   auto request = shop_payment(c.hold, c.reservation, {});
   request.contact = c.contact;
+  if (c.is_keyed)
+    request.once = key_of(c).value();
   pins_.start(ctx_, std::move(request), c.order_id, h.parts);
 }
 

@@ -102,8 +102,10 @@ void hold_handler::on(const release_hold& c) {
   if (buyer_.pins.contains(c.hold))
     return ctx_.respond(payment_running_refusal());
   holds_.release(ctx_, c.hold);
-  if (!c.by.empty())
+  if (!c.by.empty()) {
+    holds_.remember_revoked(c.hold);
     ctx_.tell_event(hold_ended_by_staff{c.hold, c.by});
+  }
   end_visit_if_done(ctx_, buyer_);
   ctx_.respond(done{});
 }
@@ -111,8 +113,10 @@ void hold_handler::on(const release_hold& c) {
 void hold_handler::on(const end_holds& t) {
   for (auto next = holds_.begin(); next != holds_.end();)
     if (auto id = (next++)->first;
-        id.queue_entry() == t.entry && !buyer_.pins.contains(id) && !buyer_.offers.contains(id))
+        id.queue_entry() == t.entry && !buyer_.pins.contains(id) && !buyer_.offers.contains(id)) {
       holds_.lapse(ctx_, id);
+      holds_.remember_revoked(id);
+    }
 }
 
 void hold_handler::on(const part_lapsed& t) {

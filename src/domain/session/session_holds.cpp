@@ -100,14 +100,23 @@ bool session_holds::was_released(const hold_id& id) const {
   return std::find(released_.begin(), released_.end(), id) != released_.end();
 }
 
+void session_holds::remember_revoked(const hold_id& id) {
+  push_bounded(revoked_, id, released_max);
+}
+
+bool session_holds::was_revoked(const hold_id& id) const {
+  return std::ranges::count(revoked_, id) > 0;
+}
+
 void session_holds::forget_ended() {
+  revoked_.clear();
   lapsed_.clear();
   released_.clear();
 }
 
 bool session_holds::operator==(const session_holds& other) const {
   return holds_ == other.holds_ && detached_ == other.detached_ && lapsed_ == other.lapsed_ &&
-         released_ == other.released_;
+         released_ == other.released_ && revoked_ == other.revoked_;
 }
 
 } // namespace sluice::domain

@@ -98,6 +98,9 @@ public:
   void remember_lapsed(const hold_id& id);
   bool has_lapsed(const hold_id& id) const;
   bool was_released(const hold_id& id) const;
+  /// For a hold that staff or a block have ended. No late order may book its items.
+  void remember_revoked(const hold_id& id);
+  bool was_revoked(const hold_id& id) const;
 
   const std::vector<hold_id>& released() const { return released_; }
 
@@ -111,6 +114,8 @@ public:
 
   static void detached_fields(auto& m, auto& f) { f(250, m.detached_); }
 
+  static void revoked_fields(auto& m, auto& f) { f(252, m.revoked_); }
+
   bool operator==(const session_holds& other) const;
 
 private:
@@ -118,6 +123,7 @@ private:
   std::map<hold_id, ended_visit> detached_;
   std::vector<hold_id> lapsed_;   // the last few, so that their owner hears "lapsed", not "unknown"
   std::vector<hold_id> released_; // by their owner, the last few, so that a repeated release gets the same answer
+  std::vector<hold_id> revoked_;  // the last few; since feature level 8
   log_time no_lapse_before_ = log_time::min(); // a bound, not state: saves a scan before every message
 };
 

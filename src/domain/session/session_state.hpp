@@ -68,6 +68,7 @@ struct session_state {
     contact_store::claim_fields(m.contact, f);
     session_holds::detached_fields(m.holds, f);
     purchase_limit::extra_fields(m.limit, f);
+    session_holds::revoked_fields(m.holds, f);
   }
 
   bool operator==(const session_state&) const = default;

@@ -184,5 +184,34 @@ class Example(ShopCase):
         self.assertEqual(self.node.stats("show")["revenue"], sum(o["captured"] - o["refunded"] for o in ledger))
 
 
+class Moves(ShopCase):
+    def test_an_order_that_staff_have_moved_survives_a_restore(self):
+        self.node.put_event(definition("later", area=10, payment="external", price=3000))
+
+        def order(seat):
+            return self.ok(self.book(Customer(self.node, "show").enter().hold(seat), seat))
+
+        def move(booked, *options):
+            done = self.node.ctl("reservation", "create", "later", "--items", booked["orderId"], "--replaces", booked["reservationId"],
+                                 "--idempotency-key", booked["orderId"], "--yes", *options)
+            self.assertEqual(done.returncode, 0, done)
+        orders = [order("A-1-1")]
+        self.assertEqual(self.node.ctl("backup", "create").returncode, 0)
+        backup = shutil.copytree(next((self.node.data / "backups").iterdir()), self.folder / "backup")
+        orders.append(order("A-1-2"))
+        for booked in orders:
+            move(booked)
+        self.node.kill()
+        shutil.rmtree(self.node.data)
+        self.node.options = ("--restore", backup)
+        self.node.start()
+        self.key = self.node.admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
+        for booked in orders:
+            self.ok(self.call("/orders", {"orderId": booked["orderId"], "reservationId": booked["reservationId"], "amount": 3000, "seats": [booked["orderId"]]}))
+            move(booked, "--refund", "0", "--after-restore")
+        wait_for(lambda: [self.node.stats(event)["revenue"] for event in ("show", "later")] == [0, 6000], 10, "the value has moved")
+        self.assertEqual([self.node.stats(event)["sold"] for event in ("show", "later")], [0, 2])
+
+
 if __name__ == "__main__":
     main()

@@ -23,10 +23,13 @@ std::string without_random_ids(Command c) {
       return {};
   if constexpr (is_one_of<Command, std::variant<request_hold, exchange_items, book_at_box_office>>)
     c.hold = {};
-  if constexpr (std::is_same_v<Command, pay_hold>)
+  if constexpr (std::is_same_v<Command, book_external>)
+    if (!c.is_keyed)
+      return {};
+  if constexpr (is_one_of<Command, std::variant<pay_hold, book_external>>)
     c.reservation = {};
   if constexpr (is_one_of<Command, std::variant<request_hold, pay_hold, extend_hold, exchange_items, refund_reservation,
-                                                book_at_box_office, send_tickets, check_in_ticket>>)
+                                                book_at_box_office, book_external, send_tickets, check_in_ticket>>)
     return codec::encode(c);
   return {};
 }

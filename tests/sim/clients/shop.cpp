@@ -65,7 +65,10 @@ void shop::book(const order& o, micros after) {
   run_.time.after(after, [this, o] {
     send(
         o,
-        [this, o] { return domain::book_external{o.hold, fresh_id(o.hold), o.id, o.amount, o.currency, {}, o.items}; },
+        [this, o] {
+          bool is_keyed = run_.level() >= domain::keyed_order_level;
+          return domain::book_external{o.hold, fresh_id(o.hold), o.id, o.amount, o.currency, {}, o.items, is_keyed};
+        },
         [this, user = o.user](const outcome& booked) {
           const auto* r = booked.as<domain::reservation_reply>();
           if (r != nullptr && run_.stormy && dice_.below(8) == 0) // the buyer tries to cancel without the shop

@@ -111,7 +111,7 @@ void block_client(const settings& s, const client_block& b) {
   put_line(
       printable(person_in(made.body, "client")) + " is blocked until " + printable(text_in(made.body, "until")) +
       ": it cannot join, hold seats or pay. It stays in the queue, but loses any turn that comes during the block; "
-      "its held seats are released when the hold expires, or with: sluicectl edge remove");
+      "an external shop can still book what it holds. To release that now, use: sluicectl edge remove");
   if (b.client.starts_with("user:"))
     put_line(
         "The user cannot change bookings either, but stays signed in; to end that, use: sluicectl customer sign-out");

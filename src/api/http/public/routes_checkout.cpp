@@ -37,7 +37,12 @@ void begin_shop_checkout(bridge& b, const call_ptr& c) {
   if (!b.accept(c, mistakes) || !has_external_checkout(b, c))
     return;
   std::chrono::seconds window{c->plan->definition().checkout_seconds};
-  propose_for_hold(b, c, domain::begin_external_checkout{*hold, new_reservation_for(*hold), window});
+  domain::begin_external_checkout command{*hold, new_reservation_for(*hold), window};
+  with_owner(b, c, *hold, errc::hold_unknown, [&b, c, command](const shop_session& session) {
+    if (auto blocked = b.filter().check_block_list(*c, {c->event->number(), session.user}))
+      return b.answer(c, std::move(*blocked));
+    propose_for_shop(b, c, session, command);
+  });
 }
 
 void end_shop_checkout(bridge& b, const call_ptr& c) {
@@ -69,8 +74,10 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   if (!b.accept(c, mistakes) || !b.is_active(c, domain::accounts_level))
     return;
   // The items matter only if the hold has ended. One that the event file no longer has must not fail a hold that lives.
-  if (late_items && b.services().models.catalogue()->feature_level >= domain::counter_level)
+  auto level = b.services().models.catalogue()->feature_level;
+  if (late_items && level >= domain::counter_level)
     command.late_items = std::move(*late_items);
+  command.is_keyed = level >= domain::keyed_order_level;
   propose_for_hold(b, c, command);
 }
 

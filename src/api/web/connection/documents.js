@@ -39,7 +39,7 @@
  * @typedef {{admissionToken: string, expiresAt: string, hold?: Hold, intentRefused?: string}} Admission
  * @typedef {{items?: Item[], seats: Seat[], area?: string, quantity?: number, amount: number}} Contents
  * @typedef {Contents & {holdId: string, currency: string, expiresAt: string, expiresInSeconds: number}} Hold
- * @typedef {Contents & {id: string, state: 'PENDING' | 'SUCCEEDED' | 'FAILED' | 'UNCERTAIN' | 'RESOLVED' | 'OWED', source: string}} Refund
+ * @typedef {Contents & {id: string, state: 'PENDING' | 'SUCCEEDED' | 'FAILED' | 'UNCERTAIN' | 'RESOLVED' | 'OWED', source: string, moved?: number}} Refund
  * @typedef {Contents & ReservationDetails} Reservation
  */
 

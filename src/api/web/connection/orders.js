@@ -4,6 +4,7 @@ import { keyed, pathOf } from './transport.js';
 /**
  * @typedef {import('./documents.js').Places} Places
  * @typedef {import('./documents.js').Reservation} Reservation
+ * @typedef {Pick<Reservation, 'items' | 'seats' | 'area' | 'quantity' | 'unitPrice' | 'amount' | 'refunds'>} Bought
  * @typedef {import('./documents.js').WantedItem} WantedItem
  * @typedef {import('./transport.js').CallOptions} CallOptions
  * @typedef {import('./transport.js').KeyedOptions} KeyedOptions
@@ -13,7 +14,7 @@ const itemsMax = 100; // of one request
 
 /**
  * Empty if their prices are not known.
- * @param {Reservation} booked
+ * @param {Bought} booked
  * @returns {(WantedItem & {category: string, price: number})[]}
  */
 function pricedItems(booked) {
@@ -25,7 +26,7 @@ function pricedItems(booked) {
 
 /**
  * The price of the items that a reservation still has.
- * @param {Reservation} booked
+ * @param {Bought} booked
  */
 function priceOf({ items, seats, quantity = 0, unitPrice, amount, refunds = [] }) {
   if (items) return items.reduce((sum, item) => sum + item.price * item.quantity, 0);
@@ -89,12 +90,33 @@ export class Orders {
   }
 
   /**
-   * Sends an order again after Sluice was restored from a backup.
+   * Sends an order again after Sluice was restored from a backup. It includes what staff have moved to another booking since,
+   * so that they can repeat the move.
    * @param {Reservation} booked as Sluice last returned it
    * @param {CallOptions} options
    * @returns {Promise<Reservation | null>} null for a cancelled order that the backup lacks
    */
   async resend(booked, { signal } = {}) {
+    const kept = booked.state === 'CONFIRMED' ? pricedItems(booked) : [];
+    const moves = (booked.refunds ?? []).filter((refund) => (refund.moved ?? 0) > 0);
+    for (; moves.length; moves.shift()) {
+      const moved = moves.flatMap((refund) => pricedItems({ ...refund, amount: refund.amount + (refund.moved ?? 0) }));
+      try {
+        return await this.send({ ...booked, state: 'CONFIRMED', items: [...kept, ...moved] }, signal);
+      } catch (problem) {
+        if (/** @type {{code?: string}} */ (problem).code !== 'ORDER_CONFLICT') throw problem; // else the oldest move is known
+      }
+    }
+    return this.send(booked, signal);
+  }
+
+  /**
+   * @private
+   * @param {Reservation} booked
+   * @param {AbortSignal} [signal]
+   * @returns {Promise<Reservation | null>}
+   */
+  async send(booked, signal) {
     const { orderId, reservationId, userId, state, items, seats, area, quantity } = booked;
     const listed = (booked.refunds ?? []).reduce((sum, refund) => sum + refund.amount, 0); // the shop may have added one
     const amount = booked.amount - Math.max(booked.refundedAmount ?? 0, listed);
