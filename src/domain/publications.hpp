@@ -311,9 +311,10 @@ struct catalogue_entry {
 struct former_event {
   event_number number;
   std::string slug;
-  std::string issuer = {}; // empty: it was removed below `issuer_level`
+  std::string issuer = {};        // empty: it was removed below `issuer_level`
+  bool has_lost_bookings = false; // see `register_event`; until the next restore that has its successor
 
-  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.slug)(3, m.issuer); }
+  static void fields(auto& m, auto& f) { f(1, m.number)(2, m.slug)(3, m.issuer)(4, m.has_lost_bookings); }
 
   friend bool operator==(const former_event&, const former_event&) = default;
 };

@@ -108,6 +108,8 @@ void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
       keep_lasting_secrets();
       state_.restored_at = at.now.wall;
       state_.last_event += event_numbers_skipped;
+      for (auto& lost : state_.lost_events)
+        lost.has_lost_bookings = lost.has_lost_bookings && !state_.events.contains(lost.slug);
     }
     if (c.is_clone) {
       state_.ticket_secret.clear(); // so it follows from the new signing keys
@@ -158,14 +160,14 @@ void catalogue::add_lost_number(const register_event& c, effects& out) {
   bool is_new = known == state_.lost_events.end();
   bool is_in_use = std::any_of(state_.events.begin(), state_.events.end(),
                                [&](const auto& event) { return event.second.number == c.lost; });
-  if (!state_.events.contains(c.slug) || is_in_use ||
+  if ((!state_.events.contains(c.slug) && !c.has_lost_bookings) || is_in_use ||
       (is_new ? state_.lost_events.size() >= events_max : known->slug != c.slug)) {
     out.push_back(
         answer{refusal{errc::action_not_allowed, "another event has the number in the reservation's id", {}}});
     return;
   }
   if (is_new) {
-    state_.lost_events.push_back({c.lost, c.slug});
+    state_.lost_events.push_back({c.lost, c.slug, {}, c.has_lost_bookings});
     changed_ = true;
   }
   out.push_back(answer{done{}});

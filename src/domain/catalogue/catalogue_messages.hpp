@@ -379,12 +379,15 @@ struct register_event {
   /// If set, nothing is registered: the event of this slug, which must exist, takes over the reservations that have this
   /// number in their ids. It had that number in a cluster that was lost. Feature level 5.
   event_number lost = {};
+  bool has_lost_bookings = false; // that no provider knows; the event then need not exist yet
 
   static constexpr std::uint32_t wire_number = 41;
 
-  static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.request_id)(3, m.lost); }
+  static void fields(auto& m, auto& f) { f(1, m.slug)(2, m.request_id)(3, m.lost)(4, m.has_lost_bookings); }
 
-  std::uint32_t level() const { return lost.value != 0 ? accounts_level : 1; }
+  std::uint32_t level() const {
+    return has_lost_bookings ? discarded_event_level : lost.value != 0 ? accounts_level : 1;
+  }
 };
 
 /// Note of an event: what the catalogue lists.

@@ -46,13 +46,14 @@ struct define_event {
   bool after_restore = false;   // the lost cluster may have sold under this definition; see restores.hpp
   std::optional<std::uint32_t> expected_revision = std::nullopt; // that the preview was made for; 0: no event
   bool allows_cuts = false;                                      // an area may get fewer places than are held or sold
-  bool is_live_edit = false; // staff have changed settings without the event's file, which would undo that
+  bool is_live_edit = false;      // staff have changed settings without the event's file, which would undo that
+  bool has_lost_bookings = false; // a new event then waits until the operator has repeated them
 
   static constexpr std::uint32_t wire_number = 2;
 
   static void fields(auto& m, auto& f) {
     f(1, m.definition).fixed(2, m.index_seed)(3, m.by)(4, m.request_id)(5, m.force)(6, m.after_restore);
-    f(7, m.expected_revision)(8, m.allows_cuts)(9, m.is_live_edit);
+    f(7, m.expected_revision)(8, m.allows_cuts)(9, m.is_live_edit)(10, m.has_lost_bookings);
   }
 
   std::uint32_t level() const {
@@ -64,6 +65,7 @@ struct define_event {
                      sale_settings_level_of(definition),
                      definition.provider.login.empty() ? 1u : login_level,
                      after_restore ? accounts_level : 1u,
+                     has_lost_bookings ? discarded_event_level : 1u,
                      has_floors_or_shapes(definition) ? places_level : 1u,
                      has_billing_settings(definition) ? billing_level : 1u,
                      expected_revision ? counter_level : 1u,

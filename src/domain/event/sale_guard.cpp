@@ -44,7 +44,10 @@ void sale_guard::follow_definition(event_context& ctx, const define_event& c, co
                              found.awaits_orders || d.pays_externally());
   else if (before != nullptr && awaits_all(found, *before))
     found.stopped = stop_for_restore(ctx.placed(), false, false).stopped;
-  found.awaits_operator = state_.found.awaits_operator;
+  bool awaits_bookings = c.has_lost_bookings && before == nullptr;
+  if (awaits_bookings && !found.is_waiting())
+    found = stop_for_restore(ctx.placed(), false, false);
+  found.awaits_operator = state_.found.awaits_operator || awaits_bookings;
   set_mismatches(ctx, std::move(found));
 }
 

@@ -27,6 +27,14 @@ event_number event_of(const catalogue_update& catalogue, const reservation_id& r
   return current == catalogue.events.end() ? reservation.event() : current->number;
 }
 
+std::optional<event_number> discarded_number_of(const catalogue_update& catalogue, std::string_view slug) {
+  std::optional<event_number> latest;
+  for (const auto& lost : catalogue.lost_events)
+    if (lost.has_lost_bookings && lost.slug == slug)
+      latest = lost.number;
+  return latest;
+}
+
 bool takes_money(const event_definition& d) {
   return std::any_of(d.categories.begin(), d.categories.end(), [](const auto& c) { return c.price > 0; });
 }

@@ -17,6 +17,9 @@ constexpr std::uint32_t event_numbers_skipped = 10'000;
 /// Whether the cluster was restored, and `at` is not beyond the restore period.
 bool follows_restore(const catalogue_update& catalogue, wall_time at);
 
+/// The number that the event had before a restore discarded it, if it had bookings that no provider knows.
+std::optional<event_number> discarded_number_of(const catalogue_update& catalogue, std::string_view slug);
+
 /// The `index_seed` for an event with this id, from which its sale name follows. It is the same in every cluster that was
 /// restored from this one, and in no other. 0: the feature level is too low; use a random one.
 std::uint64_t sale_seed_of(const catalogue_update& catalogue, std::string_view slug);

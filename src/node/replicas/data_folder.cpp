@@ -21,6 +21,8 @@ namespace sluice::node {
 namespace {
 
 constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_comparison` for the next start
+constexpr std::string_view backup_folder_fact =
+    "backup-folder"; // for a recovery, which does not read the node's own file
 
 /// A clone that reached its original's provider would cancel and refund real payments. `source` is where its backup was.
 void check_clone(const config& settings, const std::string& source) {
@@ -62,11 +64,16 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
     throw control::finished{restored};
   if (!restored.empty() && !configuration::folder{settings_.data}.current().empty())
     throw control::restart_needed{};
+  auto own_backup = settings_.backup_destination;
+  if (settings_.recover_unsafe.empty())
+    store_->put_fact(backup_folder_fact, own_backup.is_bucket() ? "" : own_backup.location);
+  else if (own_backup.location.empty())
+    own_backup.location = store_->get_fact(backup_folder_fact).value_or("");
   if (!settings_.recover_unsafe.empty()) // always throws, so the node does not go on to serve
     backup::recover_cluster(
         {settings_.recover_unsafe, settings_.recover_survivors,
          settings_.restore_source.location.empty() ? std::nullopt : std::optional{restore_options()},
-         settings_.recover_accepts_loss},
+         settings_.recover_accepts_loss, own_backup},
         *store_, settings_.data);
 }
 
@@ -138,7 +145,7 @@ std::string data_folder::restore_continuous() {
     logging::warn("restore.incomplete: {}", warning);
   if (outcome.discarded > 0)
     logging::warn(
-        "restore.discarded changes={}: {} lists them. What they booked at the box office, for free or by an exchange is withheld. Book it again with --after-restore --off-sale, and then release what `sluicectl seats list` shows of it",
+        "restore.discarded changes={}: {} lists them. What they booked at the box office, for free or by an exchange is withheld. Book it again with --after-restore --off-sale, and then release what `sluicectl seats list` shows of it. An event that was created later waits for these bookings when you apply it again",
         outcome.discarded, std::filesystem::absolute(settings_.data / backup::discarded_changes_file).string());
   auto reached = json::to_text(outcome.reached);
   logging::warn(

@@ -119,6 +119,9 @@ void discarded_changes::read(destination& from, const restore_source& source, st
     latest_settings_ = end.catalogue.sealed_settings;
   std::map<event_number, domain::placed_event> plans;
   each_stored_event(store, end, [&](const stored_event& e) { plans[e.view.number()] = e.plan.placed(); });
+  for (const auto& [number, placed] : plans)
+    if (std::ranges::count(replayed_.catalogue.events, placed.definition.id, &domain::catalogue_entry::slug) == 0)
+      later_events_[number] = placed;
   for (const auto& [number, event] : events_)
     plans.try_emplace(number, event.placed);
   for (const auto& former : end.catalogue.former_events)
@@ -174,7 +177,7 @@ std::optional<domain::share_settings> discarded_changes::keep_latest_settings() 
 void discarded_changes::protect() {
   std::map<event_number, safeguards> needed;
   for (const auto& [order, c] : changes_)
-    if (events_.contains(c.event))
+    if (events_.contains(c.event) || later_events_.contains(c.event))
       needed[c.event].add(c.record);
   partition_map assigned{static_cast<std::uint32_t>(replayed_.indexes.size())};
   std::map<partition_id, offline_replica> replicas;
@@ -184,6 +187,13 @@ void discarded_changes::protect() {
   if (auto command = keep_latest_settings())
     replica_of({0}).append(entity_ref::of_catalogue(), codec::encode(*command), command->level());
   for (const auto& [number, guards] : needed) {
+    if (!events_.contains(number)) {
+      const auto& placed = later_events_.at(number);
+      domain::register_event command{placed.definition.id, {}, number, true};
+      if (!guards.withholdings(placed).empty() && replayed_.catalogue.feature_level >= command.level())
+        replica_of({0}).append(entity_ref::of_catalogue(), codec::encode(command), command.level());
+      continue;
+    }
     const auto& event = events_.at(number);
     auto& replica = replica_of(event.partition);
     for (const auto& command : guards.withholdings(event.placed))

@@ -40,8 +40,9 @@ private:
   replay_outcome& replayed_;
   std::filesystem::path scratch_; // has room for another store
   std::map<event_number, restored_event> events_;
-  std::set<std::string> erased_; // users
-  std::string latest_settings_;  // sealed
+  std::map<event_number, domain::placed_event> later_events_; // that exist at the end, and not at the target
+  std::set<std::string> erased_;                              // users
+  std::string latest_settings_;                               // sealed
   /// By time, partition, entry and item. A cluster's feed begins with that of its predecessor.
   std::map<std::tuple<wall_time, partition_id, log_index, int>, change> changes_;
 };

@@ -75,6 +75,26 @@ bool is_given_up(storage::log_store& store, const domain::catalogue_update& cata
   });
 }
 
+/// A lone survivor cannot know whether the cluster ran on without it, but the backup's heartbeats tell, and need no key.
+void mark_behind_backup(std::vector<control::recovery_choice>& copies, const recovery_request& request) {
+  try {
+    encrypted_destination files{request.own_backup, {}};
+    auto beats = read_heartbeats(files, {request.cluster});
+    for (partition_id partition{0}; partition.value < copies.size(); ++partition.value) {
+      auto& copy = copies[partition.value];
+      if (copy.kind != replica_kind::member)
+        continue;
+      auto last = copy.from->store->recover(partition).last_index();
+      for (const auto& [file, beat] : beats)
+        if (auto p = static_cast<int>(partition.value);
+            p < beat.copied().indexes_size() && beat.copied().indexes(p) > last)
+          copy.kind = replica_kind::behind;
+    }
+  } catch (const std::runtime_error& e) {
+    logging::warn("recover.backup-unread: {}; it may have changes that the survivors lack", e.what());
+  }
+}
+
 /// The events without a current copy, in sentences. Empty: there are none.
 std::string describe_losses(const std::vector<control::recovery_choice>& copies,
                             const domain::catalogue_update& catalogue, log_replayer& logs, wall_time backup_end) {
@@ -154,6 +174,8 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
     for (auto& s : survivors)
       s.is_behind = is_given_up(*s.store, catalogue);
     copies = control::choose_copies(survivors);
+    if (!request.backup && !request.own_backup.location.empty())
+      mark_behind_backup(copies, request);
     losses = describe_losses(copies, catalogue, logs, backup_end);
   } catch (const std::runtime_error& e) {
     losses = "The events that would lose something cannot be listed: " + std::string{e.what()} + ". ";

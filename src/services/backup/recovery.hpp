@@ -10,6 +10,7 @@ struct recovery_request {
   std::vector<std::filesystem::path> survivors; // data folders of other nodes, or copies of them
   std::optional<restore_options> backup;
   bool accepts_loss = false;
+  destination_settings own_backup = {}; // the cluster's `backup-destination`, if it has one
 };
 
 /// `store` is that of the node in `data`, which becomes the whole cluster. Throws `finished` when done. Throws start_failure and

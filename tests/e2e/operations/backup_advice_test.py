@@ -201,6 +201,28 @@ class Evidence(AdviceCase):
         buyer.buy("A-2-8")
         self.assertEqual(self.assert_adds_up(new, "show")["confirmed"], 5)
 
+    def test_an_event_that_was_created_later_waits_for_its_box_office_bookings(self):
+        old, new = self.selling_node(), self.node("new")
+        await_copied(old)
+        before = now_text()
+        await_copied(old)
+        gala, sale = definition("gala", price=0, tickets=True), ("reservation", "create", "gala", "--items", "A-1-1", "--payment", "cash", "--idempotency-key", "till-1", "--yes")
+        old.put_event(gala)
+        self.ctl(old, *sale)
+        booking = old.admin("GET", "/events/gala/reservations")["reservations"][0]["reservationId"]
+        ticket = old.admin("GET", f"/reservations/{booking}/tickets")["tickets"][0]
+        old.stop()
+        self.backup.restore(new, "--until", before)
+        new.start().put_event(gala)
+        buyer = Customer(new, "gala").enter()
+        self.assertEqual(buyer.try_hold({"seats": ["A-1-1"]}).json["code"], "SALE_STOPPED")
+        self.assertIn(booking, self.ctl(new, *sale, "--after-restore"))
+        self.ctl(new, "reconcile", "gala", "--repair", "--yes")
+        self.ctl(new, "checkin", "scan", "gala", ticket["qr"])
+        self.assertIn("ALREADY_CHECKED_IN", new.ctl("checkin", "scan", "gala", ticket["code"]).stderr)
+        buyer.hold("A-1-2")
+        self.assertEqual(self.assert_adds_up(new, "gala")["confirmed"], 1)
+
     def test_a_seat_that_was_refunded_and_resold_for_cash_waits_for_its_buyer(self):
         old, new = self.selling_node(), self.node("new")
         self.buy(old, "A-1-1")

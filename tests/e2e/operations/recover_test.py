@@ -245,6 +245,25 @@ class SeveralSources(ClusterCase):
         self.assertIn("FROM THE BACKUP", recover(first, id, *sources, "--accept-loss").stderr)
         self.assert_whole(first)
 
+    def test_the_backup_shows_that_a_lone_survivor_was_down(self):
+        backup = Destination(self.make_folder("lone-backup"))
+        cluster = self.make_cluster("lone", options=backup.options)
+        for _ in range(2):
+            self.programs.append(cluster.add())
+        cluster.replicate(3)
+        cluster.await_replicated(3)
+        cluster.put_event(definition("show"))
+        cluster.await_equal_states()
+        id, first, down = cluster.describe()["clusterId"], cluster.nodes[0], cluster.nodes[2]
+        down.stop()
+        Customer(first, "show").enter().buy("A-1-1")
+        await_copied(first)
+        for node in cluster.nodes[:2]:
+            node.stop()
+        told = recover(down, id, "--unsafe")
+        self.assertEqual(told.returncode, 1, told)
+        self.assertRegex(told.stderr, "their copy was not up to date: show.*the continuous backup with --from")
+
 
 if __name__ == "__main__":
     main()

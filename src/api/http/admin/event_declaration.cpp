@@ -208,6 +208,7 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
     };
     domain::define_event command{declared->definition,  seed,         c->key_name,
                                  rpc::new_request_id(), is_forced(c), after_restore};
+    command.has_lost_bookings = after_restore && domain::discarded_number_of(*catalogue, declared->definition.id);
     command.allows_cuts = allows_cuts(b, c, *declared);
     command.is_live_edit = c->req.parameter("live") == "true" && catalogue->feature_level >= domain::correction_level;
     if (c->req.parameter("expect") && catalogue->feature_level >= domain::counter_level)

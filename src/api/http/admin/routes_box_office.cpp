@@ -12,6 +12,7 @@
 #include "domain/definition/issuer.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
+#include "domain/payment/restores.hpp"
 #include "domain/privacy/alias.hpp"
 #include "domain/rules/return_dependants.hpp"
 #include "platform/rpc/request_id.hpp"
@@ -32,18 +33,19 @@ struct guest_booking {
 };
 
 /// The reservation's id and an anonymous guest's follow from the idempotency key. A repeat thus reaches the same session,
-/// and a booking that is entered again after a restore has the same tickets.
-guest_booking booking_for_key(std::string_view secret, event_number event, const std::string& key) {
+/// and a booking that is entered again after a restore has the same tickets. `sold_as`: the event's number at that time.
+guest_booking booking_for_key(std::string_view secret, event_number event, event_number sold_as,
+                              const std::string& key) {
   constexpr std::uint32_t short_code_entries = 24 * 24 * 24 * 24; // with these, a short code has its usual length
-  auto mac = crypto::hmac_sha256{secret}.sign("box office " + std::to_string(event.value) + ' ' + key);
+  auto mac = crypto::hmac_sha256{secret}.sign("box office " + std::to_string(sold_as.value) + ' ' + key);
   std::array<std::uint8_t, 14> random{};
   std::array<std::uint8_t, 10> guest{};
   std::copy_n(mac.begin(), random.size(), random.begin());
   std::copy_n(mac.begin() + random.size(), guest.size(), guest.begin());
-  auto id = make_routed_id<reservation_id>(slot_of(event), event, random);
+  auto id = make_routed_id<reservation_id>(slot_of(sold_as), sold_as, random);
   ticket_number entry{1 + id.queue_entry().value % (short_code_entries - 1)};
   return {"guest-" + base32(guest),
-          {make_routed_id<reservation_id>(slot_of(event), event, random, entry),
+          {make_routed_id<reservation_id>(slot_of(sold_as), sold_as, random, entry),
            make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), entry)}};
 }
 
@@ -309,7 +311,13 @@ void book_for_guest(bridge& b, const call_ptr& c) {
     return b.fail(c, body.why());
   if (!b.has_secrets(c))
     return;
-  auto booking = booking_for_key(b.services().models.catalogue()->ticket_secret, c->event->number(), *key);
+  auto catalogue = b.services().models.catalogue();
+  const auto* after_restore = body->find("afterRestore");
+  auto discarded = after_restore != nullptr && after_restore->boolean
+                       ? domain::discarded_number_of(*catalogue, c->plan->definition().id)
+                       : std::nullopt;
+  auto booking =
+      booking_for_key(catalogue->ticket_secret, c->event->number(), discarded.value_or(c->event->number()), *key);
   booking.command.sale.by = c->key_name;
   if (!b.is_active(c, domain::box_office_level) || !read_guest_booking(b, c, *body, booking) ||
       !b.is_active(c, booking.command.level()))
