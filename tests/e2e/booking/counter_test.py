@@ -41,6 +41,22 @@ class Counter(Case):
         self.assertRegex(self.ctl("audit", "course"), r"capacity.*the dean")
         self.assert_adds_up(self.node, "course")
 
+    def test_what_a_command_says_of_required_extras_is_what_happens(self):
+        for date in ("friday", "saturday"):
+            event = definition(date, area=3, limitPerUser=1, groups=[{"id": "cars", "extra": True, "requires": ["admission"]}])
+            event["categories"].append({"id": "cars", "price": 800})
+            event["areas"].append({"id": "parking", "category": "cars", "capacity": 9, "groups": ["cars"]})
+            self.node.put_event(event)
+        self.sell("saturday", "floor:1", "--user", "ann")
+        old = self.sell("friday", "floor:1,parking:1", "--user", "ann")
+        move = ["reservation", "create", "saturday", "--items", "floor:1", "--replaces", old, "--give", "floor:1", "--reason", "ill"]
+        preview = self.ctl(*move, "--dry-run")
+        self.assertRegex(preview, "keeps +parking")
+        self.ctl(*move, *re.search("command with (.*) instead", preview)[1].split())
+        invoice = json.loads(self.ctl("--json", "reservation", "create", "friday", "--items", "floor:1,parking:1", "--payment", "invoice"))
+        told = self.ctl("refund", "create", invoice["reservationId"], "--area", "floor", "--quantity", "1", "--amount", "30", "--reason", "ill", "--yes")
+        self.assertRegex(told, r"(?s)CANCELLED.* 20.00 EUR is still due")
+
     def test_of_simultaneous_rebookings_only_one_clerk_is_told_to_pay_out(self):
         dates = [f"date-{n}" for n in range(4)]
         for date in dates:

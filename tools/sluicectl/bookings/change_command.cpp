@@ -210,6 +210,12 @@ std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, c
   if (options.is_dry_run) {
     auto preview = api.send(verb::post, request.path + "/preview", body_of_change(request, options, {}), "previewing");
     auto flags = missing_overrides(preview.body, options);
+    if (!flags.empty() && !s.json) { // an override can do more than lift its refusal, such as spare a buyer's parking
+      auto overridden = options;
+      for (const auto& word : list_in(preview.body, "overrides"))
+        overridden.overrides[word.text] = true;
+      preview = api.send(verb::post, request.path + "/preview", body_of_change(request, overridden, {}), "previewing");
+    }
     put_line(s.json ? preview.text
                     : request.heading + "This would do the following:\n" + preview_text(preview.body, options) +
                           "To do exactly this, repeat the command with " + flags + (flags.empty() ? "" : " ") +

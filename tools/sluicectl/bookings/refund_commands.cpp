@@ -108,6 +108,10 @@ void report_refund(const settings& s, admin_api& api, admin_api::answer told, un
   auto id = text_in(told.body, "refundId");
   if (id.empty())
     return s.json ? put_line(told.text) : print_reservation(told.body);
+  // What required the returned items goes just after the answer.
+  if (!s.json && !list_in(refund_called(told.body, id), "items").empty())
+    if (auto newer = api.get_if_available(reservation_path(text_in(told.body, "reservationId"))))
+      told = std::move(*newer);
   auto is_unanswered = [&] {
     const auto& refund = refund_called(told.body, id);
     return flag_in(refund, "forwarded") ||

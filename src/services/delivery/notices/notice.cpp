@@ -64,7 +64,8 @@ included_amounts(const notice_content& told, const tickets::document_words& word
 }
 
 /// The sentences that follow the phrase's own.
-void append_advice(std::string& text, const notice_content& told, const notice_wording& words) {
+void append_advice(std::string& text, const notice_content& told, const domain::event_definition& d,
+                   const notice_wording& words) {
   if (const auto* moved = told.moved) {
     text.append(" ").append(moved->reservation ? words.booking_stays : words.place_stays);
     if (moved->is_readmitted || moved->is_checked_in)
@@ -72,6 +73,10 @@ void append_advice(std::string& text, const notice_content& told, const notice_w
   }
   if (told.awaited != nullptr && told.awaited->pauses_exchange)
     text.append(" ").append(words.exchange_paused);
+  bool is_partial = told.phrase == &notice_wording::seats_refunded || told.phrase == &notice_wording::seats_cancelled;
+  bool may_lose_others = std::ranges::any_of(d.groups, [](const auto& group) { return !group.needs.empty(); });
+  if (is_partial && !may_lose_others && d.wording != domain::wording_style::courses)
+    text.append(" ").append(words.others_valid);
   if (told.is_dependant)
     text.append(" ").append(words.dependant);
   if (told.is_waiting)
@@ -193,7 +198,7 @@ void add_language(notice& to, const notice_content& told, const domain::placed_e
     section.headline = languages::local_version(d, language, told.message->subject);
     section.message = languages::local_version(d, language, told.message->text);
   }
-  append_advice(section.message, told, words);
+  append_advice(section.message, told, d, words);
   (told.skipped != nullptr || told.selection != nullptr ? add_obstacles : add_details)(section, told, event, words);
   section.link = link;
   section.link_label = told.cause == notice_cause::offer              ? words.offer_link

@@ -41,9 +41,8 @@ notice_wording wording_in(const domain::placed_event& event, const std::string& 
       .seats_refunded =
           {t(msg("Part of your booking is refunded")),
            t(msg(
-               "The tickets below are cancelled and are being refunded. Your other tickets stay valid. Your bank may take a few days to show the money."))},
-      .seats_cancelled = {t(msg("Part of your booking is cancelled")),
-                          t(msg("The tickets below are cancelled. Your other tickets stay valid."))},
+               "The tickets below are cancelled and are being refunded. Your bank may take a few days to show the money."))},
+      .seats_cancelled = {t(msg("Part of your booking is cancelled")), t(msg("The tickets below are cancelled."))},
       .refund_failed =
           {t(msg("Your refund did not go through")),
            t(msg(
@@ -123,7 +122,8 @@ notice_wording wording_in(const domain::placed_event& event, const std::string& 
       .selection_left =
           {t(msg("Not all of your selection was booked")),
            t(msg("The items below were not booked in advance. They stay in your selection for your turn."))},
-      .dependant = t(msg("They required something that you no longer have.")),
+      .others_valid = t(msg("Your other tickets stay valid.")),
+      .dependant = t(msg("The items below required something that you no longer have.")),
       .reason = t(msg("Reason")),
       .for_clash = t(msg("the times clash with something that you have")),
       .for_credits = t(msg("over your limit of credits")),

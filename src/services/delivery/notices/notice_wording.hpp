@@ -22,8 +22,8 @@ struct notice_wording {
   notice_phrase resent, exchanged, rebooked, offered, area_cancelled, area_refunded, areas_moved, message;
   notice_phrase credits_changed, awaited_changed, awaited_cancelled, list_closed, awaited_event_cancelled;
   notice_phrase passed_over, offer_withdrawn, selection_left;
-  std::string_view dependant, reason, for_clash, for_credits, for_limit, for_eligibility, for_requirement, for_demand,
-      for_other_cause;
+  std::string_view others_valid, dependant, reason, for_clash, for_credits, for_limit, for_eligibility, for_requirement,
+      for_demand, for_other_cause;
   std::string_view exchange_paused, times, credits, previous_credits, list_link;
   std::string_view refund_waits, due, invoiced, reissued, booking_link, tickets_link, offer_link, accept_before;
   std::string_view booking_stays, place_stays, admitted_again, stays_checked_in, previous_start, previous_venue,
