@@ -47,6 +47,22 @@ class Labs(RegistrationTest):
         self.browser.press("button", "Yes, drop")
         self.browser.wait_text("You have no courses yet.")
 
+    def test_a_student_swaps_to_another_lecture_and_its_lab(self):
+        self.areas["bio"]["groups"] += ["lectures"]
+        self.areas |= {area["id"]: area for area in (
+            section("bio2", "Biology (B)", "Wed 13:00-14:15", groups=["lecture2", "lectures"]),  # at the time of her old lab
+            section("lab3", "Biology lab (B)", "Fri 13:00-15:00", groups=["labs2"], credits=1))}
+        self.put(groups=[*LINKS, {"id": "lectures", "limitPerUser": 1}, {"id": "lecture2", "requires": ["labs2"]}, {"id": "labs2", "requires": ["lecture2"]}])
+        self.enter()
+        self.register("lab1")
+        self.open_timetable()
+        for old, new, courses in (("bio", "bio2", ["bio2", "lab3"]), ("lab3", "lab2", ["bio", "lab2"])):
+            self.browser.press(f"[data-area={old}] a", "Swap")
+            self.browser.click(f".area-list [data-area={new}] .pick")
+            self.browser.click(".basket button.main")
+            self.browser.click(".change-preview button.main")
+            self.browser.wait(lambda: sorted(self.courses()) == courses, "the other pair")
+
     def test_a_lab_brings_its_only_lecture(self):
         self.enter()
         self.register("lab1")

@@ -51,6 +51,15 @@ std::vector<domain::claim_value> stored_claims(const domain::event_definition& d
   return claims;
 }
 
+void propose_identity(bridge& b, const call_ptr& c, const domain::note_identity& command,
+                      const std::function<void()>& go_on) {
+  b.partitions().propose(entity_ref::of_event(c->event->number()), command,
+                         [&b, c, go_on](const domain::reply& reply, log_index) {
+                           const auto* why = std::get_if<domain::refusal>(&reply);
+                           why != nullptr ? b.fail(c, *why) : go_on();
+                         });
+}
+
 } // namespace
 
 void after_noting_identity(bridge& b, const call_ptr& c, const std::function<void()>& go_on) {
@@ -61,11 +70,14 @@ void after_noting_identity(bridge& b, const call_ptr& c, const std::function<voi
   if (auto login = d.provider.login.empty() ? std::nullopt : cookie_login(b, c->req);
       login && login->provider == d.provider.login && login->user == command.user)
     command = {login->user, true, auth::groups_by_claims(login->claims, d.buyer_groups), stored_claims(d, *login)};
-  b.partitions().propose(entity_ref::of_event(c->event->number()), command,
-                         [&b, c, go_on](const domain::reply& reply, log_index) {
-                           const auto* why = std::get_if<domain::refusal>(&reply);
-                           why != nullptr ? b.fail(c, *why) : go_on();
-                         });
+  propose_identity(b, c, command, go_on);
+}
+
+void after_noting_groups(bridge& b, const call_ptr& c, const auth::user_claim& user,
+                         const std::function<void()>& go_on) {
+  if (user.login || user.groups.empty() || b.services().models.catalogue()->feature_level < domain::eligibility_level)
+    return go_on();
+  propose_identity(b, c, {user.user, true, user.groups, user.claims}, go_on);
 }
 
 void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(const auth::user_claim&)>& go_on) {

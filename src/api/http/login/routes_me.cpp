@@ -164,7 +164,7 @@ void answer_buyer_token(bridge& b, const call_ptr& c, const auth::user_claim& us
   json::json_writer w{text};
   w.begin_object().field("token", b.auth().tokens().sign(who)).field("userId", who.user);
   w.field("expiresAt", json::to_text(who.expires)).end_object();
-  b.answer_json(c, 200, std::move(text));
+  after_noting_groups(b, c, user, [&b, c, text] { b.answer_json(c, 200, text); });
 }
 
 void issue_buyer_token(bridge& b, const call_ptr& c) {

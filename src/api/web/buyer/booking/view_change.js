@@ -195,6 +195,17 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     picking.querySelector('input, select').focus();
   }
 
+  /**
+   * A lecture goes with its lab, unless the replacement is another of its labs. If the student chooses it again, it is swapped for itself.
+   * @param {Item[]} chosen
+   */
+  function divide(chosen) {
+    const stays = kept();
+    const dependants = dependantsOf(event, [...elsewhere, ...stays, ...chosen], given());
+    const goes = (/** @type {Item} */ item) => dependants.includes(item) || (hasCourses(event) && chosen.some(({ area }) => area === item.area));
+    return { gives: [...given(), ...stays.filter(goes)], keeps: stays.filter((item) => !goes(item)) };
+  }
+
   async function choose() {
     choosing = new AbortController();
     save({ choosing: true });
@@ -205,8 +216,8 @@ export async function mount(root, { id, rest: [area], signal, title }) {
       action,
       stored: draft.choice,
       save: (choice) => save({ choice }),
-      booked: () => [...elsewhere, ...kept()],
-      given,
+      booked: (chosen) => [...elsewhere, ...(hasCourses(event) ? divide(chosen).keeps : kept())],
+      given: (chosen) => (hasCourses(event) ? divide(chosen).gives : given()),
       groups: () => groups,
       mayWait: true,
       isSending: () => Boolean(draft.sent),
@@ -217,9 +228,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
       if (isBusy(action) || !replacement.isSettled()) return;
       busy(action, true);
       const take = choice.items.length ? requestItems(choice.items) : undefined;
-      const stays = kept();
-      const dependants = dependantsOf(event, [...elsewhere, ...stays, ...choice.counted()], given()).filter((item) => stays.includes(/** @type {any} */ (item)));
-      await propose(replacing, 'exchange', { give: requestItems([...given(), ...dependants]), take, best: choice.bestRequest() }, (problem) => {
+      await propose(replacing, 'exchange', { give: requestItems(divide(choice.counted()).gives), take, best: choice.bestRequest() }, (problem) => {
         if (problem.code === 'EXCHANGE_COSTS_MORE' && hasPreviews(event)) {
           const next = t('You can buy it in full. Then your old tickets are returned and refunded.');
           return box.show({ text: t('This costs more than what you give back.'), next }, button(t('Buy it instead'), () => rebook(event.id, choice.stored())));

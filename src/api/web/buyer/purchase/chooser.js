@@ -48,12 +48,12 @@ const whyNotFree = (look, values) =>
  * @property {{show: Function, clear: () => void}} box for problems
  * @property {any} stored the choice so far
  * @property {(choice: import('./choice.js').Stored) => void} save
- * @property {() => Item[]} booked what the buyer has and keeps
+ * @property {(chosen: Item[]) => Item[]} booked what the buyer has and keeps
  * @property {() => import('./catalogue.js').BuyerGroups} groups
  * @property {boolean} mayWait
  * @property {HTMLElement} [action] the button to go on
  * @property {() => boolean} [isSending] the chosen seats may be held for this buyer already
- * @property {() => Item[]} [given] in an exchange or a rebooking; its seats can be chosen again, with another ticket type
+ * @property {(chosen: Item[]) => Item[]} [given] in an exchange or a rebooking; its seats can be chosen again, with another ticket type
  */
 
 const settleFor = 1_500;
@@ -69,7 +69,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   let map = null;
   /** @type {ReturnType<typeof bestSeats> | null} */
   let best = null;
-  let known = { booked: booked(), groups: groups(), given: given() }; // read once per change, not once per seat or row
+  let known = { booked: booked(choice.items), groups: groups(), given: given(choice.items) }; // read once per change, not once per seat or row
   let isCheckingAreas = false;
   let dropped = 0; // when somebody else took what was chosen
 
@@ -146,7 +146,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
 
   /** A lab brings its lecture along, if there is only one. */
   function addOnlyPartners(/** @type {Item} */ item) {
-    for (const id of unmetOf(event, item, [...known.booked, ...choice.items])) {
+    for (const id of unmetOf(event, item, [...booked(choice.items), ...choice.items])) {
       const [only, ...others] = areasMeeting(event, id).map((area) => oneOf(selection, area));
       if (only && !others.length && !selection.whyNot(only)) choice.add(only);
     }
@@ -192,7 +192,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
   }
 
   function show() {
-    known = { booked: booked(), groups: groups(), given: given() };
+    known = { booked: booked(choice.items), groups: groups(), given: given(choice.items) };
     choice.fitTypes(known.groups);
     changes.show(choice);
     best?.show();
