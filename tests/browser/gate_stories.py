@@ -166,6 +166,17 @@ class OwnGate(PageTest):
         self.stack.act("shop", "open")
         self.browser.wait_text("Lamps", "h1")
 
+    def test_whoever_waited_at_a_close_keeps_the_position_if_it_is_undone(self):
+        self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="fixed", admission={"maxActiveUsers": 1})
+        inside, _ = self.stack.enter("shop", None)
+        self.browser.open(self.url + "/")
+        self.browser.wait_text("You are in line")
+        self.stack.act("shop", "close")
+        self.browser.wait_text("Entry is closed")
+        self.stack.act("shop", "open")
+        self.stack.complete("shop", inside)
+        self.browser.wait(lambda: "Lamps" in self.browser.text("body"), "the site", 30)
+
     def test_the_page_tells_the_wait_and_speaks_of_no_sale(self):
         self.stack.put_event(id="shop", name="The lamp shop", venue="", identity="anonymous", gate="fixed",
                              admission={"usersPerMinute": 60000, "maxActiveUsers": 1, "activeTtlSeconds": 600})

@@ -172,6 +172,10 @@ TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the ev
     node.admin("POST", "/events/shop/actions/pause", "{}");
     node.pass(1s);
   }
+  SECTION("a pre-queue that nobody has joined yet") {
+    put(R"("mode":"off")", R"("identity":"anonymous","preQueueSeconds":7200,"sale":{"opensAt":")" +
+                               sluice::json::to_text(node.services().clock.wall() + 1h) + R"("})");
+  }
   SECTION("a buyer's browser needs its tokens") {
     node.put_event("shop", {}, R"("gate":"fixed")");
     node.pass(1s);
@@ -179,6 +183,13 @@ TEST_CASE_METHOD(gated_site, "gate check: entering at once avoids none of the ev
   auto before = users("/activeUsers");
   CHECK(check(from(1, {{"Accept", "text/html"}})).status == 401);
   CHECK(users("/activeUsers") + users("/waitingUsers") == before);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: the statistics say so if everybody passes a gate that has not opened",
+                 "[http][gate]") {
+  put(R"("mode":"off")", R"("identity":"anonymous","sale":{"opensAt":"2031-05-01T10:00"})");
+  CHECK(check(from(1)).status == 204);
+  CHECK(node.admin("GET", "/events/shop/stats").text("/limitedBy/code") == "DEMAND");
 }
 
 TEST_CASE_METHOD(gated_site, "gate check: a published pass admits only a few clients", "[http][gate]") {

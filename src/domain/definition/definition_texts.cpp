@@ -103,14 +103,20 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
     doubts.push_back(
         {"/identity",
          "is \"trusted\": whoever can send requests here and knows a buyer's userId (an e-mail address, say) gets that buyer's queue entry and bookings, and can cancel them. Use \"keyed\" if your servers join for buyers, \"anonymous\" if browsers join by themselves; keep it only if nobody but your servers can reach this node, directly or through a proxy"});
-  if (d.starts_at <= now)
+  bool is_only_gate = d.gate != gate_mode::off && !d.sells(); // its start means nothing
+  if (d.starts_at <= now && !is_only_gate)
     doubts.push_back({"/startsAt", "is in the past: tickets are sold for an event that has begun"});
   constexpr std::chrono::hours long_ago{180 * 24};
   if (d.phases.empty() && d.sale_opens_at && *d.sale_opens_at + long_ago < now)
     doubts.push_back(
         {"/sale/opensAt", "was more than half a year ago, so the sale is open at once: is the year right?"});
-  if (d.sale_opens_at && *d.sale_opens_at > d.starts_at)
+  if (d.sale_opens_at && *d.sale_opens_at > d.starts_at && !is_only_gate)
     doubts.push_back({"/sale/opensAt", "is after the event begins"});
+  bool has_schedule = (d.sale_opens_at && *d.sale_opens_at > now) || (d.sale_closes_at && *d.sale_closes_at > now);
+  if (d.gate != gate_mode::off && d.admission.mode == admission_mode::off && has_schedule)
+    doubts.push_back(
+        {"/admission/mode",
+         "is off, so the gate also lets everybody in before opensAt and after closesAt. To keep the site closed then, use auto, with a high usersPerMinute and maxActiveUsers"});
   if (d.admission.slowest_per_minute > d.admission.users_per_minute)
     doubts.push_back({"/admission/slowestPerMinute", "is above usersPerMinute: the rate never changes"});
   if (d.admission.visit_seconds() < d.admission.active_ttl_seconds)

@@ -12,12 +12,12 @@ namespace sluice::views {
 /// How long a newcomer's request waits for the admission rate before it is sent to the queue.
 inline constexpr std::chrono::seconds instant_entry_wait{1};
 
-/// With `mode: off`, everybody passes without a visit, unless that would undo a pause or overtake people who wait.
+/// With `mode: off`, everybody passes without a visit, unless that would undo a pause or a pre-queue, or overtake people who wait.
 inline bool is_open_to_all(const serving_board& board) {
   using enum domain::event_phase;
   auto phase = board.published_phase();
   bool is_over = phase == closed || phase == sold_out; // whoever still waits will not be admitted
-  return is_over || (phase != paused && board.present() == 0);
+  return is_over || (phase != paused && phase != prequeue && board.present() == 0);
 }
 
 /// Before the opening, and while a pause hides that a draw is due. The timeouts of visits are suspended then, so a visit that

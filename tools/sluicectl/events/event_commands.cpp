@@ -515,6 +515,10 @@ void act_on_event(const settings& s, const std::string& event, const std::string
     if (text_in(now, "phase") == "SCHEDULED" && sale != nullptr)
       done += " until " + local_time(text_in(*sale, "opensAt"), text_in(now, "timeZone")) +
               ", when it opens as scheduled; to keep it closed longer, change sale.opensAt";
+    auto file = flag_in(now, "gate") ? api.get(path_of(event)).body : json::document{};
+    if (const auto* admission = file.find("admission"); admission != nullptr && text_in(*admission, "mode") == "off")
+      say("sluicectl: the gate still lets everybody in, since the mode is off; to close the site, also run: sluicectl event set " +
+          event + " --mode auto");
   }
   if (!s.json)
     return put_line(event + ": " + done);

@@ -234,6 +234,7 @@ function show(known) {
     signal: leaving.signal,
     known: known && language !== languageBefore ? { ...known, event: undefined } : known, // its names are translated
     go,
+    showAgain,
     title: setTitle,
     step: showSteps,
     placeInList,

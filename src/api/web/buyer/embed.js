@@ -16,6 +16,8 @@ import { pathOf, Transport } from '../connection/transport.js';
 import { ask } from './client/widget.js';
 import { isRightToLeft, translator, versionOf } from './ui/messages.js';
 
+const closedPause = 15_000;
+
 const home = new URL('.', document.currentScript.src);
 const english = { language: 'en', languages: [], messages: {} };
 const wordsWaitMax = 2_000;
@@ -236,7 +238,7 @@ class SluiceLine extends HTMLElement {
       this.show(({ tc }) => [[tc('plain', 'It is your turn'), 'place']]);
       this.dispatchEvent(new CustomEvent('turn', { bubbles: true, detail: { admissionToken, expiresAt } }));
     } catch (error) {
-      if (!signal.aborted) this.end(error.problem?.entry);
+      if (!signal.aborted) this.end(error.problem?.entry, () => signal.aborted || this.wait(token));
     }
   }
 
@@ -266,9 +268,10 @@ class SluiceLine extends HTMLElement {
     });
   }
 
-  end(entry) {
+  end(entry, waitAgain) {
     const why = (/** @type {Words} */ words) => endings(words)[entry?.endReason] ?? words.t('Your position in this line has ended.');
-    kept.set(this.key, '');
+    if (entry?.phase === 'CLOSED' && !entry.endReason) setTimeout(waitAgain, closedPause); // the position counts if entry opens again
+    else kept.set(this.key, '');
     if (entry?.phase === 'CLOSED') return this.show(({ t }) => [[t('Entry is closed.'), '']]);
     if (this.hasAttribute('token')) return this.show((words) => [[why(words), '']]); // the site's server joins for people
     this.offer(why);

@@ -88,6 +88,10 @@ std::string_view word_of(limiting_factor factor) {
 limiting_factor limiting_factor_of(const sale_state& sale, bool is_provider_away) {
   if (sale.is_suspended)
     return limiting_factor::suspended;
+  bool has_open_gate = sale.gate != domain::gate_mode::off && sale.admission.mode == domain::admission_mode::off;
+  bool is_unattended = sale.phase == domain::event_phase::scheduled && sale.present() == 0;
+  if (has_open_gate && !sale.sells && (sale.is_over() || is_unattended)) // see `is_open_to_all`
+    return limiting_factor::demand;
   if (sale.phase == domain::event_phase::closed)
     return limiting_factor::closed;
   if (sale.phase == domain::event_phase::sold_out)

@@ -204,7 +204,9 @@ export async function mount(root, context) {
     say(what, true);
     if (closed) {
       api.checkCancelled(id, signal);
-      every(stockEvery, () => isInView() && api.checkCancelled(id, signal), signal); // the first answer may come from a cache
+      // The first answer may come from a cache. And if the sale is opened again, the position is still there.
+      const lookAgain = () => api.checkCancelled(id, signal).then((now) => now && now.phase !== 'CLOSED' && !signal.aborted && context.showAgain());
+      every(stockEvery, () => isInView() && lookAgain(), signal);
     }
     if (!unknown) adoptOrders(event, { signal, state }).then((moved) => moved && go());
   }
