@@ -180,6 +180,12 @@ private:
       stricter(here + "/limitPerUser");
     if (members_[group.id].empty())
       return;
+    auto admitted = [&](const area_definition* area) {
+      return std::ranges::none_of(area->groups, [&](const auto& id) { return groups_before_.find(id)->is_extra; });
+    };
+    if (group.is_extra && std::ranges::any_of(members_[group.id], admitted))
+      add_doubt(doubts_, here + "/extra",
+                "makes an extra of an area with sold places: their tickets will no longer admit anybody");
     const area_group_definition none;
     const auto& before = was != nullptr ? *was : none;
     if (is_narrowed(before.eligible, group.eligible))

@@ -197,7 +197,7 @@ class Evidence(AdviceCase):
         buyer = Customer(new, "show").enter()
         self.assertEqual([buyer.try_hold(items).status for items in ({"seats": ["A-2-8"]}, {"area": "floor", "quantity": 2})], [409, 409])
         self.cash(new, "A-2-7,floor:2", "--off-sale", "--reason", "restore")
-        self.ctl(new, "seats", "release", "show", "A-2-8")
+        self.ctl(new, "seats", "release", "show", "A-2-7", "A-2-8")
         buyer.buy("A-2-8")
         self.assertEqual(self.assert_adds_up(new, "show")["confirmed"], 5)
 

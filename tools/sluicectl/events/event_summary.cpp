@@ -157,8 +157,9 @@ std::string phase_state(const domain::event_definition& d, const domain::sale_ph
   if (phase == "PREQUEUE" && due.opens_at)
     return "people can join the queue; admission starts " + when(due.opens_at);
   if (phase == "CLOSED")
-    return due.closes_at && !closes_later ? "closed since " + when(due.closes_at) + ", as scheduled"
-                                          : "closed manually: `sluicectl event open` opens it again";
+    return due.closes_at && !closes_later
+               ? "closed since " + when(due.closes_at) + ", as scheduled"
+               : "closed manually: `sluicectl event open` opens it again, unless it is cancelled";
   std::string text =
       phase == "PAUSED"     ? "paused manually: nobody is admitted until `sluicectl event resume`"
       : phase == "DRAINING" ? "on sale for those in the queue: new joins are rejected until `sluicectl event resume`"

@@ -78,7 +78,9 @@ function stepper(selection, area, type) {
     const by = Math.max(0, Math.min(Math.round(quantity) || 0, 1_000)) - now();
     selection.add({ ...oneOf(selection, area, type?.id), quantity: by });
   };
-  input.addEventListener('change', () => set(Number(input.value)));
+  // At once: a change on leaving the field would move the button that is being clicked.
+  input.addEventListener('input', () => input.value && set(Number(input.value)));
+  input.addEventListener('change', () => input.value || set(0));
   const price = type && !isFree(event) ? ` ${money(type.prices[area.category], event.currency)}` : '';
   return {
     node: el(
