@@ -253,6 +253,17 @@ TEST_CASE_METHOD(event_files, "sale settings: a stricter rule warns if buyers ma
   CHECK(warnings("13:00-15:00", "10:00-15:00").empty());
 }
 
+TEST_CASE("sale settings: making sold places an extra warns that their tickets stop admitting", "[tools][sale_file]") {
+  domain::event_definition before;
+  before.areas.emplace_back().id = "parking";
+  auto after = before;
+  after.groups = {{.id = "cars", .is_extra = true}};
+  after.areas[0].groups = {"cars"};
+  domain::taken_places taken{1, {{"parking", 1}}};
+  CHECK(domain::doubts_about_rule_change(before, after, taken).at(0).pointer == "/groups/0/extra");
+  CHECK(domain::doubts_about_rule_change(after, after, taken).empty());
+}
+
 TEST_CASE("sale settings: warnings say when some are left out", "[tools][sale_file]") {
   domain::event_definition before;
   domain::taken_places taken{200, {}};
