@@ -20,11 +20,15 @@ std::uint64_t sale_seed_of(const catalogue_update& catalogue, std::string_view s
 }
 
 event_number event_of(const catalogue_update& catalogue, const reservation_id& reservation) {
-  auto lost = std::ranges::find(catalogue.lost_events, reservation.event(), &former_event::number);
+  return successor_of(catalogue, reservation.event());
+}
+
+event_number successor_of(const catalogue_update& catalogue, event_number number) {
+  auto lost = std::ranges::find(catalogue.lost_events, number, &former_event::number);
   if (lost == catalogue.lost_events.end())
-    return reservation.event();
+    return number;
   auto current = std::ranges::find(catalogue.events, lost->slug, &catalogue_entry::slug);
-  return current == catalogue.events.end() ? reservation.event() : current->number;
+  return current == catalogue.events.end() ? number : current->number;
 }
 
 std::optional<event_number> discarded_number_of(const catalogue_update& catalogue, std::string_view slug) {

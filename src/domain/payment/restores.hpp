@@ -26,6 +26,8 @@ std::uint64_t sale_seed_of(const catalogue_update& catalogue, std::string_view s
 
 /// The event that has this reservation: the one in its id, unless that was lost in a restore and applied again.
 event_number event_of(const catalogue_update& catalogue, const reservation_id& reservation);
+/// The same for the number in such an id.
+event_number successor_of(const catalogue_update& catalogue, event_number number);
 
 /// Whether anything of the event costs money.
 bool takes_money(const event_definition& d);

@@ -19,7 +19,7 @@ std::optional<refusal> capacity_claims::check(log_index entry, const inventory& 
     std::uint64_t taken = more;
     for (auto area : shared.areas)
       taken += taken_in(entry, stock, area);
-    auto replaced = entry == entry_ ? replaced_.find(index) : replaced_.end();
+    auto replaced = entry == entry_ ? replaced_.find(shared.id) : replaced_.end();
     if (taken <= shared.places + (replaced != replaced_.end() ? replaced->second : 0))
       continue;
     needed.capacity = true;
@@ -46,9 +46,9 @@ void capacity_claims::add(log_index entry, const placed_event& placed, const inv
         taken_[part.block] = taken_in(entry, stock, part.block);
     for (const auto& part : asked)
       for (auto index : layout.capacities_of(part.block))
-        replaced_[index] += part.quantity;
+        replaced_[layout.capacities()[index].id] += part.quantity;
     for (auto [index, more] : layout.growth(takes, wish.reusable()))
-      replaced_[index] -= more;
+      replaced_[layout.capacities()[index].id] -= more;
   }
   for (const auto& part : asked) {
     if (layout.capacities_of(part.block).empty())

@@ -25,8 +25,8 @@ private:
 
   log_index entry_ = 0;
   std::map<block_number, std::uint64_t> taken_; // at most, once the areas have decided about this entry's grants
-  std::map<std::uint32_t, std::uint64_t>
-      replaced_; // by shared capacity: the places that exchanges hold in return for others
+  /// By the id of a shared capacity: the places that exchanges hold in return for others.
+  std::map<std::string, std::uint64_t> replaced_;
 };
 
 } // namespace sluice::domain

@@ -21,8 +21,8 @@ namespace sluice::node {
 namespace {
 
 constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_comparison` for the next start
-constexpr std::string_view backup_folder_fact =
-    "backup-folder"; // for a recovery, which does not read the node's own file
+constexpr std::string_view backup_fact =
+    "backup-destination"; // for a recovery, which does not read the node's own file
 
 /// A clone that reached its original's provider would cancel and refund real payments. `source` is where its backup was.
 void check_clone(const config& settings, const std::string& source) {
@@ -64,17 +64,19 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
     throw control::finished{restored};
   if (!restored.empty() && !configuration::folder{settings_.data}.current().empty())
     throw control::restart_needed{};
-  auto own_backup = settings_.backup_destination;
-  if (settings_.recover_unsafe.empty())
-    store_->put_fact(backup_folder_fact, own_backup.is_bucket() ? "" : own_backup.location);
-  else if (own_backup.location.empty())
-    own_backup.location = store_->get_fact(backup_folder_fact).value_or("");
-  if (!settings_.recover_unsafe.empty()) // always throws, so the node does not go on to serve
-    backup::recover_cluster(
-        {settings_.recover_unsafe, settings_.recover_survivors,
-         settings_.restore_source.location.empty() ? std::nullopt : std::optional{restore_options()},
-         settings_.recover_accepts_loss, own_backup},
-        *store_, settings_.data);
+  if (!settings_.recover_unsafe.empty())
+    recover();
+  store_->put_fact(backup_fact, settings_.backup_destination.location);
+}
+
+void data_folder::recover() {
+  backup::recovery_request request{settings_.recover_unsafe, settings_.recover_survivors, std::nullopt,
+                                   settings_.recover_accepts_loss, settings_.backup_destination};
+  if (!settings_.restore_source.location.empty())
+    request.backup = restore_options();
+  if (request.own_backup.location.empty())
+    request.own_backup.location = store_->get_fact(backup_fact).value_or("");
+  backup::recover_cluster(request, *store_, settings_.data);
 }
 
 backup::restore_options data_folder::restore_options() const {

@@ -42,6 +42,8 @@ public:
   void close() { store_.reset(); }
 
 private:
+  /// Always throws, so the node does not go on to serve.
+  [[noreturn]] void recover();
   void check_access() const;
   void check_identity_survived();
   backup::restore_options restore_options() const;

@@ -2,6 +2,7 @@
 
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/payment/restores.hpp"
 
 namespace sluice::audit {
 
@@ -50,7 +51,8 @@ std::optional<error> records_still_needed(const reconciliation::sale_snapshot& s
 }
 
 bookings::event_filter events_that_need_payments(const views::read_models& models, wall_time now) {
-  return [&models, now](event_number number) {
+  return [&models, now](event_number in_id) {
+    auto number = domain::successor_of(*models.catalogue(), in_id);
     auto event = models.find(number);
     auto plan = event ? event->summary() : nullptr;
     if (!plan)

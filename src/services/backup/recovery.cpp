@@ -78,6 +78,8 @@ bool is_given_up(storage::log_store& store, const domain::catalogue_update& cata
 /// A lone survivor cannot know whether the cluster ran on without it, but the backup's heartbeats tell, and need no key.
 void mark_behind_backup(std::vector<control::recovery_choice>& copies, const recovery_request& request) {
   try {
+    if (request.own_backup.is_bucket() && request.own_backup.login.empty())
+      throw std::runtime_error{"the bucket's login is not among the cluster's shared settings"};
     encrypted_destination files{request.own_backup, {}};
     auto beats = read_heartbeats(files, {request.cluster});
     for (partition_id partition{0}; partition.value < copies.size(); ++partition.value) {
@@ -91,7 +93,9 @@ void mark_behind_backup(std::vector<control::recovery_choice>& copies, const rec
           copy.kind = replica_kind::behind;
     }
   } catch (const std::runtime_error& e) {
-    logging::warn("recover.backup-unread: {}; it may have changes that the survivors lack", e.what());
+    logging::warn(
+        "recover.backup-unread: {}. The backup may have changes that the survivors lack; to use it, run this again with --from",
+        e.what());
   }
 }
 

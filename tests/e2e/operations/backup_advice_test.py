@@ -223,6 +223,21 @@ class Evidence(AdviceCase):
         buyer.hold("A-1-2")
         self.assertEqual(self.assert_adds_up(new, "gala")["confirmed"], 1)
 
+    def test_a_repeated_move_to_such_an_event_still_needs_its_original_payment(self):
+        old, new = self.selling_node(), self.node("new")
+        booking = self.cash(old, "A-1-1")
+        await_copied(old)
+        before = now_text()
+        await_copied(old)
+        move = "reservation", "create", "gala", "--items", "A-1-1", "--replaces", booking, "--idempotency-key", "till-1", "--yes"
+        old.put_event(definition("gala"))
+        self.ctl(old, *move)
+        old.stop()
+        self.backup.restore(new, "--until", before)
+        new.start().put_event(definition("gala"))
+        self.ctl(new, *move, "--after-restore")
+        self.assertIn("moved", self.ctl(new, "report", "open", "show"))
+
     def test_a_seat_that_was_refunded_and_resold_for_cash_waits_for_its_buyer(self):
         old, new = self.selling_node(), self.node("new")
         self.buy(old, "A-1-1")

@@ -27,6 +27,12 @@ class ShopCase(Case):
 
 
 class Calls(ShopCase):
+    def test_a_blocked_user_gets_no_checkout(self):
+        buyer = Customer(self.node, "show").enter()
+        hold = buyer.hold("A-2-9")
+        self.assertEqual(self.node.ctl("edge", "block", f"user:{buyer.user}").returncode, 0)
+        self.assert_problem(self.call(f"/holds/{hold}/checkout", {}), 403, "CLIENT_BLOCKED")
+
     def test_scenario_22_book_is_idempotent_and_refuses_another_order(self):
         buyer = Customer(self.node, "show").enter()
         hold = buyer.hold("A-1-1", "A-1-2")

@@ -31,6 +31,10 @@ TEST_CASE("portal: a buyer token gives its user the groups of the portal's token
   auto jwt = portal.sign(R"({"sub":"ann","exp":4000000000,"year":"4"})", "EdDSA");
   REQUIRE(node.post("/api/v1/events/term/buyer-token", "{}", {}, {{"X-User-Token", jwt}}).status == 200);
   CHECK(sell().status == 201);
+  node.pass(std::chrono::seconds{1});
+  jwt = portal.sign(R"({"sub":"ann","exp":4000000000,"year":"3"})", "EdDSA");
+  REQUIRE(node.post("/api/v1/events/term/buyer-token", "{}", {}, {{"X-User-Token", jwt}}).status == 200);
+  CHECK(sell().text("/code") == "NOT_ELIGIBLE");
 }
 
 } // namespace portal_groups_test

@@ -270,7 +270,8 @@ class SluiceLine extends HTMLElement {
 
   end(entry, waitAgain) {
     const why = (/** @type {Words} */ words) => endings(words)[entry?.endReason] ?? words.t('Your position in this line has ended.');
-    if (entry?.phase === 'CLOSED' && !entry.endReason) setTimeout(waitAgain, closedPause); // the position counts if entry opens again
+    const lookAgain = () => void setTimeout(() => (document.hidden ? lookAgain() : waitAgain()), closedPause);
+    if (entry?.phase === 'CLOSED' && !entry.endReason) lookAgain(); // the position counts if entry opens again
     else kept.set(this.key, '');
     if (entry?.phase === 'CLOSED') return this.show(({ t }) => [[t('Entry is closed.'), '']]);
     if (this.hasAttribute('token')) return this.show((words) => [[why(words), '']]); // the site's server joins for people
