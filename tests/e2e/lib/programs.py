@@ -16,7 +16,7 @@ from web import Client, EventStream
 
 REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
 PROGRAMS = pathlib.Path(os.environ.get("SLUICE_BIN") or REPOSITORY / "build" / "bin").resolve()
-PORTS = range(10_000, 32_000)  # below those the kernel gives to outgoing connections
+PORTS = range(10_100, 32_000)  # above 10080, which fetch and browsers refuse, and below those of outgoing connections
 
 
 def reserve(port):
