@@ -206,7 +206,8 @@ class Evidence(AdviceCase):
         await_copied(old)
         before = now_text()
         await_copied(old)
-        gala, sale = definition("gala", price=0, tickets=True), ("reservation", "create", "gala", "--items", "A-1-1", "--payment", "cash", "--idempotency-key", "till-1", "--yes")
+        gala = definition("gala", price=0, tickets=True)
+        sale = ("reservation", "create", "gala", "--items", "A-1-1", "--payment", "cash", "--idempotency-key", "till-1", "--yes")
         old.put_event(gala)
         self.ctl(old, *sale)
         booking = old.admin("GET", "/events/gala/reservations")["reservations"][0]["reservationId"]

@@ -213,7 +213,8 @@ class Moves(ShopCase):
         self.node.start()
         self.key = self.node.admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
         for booked in orders:
-            self.ok(self.call("/orders", {"orderId": booked["orderId"], "reservationId": booked["reservationId"], "amount": 3000, "seats": [booked["orderId"]]}))
+            resent = {"orderId": booked["orderId"], "reservationId": booked["reservationId"], "amount": 3000, "seats": [booked["orderId"]]}
+            self.ok(self.call("/orders", resent))
             move(booked, "--refund", "0", "--after-restore")
         wait_for(lambda: [self.node.stats(event)["revenue"] for event in ("show", "later")] == [0, 6000], 10, "the value has moved")
         self.assertEqual([self.node.stats(event)["sold"] for event in ("show", "later")], [0, 2])
