@@ -245,9 +245,8 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
   if (was_here && !settings.join.empty() && settings.join != peer_address && store.get_fact("founder") &&
       fact(store, "peers").empty())
     logging::warn(
-        "node.join-ignored join={}: this folder belongs to the cluster {} already, which it founded; to join another one, "
-        "use an empty folder",
-        settings.join, fact(store, "cluster"));
+        "node.join-ignored join={}: this folder has founded a cluster already; to join another one, use an empty folder",
+        settings.join);
   id.self = {static_cast<std::uint32_t>(number_fact(store, "node", 0))};
   id.partitions = static_cast<std::uint32_t>(number_fact(store, "partitions", 0));
   if (settings.partitions != cluster_options{}.partitions && settings.partitions != id.partitions)
