@@ -5,6 +5,9 @@
 
 #include <catch2/catch.hpp>
 
+#include <random>
+#include <set>
+
 namespace catalogue_import_test {
 
 using namespace sluice;
@@ -323,6 +326,45 @@ TEST_CASE("catalogue: named columns link lectures with labs, and give cross-list
   }
   SECTION("a link that counts only within its course is not taken across courses") {
     CHECK_THAT(said(listed(table, as_catalogue(), {{area_column::link, "Credits"}})), Contains("link=Code+Link"));
+  }
+}
+
+TEST_CASE("catalogue: a section requires exactly the other types of its link, whatever the link is called",
+          "[import]") {
+  struct section {
+    std::string course, type, link;
+  };
+
+  std::mt19937 random{1};
+  auto one_of = [&random](std::vector<std::string> values) { return values[random() % values.size()]; };
+  domain::event_definition d; // each table is imported over the one before
+  for (int round = 0; round < 300; ++round) {
+    std::vector<section> sections;
+    std::string table = "Code,Section,Type,Capacity,Credits,Link\n";
+    for (int i = 0; i < 6; ++i) {
+      auto course = one_of({"BIO1", "BIO1", "ART1"});
+      const auto& s = sections.emplace_back(
+          section{course, one_of({"Lecture", "Lab"}), one_of({"", course, course, course + "x", "ART1"})});
+      table += s.course + "," + std::to_string(i) + "," + s.type + ",9,3," + s.link + "\n";
+    }
+    auto list = listed(table, as_catalogue(), {{area_column::link, "Link"}});
+    if (!list.errors.empty()) // one type of a link is in two courses
+      continue;
+    d = built(list, d);
+    for (std::size_t a = 0; a < sections.size(); ++a) {
+      std::set<std::size_t> promised;
+      std::set<std::size_t> required;
+      for (std::size_t b = 0; b < sections.size(); ++b) {
+        if (!sections[a].link.empty() && sections[a].link == sections[b].link && sections[a].type != sections[b].type)
+          promised.insert(b);
+        for (const auto& group : d.groups)
+          if (std::ranges::count(d.areas[a].groups, group.id) > 0 &&
+              std::ranges::find_first_of(d.areas[b].groups, group.needs) != d.areas[b].groups.end())
+            required.insert(b);
+      }
+      CAPTURE(table, a);
+      REQUIRE(required == promised);
+    }
   }
 }
 

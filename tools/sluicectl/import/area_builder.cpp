@@ -87,9 +87,11 @@ public:
     assign_all_ids();
     for (const auto& listed : list_.areas)
       add_area(listed);
-    for (auto& group : d_.groups) // the table may no longer have what an earlier rule required
-      std::erase_if(group.needs, [this](const std::string& id) {
-        return id != domain::any_admission && !group_indexes_.contains(id);
+    for (auto& group : d_.groups) // the table may no longer have what an earlier rule required, or that link
+      std::erase_if(group.needs, [&](const std::string& id) {
+        bool was_link =
+            type_groups_.contains(group.id) && type_groups_.contains(id) && !link_groups_.contains(group.id);
+        return was_link || (id != domain::any_admission && !group_indexes_.contains(id));
       });
     domain::reduce_credit_decimals(d_);
     for (const auto& [name, price] : options_.prices)
@@ -101,8 +103,12 @@ public:
 
 private:
   void assign_all_ids() {
-    for (const auto& listed : list_.areas)
+    for (const auto& listed : list_.areas) {
       prices_of_[match_key(listed.category)].insert(listed.price);
+      auto course = *courses_.insert(code_key(listed.family)).first;
+      if (auto link = code_key(listed.link); link != course)
+        uneven_names_.insert({course, link});
+    }
     for (const auto& listed : list_.areas) {
       areas_.add(listed.key);
       categories_.add(category_name(listed));
@@ -113,7 +119,7 @@ private:
       if (listed.family_types > 1)
         groups_.add(part_key(listed.family, listed.type));
       if (!listed.requires_types.empty())
-        groups_.add(part_key(listed.link, listed.type));
+        groups_.add(link_key(listed, listed.type));
       if (!listed.cross_list.empty())
         groups_.add(cross_list_key(listed));
       for (const auto& name : listed.eligible)
@@ -161,6 +167,13 @@ private:
   /// The name of a cross-listing can also be that of a course.
   static std::string cross_list_key(const listed_area& listed) { return "class " + listed.cross_list; }
 
+  /// A link that is named after a course shares that course's groups only if both have the same sections.
+  std::string link_key(const listed_area& listed, const std::string& type) const {
+    auto link = code_key(listed.link);
+    bool differs = courses_.contains(link) && uneven_names_.contains(link);
+    return part_key(differs ? "link " + listed.link : listed.link, type);
+  }
+
   /// Adds the group if it is new, with the other rules that it had before. A limit that was given must be the same for all areas of the group.
   domain::area_group_definition& join_group(domain::area_definition& area, const std::string& key,
                                             const std::string& name, std::optional<std::uint32_t> given,
@@ -187,12 +200,13 @@ private:
     auto name = cut_to(listed.family_name.empty() ? listed.link : listed.family_name, area_name_bytes_max / 2) + ", " +
                 cut_to(listed.type, area_name_bytes_max / 4);
     if (listed.family_types > 1)
-      join_group(area, part_key(listed.family, listed.type), name, limit, 1, listed.line);
+      type_groups_.insert(join_group(area, part_key(listed.family, listed.type), name, limit, 1, listed.line).id);
     if (!listed.requires_types.empty()) {
-      auto& part = join_group(area, part_key(listed.link, listed.type), name, std::nullopt, 0, listed.line);
+      auto& part = join_group(area, link_key(listed, listed.type), name, std::nullopt, 0, listed.line);
+      link_groups_.insert(part.id);
       part.needs.clear();
       for (const auto& type : listed.requires_types)
-        part.needs.push_back(groups_.id_of(part_key(listed.link, type)));
+        part.needs.push_back(groups_.id_of(link_key(listed, type)));
     }
     if (!listed.cross_list.empty())
       join_group(area, cross_list_key(listed), cut_to(listed.cross_list, area_name_bytes_max), std::nullopt, 1,
@@ -238,6 +252,10 @@ private:
   domain::event_definition& d_ = made_.definition;
   std::map<std::string, std::set<std::optional<std::int64_t>>> prices_of_; // by category
   std::map<std::string, std::size_t> group_indexes_;                       // by id
+  std::set<std::string> courses_;
+  std::set<std::string> uneven_names_; // the course and the link of each section in which they differ
+  std::set<std::string> type_groups_;  // ids of the groups that limit a course's sections of one type
+  std::set<std::string> link_groups_;  // ids of those that a link requires
   id_table areas_{code_key};
   id_table categories_{match_key};
   id_table groups_{code_key};
