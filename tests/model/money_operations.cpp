@@ -29,7 +29,7 @@ public:
         break;
     if (auto named = some_of(b_.tickets, d);
         !named.empty() && !s_.is_being_rebooked(&b_) &&
-        assign({{"assignTo", R"("tickets")"}, {"items", items_json(named)}}, unexplained()))
+        assign({{"assignTo", R"("tickets")"}, {"items", items_json(named)}}, unexplained(), named))
       b_.give_back(named);
     assign({{"assignTo", R"("goodwill")"}}, b_.amount);
     b_.assigned = sum_in_refunds(shown(), "assigned");
@@ -49,7 +49,7 @@ private:
   }
 
   /// False: there is nothing to assign.
-  bool assign(json_fields body, std::int64_t most) {
+  bool assign(json_fields body, std::int64_t most, const ticket_list& named = {}) {
     auto before = shown();
     auto amount = std::min(most, sum_in_refunds(before, "unassigned"));
     if (amount <= 0)
@@ -57,6 +57,10 @@ private:
     body.insert({{"amount", std::to_string(amount)}, {"reason", R"("asked a colleague")"}});
     request call{"POST", "/admin/v1/reservations/" + b_.id + "/refunds/preview", std::move(body)};
     auto preview = s_.api.send(call);
+    auto lost = s_.loses_admission(b_, named)
+                    ? without(matching(s_.booked(b_.date, b_.user), "park"), matching(named, "park"))
+                    : ticket_list{};
+    expect_equal(names_of(tickets_in(preview["alsoRemoves"])), names_of(lost), "a preview says what else goes", b_.id);
     call.path.resize(call.path.rfind('/'));
     call.body["expect"] = preview["expect"].json();
     call.key = s_.api.new_key();

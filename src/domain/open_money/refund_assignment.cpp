@@ -122,7 +122,7 @@ change_preview preview_of(reservation_handle r, const refund_reservation& c, con
 } // namespace
 
 void assign_refund(reservation_handle r, const refund_reservation& c, std::uint64_t digest,
-                   const std::function<bool()>& may_pay) {
+                   const std::function<bool()>& may_pay, const dependants_lookup& dependants_of) {
   const auto& ctx = r.context();
   if (auto why = why_not_assign(*r, c))
     return ctx.respond(std::move(*why));
@@ -131,7 +131,11 @@ void assign_refund(reservation_handle r, const refund_reservation& c, std::uint6
     return ctx.respond(missing_items_refusal());
   if (c.all_seats)
     std::swap(parts->returned, parts->kept);
+  auto dependants = dependants_of(*parts);
+  if (!dependants)
+    return;
   auto preview = preview_of(r, c, *parts);
+  dependants->add_to(preview);
   if (names_tickets(c) && preview.refund > preview.waiting && !may_pay())
     return;
   if (auto answer = stop_before_commit(c.change, preview))

@@ -200,8 +200,20 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   bool only_assigns = c.assigns && c.parts.empty() && !c.all_seats;
   if (auto why = only_assigns ? std::nullopt : why_pinned(ctx_, buyer_, c.reservation, c.source))
     return ctx_.respond(std::move(*why));
+  // Empty: the command comes back in this entry with the event's reply.
+  auto dependants_of = [&](const divided_parts& parts) -> std::optional<return_dependants> {
+    if (checked == nullptr && ctx_.now.level >= group_rules_level &&
+        may_have_dependants(buyer_, c.reservation, parts)) {
+      ctx_.tell_event(check_refund{ctx_.user, c});
+      return std::nullopt;
+    }
+    return checked != nullptr && checked->requirements
+               ? dependants_of_return(*checked->requirements, buyer_, c.reservation, parts)
+               : return_dependants{};
+  };
   if (c.assigns) // this is what ends a freeze, which stops it only if it pays more out
-    return assign_refund(r, c, digest, [&] { return clear_with_event(c, checked); });
+    return assign_refund(
+        r, c, digest, [&] { return clear_with_event(c, checked); }, dependants_of);
   if (c.source == refund_source::buyer) {
     if (!clear_with_event(c, checked))
       return;
@@ -214,12 +226,10 @@ void refund_handler::execute(const refund_reservation& c, const refund_checked* 
   if (auto* why = std::get_if<refusal>(&planned))
     return ctx_.respond(std::move(*why));
   auto& plan = std::get<refund_plan>(planned);
-  if (checked == nullptr && ctx_.now.level >= group_rules_level &&
-      may_have_dependants(buyer_, c.reservation, plan.parts))
-    return ctx_.tell_event(check_refund{ctx_.user, c});
-  auto dependants = checked != nullptr && checked->requirements
-                        ? dependants_of_return(*checked->requirements, buyer_, c.reservation, plan.parts)
-                        : return_dependants{};
+  auto found = dependants_of(plan.parts);
+  if (!found)
+    return;
+  auto& dependants = *found;
   bool keeps_dependants = c.change.overrides && c.change.overrides->limits && !dependants.empty();
   if (keeps_dependants)
     dependants = {};

@@ -477,8 +477,8 @@ void assign_refund(const settings& s, const refund_arguments& a) {
   auto told = run_change(s, api, {"refund assign", path + "/refunds", body, !a.yes, heading}, a.change);
   if (told)
     put_line(s.json ? told->text : "assigned to " + printable(purpose) + "; the booking is now:");
-  if (told && !s.json)
-    print_reservation(told->body);
+  if (told && !s.json) // what required the returned tickets goes just after the answer
+    print_reservation(api.get_if_available(path).value_or(*told).body);
 }
 
 void settle_refund(const settings& s, const refund_arguments& a, bool retries) {
