@@ -56,6 +56,8 @@ void check_ledger(sale& s, const booking& b, const rows& lines) {
   if (b.has_provider())
     expect_equal(sum(where(lines, "payment", b.payment), "amount"), payment.balance() + pending,
                  "the ledger agrees with the provider", b.id);
+  for (const auto* column : {"tax", "bookingFee", "amountAt19"})
+    expect(sum(lines, "amount") != 0 || sum(lines, column) == 0, "no money leaves neither tax nor fees", b.id);
   if (b.has_chosen_refund || sum(lines, "amount") != total(b.tickets) || b.dispute == "LOST")
     return; // the money is not only for tickets
   for (const auto* column : {"bookingFee", "amountAt19"})
