@@ -75,6 +75,15 @@ void check_stock(sale& s, const std::string& date) {
   expect(!s.show.has_rules || open_places >= 0, "reserved places go to their group", date);
 }
 
+void check_categories(sale& s, const std::string& date) {
+  auto shown = s.api.get("/api/v1/events/" + date + "/availability");
+  for (const auto& area : shown["areas"].items())
+    for (const auto& category : shown["categories"].items())
+      expect(category["id"].text() != ticket{area["id"].text(), {}}.category() ||
+                 category["available"].number() >= area["available"].number(),
+             "a category has the places of its areas", area["id"].text());
+}
+
 /// People are not told their share of a party's tickets, so it can be all of them.
 std::int64_t largest_share(const sale& s, const std::string& date, const std::string& user) {
   std::int64_t share = 0;
@@ -110,6 +119,8 @@ void check_rules(sale& s) {
   for (const auto* date : dates) {
     check_buyers(s, date);
     check_stock(s, date);
+    if (s.show.has_group_rules)
+      check_categories(s, date);
     expire_overrides(s, date);
     for (const auto& entry : s.on[date].waiting_list)
       expect(!can_use(s, date, entry, s.free_floor_places(date)), "a free place goes to the waiting list", entry.user);

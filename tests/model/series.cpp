@@ -20,14 +20,16 @@ std::string areas_of(const series& s) {
     areas["tour"] = {{"credits", "2"}, {"slots", R"(["Mon 10:00-11:30"])"}, {"eligible", R"(["members"])"}};
   }
   if (s.has_group_rules) {
-    areas["park"] = {{"category", R"("parking")"}, {"groups", R"(["extras"])"}};
+    areas["park"] = {{"groups", R"(["extras"])"}};
     areas["floor"]["groups"] = areas["talk"]["groups"] = R"(["room"])";
     if (areas["tour"].erase("eligible") > 0)
       areas["tour"]["groups"] = R"(["club"])";
   }
   std::vector<std::string> all;
   for (const auto& [id, capacity] : s.capacities) {
-    areas[id].insert({{"id", json_string(id)}, {"category", R"("standing")"}, {"capacity", std::to_string(capacity)}});
+    areas[id].insert({{"id", json_string(id)},
+                      {"category", json_string(ticket{id, {}}.category())},
+                      {"capacity", std::to_string(capacity)}});
     if (!s.missing.contains(id))
       all.push_back(json_object(areas[id]));
   }

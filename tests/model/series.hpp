@@ -35,7 +35,8 @@ struct series {
   std::string payment; // card, redirect or external
   std::int64_t limit = 0;
   std::int64_t fee = 0;
-  std::map<std::string, std::int64_t> prices{{"stalls", 3'000}, {"circle", 5'000}, {"standing", 1'000}};
+  std::map<std::string, std::int64_t> prices{
+      {"stalls", 3'000}, {"circle", 5'000}, {"standing", 1'000}, {"lecture", 1'000}};
   std::map<std::string, std::int64_t> capacities{{"floor", 3}, {"talk", 4}, {"tour", 4}};
   std::set<std::string> missing; // areas that the file lacks
   std::string floor_slot = {};

@@ -17,7 +17,11 @@ struct ticket {
   bool is_seat() const { return place.find('-') != std::string::npos; }
 
   std::string category() const {
-    return place == "park" ? "parking" : !is_seat() ? "standing" : place.front() == 'A' ? "stalls" : "circle";
+    return place == "park"        ? "parking"
+           : place == "talk"      ? "lecture"
+           : !is_seat()           ? "standing"
+           : place.front() == 'A' ? "stalls"
+                                  : "circle";
   }
 };
 

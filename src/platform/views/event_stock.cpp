@@ -1,5 +1,7 @@
 #include "platform/views/event_stock.hpp"
 
+#include <map>
+
 namespace sluice::views {
 
 namespace {
@@ -40,11 +42,12 @@ domain::stock_counts event_stock::of(block_number block) const {
   return layout_.capped(block, counts_[block.value - 1], rooms_);
 }
 
-std::vector<domain::stock_counts> event_stock::allotted() const {
+std::vector<domain::stock_counts> event_stock::allotted(const plan_view& plan) const {
   auto shares = counts_;
-  auto left = rooms_;
-  for (std::uint32_t i = 0; i < shares.size(); ++i)
-    shares[i] = layout_.allotted(block_number{i + 1}, shares[i], left);
+  std::map<std::uint32_t, domain::stock_layout::rooms> left; // by category
+  for (const auto& block : plan.placed().blocks)
+    if (auto& own = shares[block.number.value - 1]; !layout_.capacities_of(block.number).empty())
+      own = layout_.allotted(block.number, own, left.try_emplace(block.category, rooms_).first->second);
   return shares;
 }
 

@@ -19,8 +19,8 @@ public:
   domain::stock_counts admissions() const;
   /// The places that a shared capacity keeps from sale count as blocked.
   domain::stock_counts of(block_number block) const;
-  /// Likewise by block, for sums: room that several areas share counts in only one of them.
-  std::vector<domain::stock_counts> allotted() const;
+  /// Likewise by block, for a category's sum: room that several of its areas share counts in only one of them.
+  std::vector<domain::stock_counts> allotted(const plan_view& plan) const;
 
 private:
   domain::stock_layout::count_lookup lookup() const;

@@ -285,7 +285,7 @@ std::string availability_json(const event_view& event, const plan_view& plan) {
   in_areas.begin_array();
   log_index version = 0;
   auto shared = plan.layout().capacities().empty() ? std::nullopt : std::optional{event_stock{event, plan}};
-  auto allotted = shared ? shared->allotted() : std::vector<domain::stock_counts>{};
+  auto allotted = shared ? shared->allotted(plan) : std::vector<domain::stock_counts>{};
   for (const auto& block : plan.placed().blocks) {
     domain::stock_counts counts;
     domain::area_shares reserved;
