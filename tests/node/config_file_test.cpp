@@ -47,6 +47,12 @@ TEST_CASE("config_file: what editors add does no harm", "[node][config]") {
   CHECK(p.read("data\u00a0=\u00a0\u201emine\u201c\nmemory-limit-mib = 5\n") == "data=mine;memory-limit-mib=5;");
 }
 
+TEST_CASE("config_file: an array is a list with commas", "[node][config]") {
+  program p;
+  CHECK(p.read(R"(data = ["a", '[::1]', ] # hosts)") == "data=a,[::1];");
+  CHECK(p.read("data = [::1]") == "data=[::1];");
+}
+
 TEST_CASE("config_file: a diverted value does not set its option", "[node][config]") {
   program p;
   std::string diverted;

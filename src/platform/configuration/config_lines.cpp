@@ -41,6 +41,23 @@ std::optional<std::string> value_in(const std::string& written) {
   return std::nullopt;
 }
 
+/// ["a", "b"] means the same as "a,b". Empty: it is no such array.
+std::optional<std::string> list_in(const std::string& written) {
+  auto text = trimmed(written.substr(0, written.find('#')), blanks);
+  if (!text.starts_with('[') || !text.ends_with(']'))
+    return std::nullopt;
+  std::string list;
+  std::istringstream elements{trimmed(text.substr(1, text.size() - 2), blanks)};
+  for (std::string element; std::getline(elements, element, ',');) {
+    element = trimmed(element, blanks);
+    auto value = element.starts_with('"') || element.starts_with('\'') ? value_in(element) : std::nullopt;
+    if (!value)
+      return std::nullopt;
+    list.append(list.empty() ? "" : ",").append(*value);
+  }
+  return list.empty() ? std::nullopt : std::optional{list};
+}
+
 } // namespace
 
 std::optional<std::string> config_line::section_of(std::string_view kind) const {
@@ -73,7 +90,8 @@ result<std::vector<config_line>> config_lines(std::string text) {
     line.has_equals = equals != std::string::npos;
     auto value = line.has_equals ? with_plain_quotes(trimmed(written.substr(equals + 1), blanks)) : std::string{};
     line.is_quoted = value.starts_with('"') || value.starts_with('\'');
-    line.value = value_in(value);
+    auto list = list_in(value);
+    line.value = list ? list : value_in(value);
   }
   return all;
 }
