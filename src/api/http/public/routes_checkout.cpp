@@ -136,8 +136,10 @@ void exchange_for_shop(bridge& b, const call_ptr& c) {
   if (!command)
     return;
   command->reservation = id;
-  with_owner(b, c, *id, errc::reservation_unknown,
-             [&b, c, command](const shop_session& session) { propose_for_shop(b, c, session, *command); });
+  unless_resent(b, c, *id, [&b, c, id = *id, command] {
+    with_owner(b, c, id, errc::reservation_unknown,
+               [&b, c, command](const shop_session& session) { propose_for_shop(b, c, session, *command); });
+  });
 }
 
 } // namespace

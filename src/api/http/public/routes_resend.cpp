@@ -17,6 +17,8 @@ namespace sluice::http::routes {
 
 namespace {
 
+constexpr std::string_view resent_key_prefix = "resent-";
+
 struct resent_order {
   domain::restore_payment payment; // without parts: the order is cancelled
   std::string user;                // empty: the shop does not say
@@ -91,13 +93,23 @@ result<std::optional<domain::refund_reservation>> missing_refund(const domain::r
   if (parts->kept.empty() && amount == 0)
     return refund;
   refund = {.reservation = known.reservation,
-            .key = "resent-" + std::to_string(known.refunds.size()),
+            .key = std::string{resent_key_prefix} + std::to_string(known.refunds.size()),
             .amount = amount,
             .source = domain::refund_source::shop,
             .reason = "refunded after the backup",
             .by = order.by};
   refund->parts = std::move(lacking);
   return refund;
+}
+
+bool awaits_orders(const call& c) {
+  return c.event->with_board([](const views::serving_board& board) { return board.figures().found.awaits_orders; });
+}
+
+bool was_resent(const domain::reservation_reply& r, wall_time restored_at) {
+  return (r.restored && r.created >= restored_at) || std::ranges::any_of(r.refunds, [&](const auto& refund) {
+           return refund.key.starts_with(resent_key_prefix) && refund.created >= restored_at;
+         });
 }
 
 void assign_resent(bridge& b, const call_ptr& c, const shop_session& session, const resent_order& order,
@@ -128,8 +140,7 @@ void update_resent(bridge& b, const call_ptr& c, const shop_session& session, co
   auto refund = missing_refund(known, order);
   if (!refund)
     return b.fail(c, refund.why());
-  if (*refund &&
-      !c->event->with_board([](const views::serving_board& board) { return board.figures().found.awaits_orders; }))
+  if (*refund && !awaits_orders(*c))
     return b.fail(
         c, errc::action_not_allowed,
         "the order differs from its reservation, and the event is not stopped after a restore; record a refund instead");
@@ -160,6 +171,21 @@ void look_up_resent(bridge& b, const call_ptr& c, const resent_order& order) {
 }
 
 } // namespace
+
+void unless_resent(bridge& b, const call_ptr& c, const reservation_id& id, const std::function<void()>& go_on) {
+  if (!awaits_orders(*c))
+    return go_on();
+  read_without_token(b, c->event->number(), id, [&b, c, go_on](const std::string&, const domain::reply& reply) {
+    const auto* known = std::get_if<domain::reservation_reply>(&reply);
+    if (known == nullptr)
+      return answer_done(b, c, reply);
+    if (!was_resent(*known, b.services().models.catalogue()->restored_at))
+      return go_on();
+    b.fail(c, errc::not_found,
+           "the order was sent again after the restore, which includes its exchanges; skip this one, or make a new one "
+           "once the sale has resumed");
+  });
+}
 
 void resend_order(bridge& b, const call_ptr& c) {
   auto body = json_body(c->req, b.limits());

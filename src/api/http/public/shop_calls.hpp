@@ -30,5 +30,7 @@ void propose_for_shop(bridge& b, const call_ptr& c, const shop_session& session,
 
 /// POST /api/v1/events/{event}/orders
 void resend_order(bridge& b, const call_ptr& c);
+/// An exchange that is repeated after that call has changed the order would happen twice. It gets 404, which shops ignore.
+void unless_resent(bridge& b, const call_ptr& c, const reservation_id& id, const std::function<void()>& go_on);
 
 } // namespace sluice::http::routes
