@@ -38,9 +38,9 @@ export class Node {
   /** Hears 'admitted', 'claimed' or 'ended', and a queue number. After 'drawn', it also gets the new number. */
   onRecord = () => {};
 
-  constructor(program, level, event) {
+  constructor(program, level, event, opensInMs) {
     this.program = program;
-    this.call({ level, event: JSON.stringify(event) });
+    this.call({ level, event: JSON.stringify(event), opensInMs });
   }
 
   call(command) {

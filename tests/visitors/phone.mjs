@@ -2,7 +2,8 @@
 import { response } from '../web/world.mjs';
 
 const throttledAfter = 300_000; // a hidden page's timers then run once a minute
-const noticedAfter = 25_000; // until the node notices a dead connection
+const suspendedAfter = 25_000; // a locked phone then closes its connections
+const noticedAfter = [25_000, 930_000]; // until the node learns of a dead connection: directly, and through a proxy
 
 export class Phone {
   /** 'looking', 'hidden', 'locked' (hidden and frozen) or 'offline'. */
@@ -16,6 +17,7 @@ export class Phone {
     this.node = node;
     this.random = random;
     this.since = node.now;
+    this.noticedAfter = noticedAfter[Math.floor(random() * 2)];
     const subscribe = (set) => (call) => (set.add(call), () => set.delete(call));
     this.platform = {
       now: () => node.now,
@@ -40,14 +42,14 @@ export class Phone {
     [...(this.state === 'hidden' ? this.hiders : this.wakers)].forEach((call) => call());
     if (state !== 'locked') return;
     this.state = state;
-    this.node.after(noticedAfter, () => this.state === state && [...this.connections].forEach((connection) => connection.break()));
+    this.node.after(suspendedAfter, () => this.state === state && [...this.connections].forEach((connection) => connection.break()));
   }
 
   /** As after a change of network: neither side hears of it. */
   loseConnections() {
     for (const connection of this.connections) {
       connection.isDead = true;
-      this.node.after(noticedAfter, connection.close);
+      this.node.after(this.noticedAfter, connection.close);
     }
     this.connections.clear();
   }

@@ -33,7 +33,8 @@ async function play(seed, level) {
   const random = seeded(seed);
   const { event, ahead, behind } = chooseSale(random);
   const hasRaffle = seed % 8 === 4;
-  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) });
+  const opensInMs = Math.round(60_000 * 20 ** random());
+  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) }, opensInMs);
   const visitors = [];
   node.onRecord = (what, number, drawn) => {
     for (const v of visitors) {
@@ -45,8 +46,8 @@ async function play(seed, level) {
     }
   };
   const isPaused = seed % 8 === 0; // the visitors are the first to be called when it resumes
-  if (isPaused) (node.call({ do: 'pause' }), node.after(60_000 * 20 ** random(), () => node.call({ do: 'resume' })));
-  if (hasRaffle) node.after(60_000 * 20 ** random(), () => (node.call({ do: 'draw' }), node.call({ do: 'crowd', people: 2 })));
+  if (isPaused) (node.call({ do: 'pause' }), node.after(opensInMs, () => node.call({ do: 'resume' })));
+  if (hasRaffle) node.after(opensInMs, () => (node.call({ do: 'draw' }), node.call({ do: 'crowd', people: 2 })));
   node.call({ do: 'crowd', people: isPaused ? 0 : ahead });
   while (visitors.length < 3) {
     const visitor = new Visitor(node, event.admission, seeded(random() * 2 ** 31));

@@ -20,9 +20,9 @@ using namespace std::chrono_literals;
 
 class virtual_node {
 public:
-  virtual_node(std::uint32_t level, std::string event_file) : node_{level}, file_{std::move(event_file)} {
+  virtual_node(std::uint32_t level, std::string event_file, milliseconds until_opening) : node_{level} {
     node_.machines().feed = [this](log_index, event_number, const std::string& fact) { note(fact); };
-    define(25min);
+    define(std::move(event_file), until_opening);
     event_ = node_.services().models.find(event_number{1});
   }
 
@@ -53,8 +53,7 @@ public:
 
 private:
   /// A raffle's file has "OPENING" for that time.
-  void define(milliseconds until_opening) {
-    auto file = file_;
+  void define(std::string file, milliseconds until_opening) {
     constexpr std::string_view placeholder = "OPENING";
     if (auto at = file.find(placeholder); at != std::string::npos)
       file.replace(at, placeholder.size(), json::to_text(wall_time_from_ms(node_.now()) + until_opening));
@@ -63,7 +62,6 @@ private:
 
   /// The first visitor, who has joined behind the crowd, wins one of the first places.
   void draw() {
-    define(-1s);
     node_.pass(1s);
     std::string seed;
     for (int i = 0; seed.empty() || sha256(seed + ':' + std::to_string(visitors_.front().value))[0] != 0; ++i)
@@ -156,7 +154,6 @@ private:
   }
 
   test::test_node node_;
-  std::string file_;
   std::shared_ptr<views::event_view> event_;
   std::map<std::int64_t, std::unique_ptr<test::pending_request>> connections_;
   std::vector<ticket_number> visitors_;
@@ -175,7 +172,8 @@ int main() {
   for (std::string line; std::getline(std::cin, line);) {
     auto command = json::parse_json(line);
     if (const auto* level = command->find("level"))
-      node.emplace(static_cast<std::uint32_t>(level->integer), command->find("event")->text);
+      node.emplace(static_cast<std::uint32_t>(level->integer), command->find("event")->text,
+                   milliseconds{command->find("opensInMs")->integer});
     else
       node.value().execute(*command);
     answers << node.value().take_news() << '\n' << std::flush;

@@ -29,6 +29,8 @@ const restFor = 4_000;
  * @property {(lateMs: number) => void} [onRested] that time has passed, and the browser ran the timer so much later
  * @property {() => boolean} [isBackground] nobody attends to the page, so its stream is no sign of life
  * @property {() => boolean} [showsPresence] that matters at present, so the stream is replaced when the page is hidden
+ * @property {() => number | undefined} [signOfLifeEvery] the page must show by requests that it is there. A stream cannot, since a
+ *   proxy keeps it open for a quarter of an hour after a phone has lost its signal
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -132,6 +134,23 @@ export function follow(platform, subject) {
     let isFirst = true;
     let heardAt = platform.now();
     let stopWatchdog = platform.after(firstEventWithin, () => lose(0));
+    let signDueAt = Infinity;
+    let stopSigns = () => {};
+
+    /** Returns false if the page needs none. */
+    function scheduleSignOfLife() {
+      const every = subject.signOfLifeEvery?.();
+      if (every === undefined) return false;
+      stopSigns();
+      signDueAt = platform.now() + every;
+      stopSigns = platform.after(every, sendSignOfLife);
+      return true;
+    }
+
+    function sendSignOfLife() {
+      if (scheduleSignOfLife()) subject.ask({ waitMs: 0, signal, tries: 1 }).catch(() => {}); // the watchdog notices an outage
+      else asking();
+    }
 
     /** @param {number} ms */
     function lose(ms) {
@@ -158,15 +177,17 @@ export function follow(platform, subject) {
       }
       if (!signal.aborted && subject.restFor?.() !== undefined) listen();
       else if (!share.mayHold()) lose(0);
+      else if (!signal.aborted && heardAt >= signDueAt) sendSignOfLife(); // a hidden page's timers are late, but not its events
     }
 
     // A node's streams break at once, so their clients return over some seconds, the urgent ones first. A reload breaks the
     // stream, too, and the page that goes must not ask again.
     const spread = () => Math.min(Math.max(reconnectWithin, subject.mayWaitMs?.() ?? 0), reconnectWithinMax);
     const onError = () => lose(500 + (isFirst ? 0 : platform.random() * spread()));
-    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true${subject.isBackground?.() ? '&background=true' : ''}`;
+    const isBackground = scheduleSignOfLife() || subject.isBackground?.();
+    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true${isBackground ? '&background=true' : ''}`;
     const close = platform.openStream(url, [...subject.events, 'ping'], hear, onError);
-    signal.onabort = () => (stopWatchdog(), close());
+    signal.onabort = () => (stopWatchdog(), stopSigns(), close());
   }
 
   asking();

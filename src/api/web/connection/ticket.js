@@ -84,6 +84,7 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     staysAwake: true,
     isBackground: isUnattended,
     showsPresence: () => Boolean(shown?.keptAwaySeconds) && !far && isUnattended(),
+    signOfLifeEvery: () => (shown?.keptAwaySeconds && !isUnattended() ? shown.pollAfterMs : undefined),
     restFor: () => far?.restFor(platform.now(), platform.isHidden()),
     onRested: (lateMs) => (isThrottled = lateMs > timerDelayMax),
     ask({ waitMs, ...how }) {
