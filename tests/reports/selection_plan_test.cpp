@@ -43,7 +43,7 @@ struct registration {
     std::vector<views::block_view> stock;
     for (const auto& area : plan->definition().areas)
       stock.push_back({0, {.available = area.capacity}, {}, area.reserved});
-    planned = plan_selections(*plan, book, stock, {});
+    planned = plan_selections(*plan, book, stock, [this](const std::string& user) { return user == blocked; }, {});
     std::string text;
     for (const auto& order : planned.orders) {
       text += order.user + ":";
@@ -56,6 +56,7 @@ struct registration {
   }
 
   selection_plan planned = {};
+  std::string blocked = {};
 };
 
 } // namespace
@@ -82,6 +83,13 @@ TEST_CASE_METHOD(registration, "selections: nobody gets an oversubscribed area, 
         "cat: his=SEAT_NOT_AVAILABLE; ");
   book.take({}, domain::group_grant_changed{"bob", "majors", true});
   CHECK_THAT(results(), !Catch::Contains("law="));
+}
+
+TEST_CASE_METHOD(registration, "selections: a blocked user gets nothing, and competes with nobody", "[reports]") {
+  save("ann", {"bio", "lab"});
+  save("bob", {"bio", "lab"});
+  blocked = "ann";
+  CHECK(results() == "ann: bio=CLIENT_BLOCKED lab=CLIENT_BLOCKED; bob: bio lab; ");
 }
 
 TEST_CASE_METHOD(registration, "selections: a repeat books no dropped course, and tells nothing twice", "[reports]") {

@@ -76,9 +76,10 @@ void after_noting_identity(bridge& b, const call_ptr& c, const std::function<voi
 void after_noting_groups(bridge& b, const call_ptr& c, const auth::user_claim& user,
                          const std::function<void()>& go_on) {
   const auto& d = c->plan->definition();
-  bool reads_claims =
-      d.identity == domain::identity_mode::signed_ &&
-      std::ranges::any_of(d.buyer_groups, [](const auto& group) { return !group.conditions().empty(); });
+  bool reads_claims = d.identity == domain::identity_mode::signed_ &&
+                      (!user.claims.empty() || std::ranges::any_of(d.buyer_groups, [](const auto& group) {
+                        return !group.conditions().empty();
+                      }));
   if (user.login || !reads_claims || b.services().models.catalogue()->feature_level < domain::eligibility_level)
     return go_on();
   propose_identity(b, c, {user.user, true, user.groups, user.claims}, go_on);

@@ -16,7 +16,7 @@ void with_signed_user(bridge& b, const call_ptr& c, const std::function<void(con
 /// fails.
 void after_noting_identity(bridge& b, const call_ptr& c, const std::function<void()>& go_on);
 
-/// The same for the buyer groups in a portal's token, which the calls with a buyer token no longer show.
+/// The same for the buyer groups and `reportClaims` in a portal's token, which the calls with a buyer token no longer show.
 void after_noting_groups(bridge& b, const call_ptr& c, const auth::user_claim& user,
                          const std::function<void()>& go_on);
 

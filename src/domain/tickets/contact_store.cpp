@@ -28,12 +28,17 @@ void contact_store::on(const session_context& ctx, const set_offer_contact& c) {
 }
 
 void contact_store::add_claims_to(const session_context& ctx, reservation_table& reservations) const {
-  if (claims_.empty())
-    return;
   reservations.open_each(ctx, [&](reservation_handle r) {
-    if (r->state != reservation_state::confirmed || r->contact.claims == claims_)
+    if (r->state != reservation_state::confirmed)
       return;
-    r->contact.claims = claims_;
+    bool gains_claims = !claims_.empty() && r->contact.claims != claims_;
+    // It had no checkout, so it takes the first address that its buyer gives.
+    bool gains_address =
+        r->is_from_selection && r->contact.email.empty() && !ask({}, reservations).contact.email.empty();
+    if (!gains_claims && !gains_address)
+      return;
+    if (gains_claims)
+      r->contact.claims = claims_;
     if (r->contact.email.empty())
       r->contact.email = ask({}, reservations).contact.email;
     r.record_contact();

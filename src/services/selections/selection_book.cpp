@@ -60,6 +60,7 @@ void selection_book::take(wall_time at, const domain::fact& f) {
                    else
                      buyers_[m.user].grants.erase(m.group);
                  },
+                 [&](const domain::contact_noted& m) { buyers_[m.user].has_address |= !m.email.empty(); },
                  [&](const domain::selection_saved& m) {
                    follow_selection(buyers_[m.user].selection, f);
                    buyers_[m.user].is_signed_out = false;

@@ -23,6 +23,7 @@ struct selecting_buyer {
   std::vector<domain::selected_area> told; // of the last result, what was not booked
   std::set<block_number> dropped;          // since the selection was saved
   bool is_signed_out = false;
+  bool has_address = false;
 
   std::vector<std::string> groups() const;
   std::vector<domain::line_item> booked() const;

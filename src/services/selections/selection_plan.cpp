@@ -45,12 +45,15 @@ public:
   selection_planner(const views::plan_view& plan, const std::vector<views::block_view>& stock, wall_time now)
       : plan_{plan}, rules_{domain::rules_of(plan.placed())}, stock_{stock}, now_{now} {}
 
-  selection_plan run(const selection_book& book) {
+  selection_plan run(const selection_book& book, const user_test& is_blocked) {
     std::vector<buyer_plan> buyers;
     for (const auto& [user, buyer] : book.buyers())
       if (!buyer.selection.empty() && !buyer.is_signed_out && !domain::is_alias(user)) {
         auto& own = buyers.emplace_back(buyer_plan{&user, &buyer, buyer.groups()});
         read_selection(own);
+        if (is_blocked(user))
+          for (auto& area : own.areas)
+            area.result.refusal = errc::client_blocked;
         apply_rules(own);
         count(own);
       }
@@ -196,8 +199,19 @@ private:
         order.parts.push_back({area.item.block, true, {}, area.item.quantity});
       order.areas.push_back(area.result);
     }
-    if (order.is_news())
-      made_.orders.push_back(std::move(order));
+    if (!order.is_news())
+      return;
+    made_.without_address += lacks_address(own) ? 1 : 0;
+    made_.orders.push_back(std::move(order));
+  }
+
+  /// A selection has no checkout that would ask for one.
+  bool lacks_address(const buyer_plan& own) const {
+    const auto& d = plan_.definition();
+    bool is_given = d.contact != domain::contact_policy::off &&
+                    (own.buyer->has_address || std::ranges::count(d.provider.report_claims, "email") > 0);
+    return d.notices != domain::notice_languages::off && d.provider.login.empty() && !is_given &&
+           own.user->find('@') == std::string::npos;
   }
 
   const views::plan_view& plan_;
@@ -261,8 +275,9 @@ std::uint64_t selection_plan::fingerprint() const {
 }
 
 selection_plan plan_selections(const views::plan_view& plan, const selection_book& book,
-                               const std::vector<views::block_view>& stock, wall_time now) {
-  return selection_planner{plan, stock, now}.run(book);
+                               const std::vector<views::block_view>& stock, const user_test& is_blocked,
+                               wall_time now) {
+  return selection_planner{plan, stock, now}.run(book, is_blocked);
 }
 
 } // namespace sluice::selections

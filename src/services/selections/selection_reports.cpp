@@ -50,9 +50,10 @@ void write_summary(json::json_writer& w, const selection_plan& planned) {
   w.field("buyers", planned.orders.size()).field("booked", booked).key("leftOut").begin_array();
   for (const auto& [code, count] : left_out)
     w.begin_object().field("reason", code).field("count", count).end_object();
-  w.end_array().field("oversubscribed", std::ranges::count_if(planned.demand, [](const auto& area) {
-                        return area.second.is_oversubscribed;
-                      }));
+  w.end_array()
+      .field("withoutAddress", planned.without_address)
+      .field("oversubscribed",
+             std::ranges::count_if(planned.demand, [](const auto& area) { return area.second.is_oversubscribed; }));
 }
 
 } // namespace sluice::selections

@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "platform/rpc/calls.hpp"
+#include "platform/views/issuers.hpp"
 #include "platform/views/json/change_view.hpp"
 #include "services/selections/selection_reports.hpp"
 
@@ -101,8 +102,12 @@ result<std::string> read_selections(const views::read_models& models, const inde
     if (f.what)
       book.take(f.at, *f.what);
   });
+  auto now = event->clock().wall();
+  auto is_blocked = [bans = models.bans(), issuer = views::issuer_of(models, request.event), now](const auto& user) {
+    return bans->find(user, {}, std::nullopt, now, issuer) != nullptr;
+  };
   if (request.report != "grants")
-    planned = plan_selections(*plan, book, area_stock(*event, *plan), event->clock().wall());
+    planned = plan_selections(*plan, book, area_stock(*event, *plan), is_blocked, now);
   if (request.task == rpc::sale_task::report) {
     auto page = page_of(request.report == "grants" ? grant_rows(plan->definition(), book) : demand_rows(*plan, planned),
                         request.cursor, request.count);

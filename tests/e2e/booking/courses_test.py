@@ -12,6 +12,7 @@ import identity_providers
 from harness import Case, Customer, definition, main, wait_for
 from hosted_provider import url_of
 from identity_providers import IdentityProvider, Person
+from portal import Portal
 from programs import REPOSITORY
 from readers import MailSink
 
@@ -139,6 +140,33 @@ class Courses(Campus):
         self.node.ctl("group", "revoke", "cart", "overload", "minjun")
         self.assertEqual(report("grants", "userId", "group"), [("seoyeon", "overload")])
         self.assertTrue(self.node.verify("cart")["ok"])
+
+    def test_a_portals_students_are_mailed_about_courses_from_their_cart_unless_blocked(self):
+        portal = Portal(self.folder)
+
+        def save(event, name):
+            http, base = self.node.client(), f"/api/v1/events/{event}"
+            token = http.post(base + "/buyer-token", {}, **{"X-User-Token": portal.token(sub=name, email=f"{name}@example.edu")}).json["token"]
+            self.assertEqual(self.node.client(token).request("PUT", base + "/selection", {"items": [{"area": "art"}]}).status, 204)
+
+        def addresses(event):
+            return {(row["area"], row["userId"], row.get("email")) for row in self.node.admin("GET", f"/events/{event}/reports/attendees")["rows"]}
+        for event, claims, unreachable in (("claimed", ["email"], 0), ("unclaimed", ["name"], 2)):
+            self.node.put_event(term(event, contact="optional", identity="signed",
+                                     identityProvider={"keys": [portal.public_key], "reportClaims": claims}))
+            save(event, "ann")
+            save(event, f"{event}-expelled")
+            self.assertEqual(self.node.ctl("edge", "block", f"user:{event}-expelled", "--for", "1h").returncode, 0)
+            done = json.loads(self.node.ctl("event", "book-selections", event, "--json", "--yes").stdout)
+            self.assertEqual((done["booked"], done["leftOut"], done["withoutAddress"]), (1, [{"reason": "CLIENT_BLOCKED", "count": 1}], unreachable))
+        self.assertEqual(addresses("claimed"), {("art", "ann", "ann@example.edu")})
+        self.assertEqual(addresses("unclaimed"), {("art", "ann", None)})
+
+        ann = Customer(self.node, "unclaimed", "ann")
+        ann.token = ann.http.post(ann.base + "/queue", {}, **{"X-User-Token": portal.token(sub="ann")}).json["token"]
+        ann.claim()
+        ann.try_pay(ann.try_hold({"items": [{"area": "biology"}]}).json["holdId"], {"method": "free", "email": "home@example.org"})
+        wait_for(lambda: addresses("unclaimed") == {(area, "ann", "home@example.org") for area in ("art", "biology")}, 10, "both have the address")
 
     def test_an_old_workbook_is_imported_and_its_errors_name_its_rows(self):
         table, workbook, made = (self.folder / name for name in ("old.csv", "it's old.xls", "old.yaml"))

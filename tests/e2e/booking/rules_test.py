@@ -1,25 +1,12 @@
 """Ticket types and rules on a real node: groups from signed claims, a crash, and what sluicectl shows and refunds."""
-import base64
-import json
-import subprocess
-import time
-
 from harness import Case, Customer, definition, main
+from portal import Portal
 from readers import facts
-
-
-def openssl(*arguments, given=None):
-    return subprocess.run(["openssl", *map(str, arguments)], check=True, capture_output=True, input=given).stdout
-
-
-def encoded(part):
-    return base64.urlsafe_b64encode(part if isinstance(part, bytes) else json.dumps(part).encode()).rstrip(b"=").decode()
 
 
 class Rules(Case):
     def student(self, name, year):
-        text = encoded({"alg": "RS256"}) + "." + encoded({"exp": int(time.time()) + 600, "sub": name, "year": year})
-        token = text + "." + encoded(openssl("dgst", "-sha256", "-sign", self.key, given=text.encode()))
+        token = self.portal.token(sub=name, year=year)
         student = Customer(self.node, "term", name)
         student.token = student.http.post(student.base + "/queue", {}, **{"X-User-Token": token}).json["token"]
         student.claim()
@@ -31,14 +18,13 @@ class Rules(Case):
         return done.stdout
 
     def test_rules_quotas_and_groups_survive_a_crash(self):
-        self.key = self.folder / "site.pem"
-        self.key.write_bytes(openssl("genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048"))
+        self.portal = Portal(self.folder)
         provider = self.make_provider()
         provider.start()
         self.node = self.make_node(provider=provider)
         self.node.start()
         self.node.put_event(definition(
-            "term", identity="signed", identityKey=openssl("pkey", "-in", self.key, "-pubout").decode(),
+            "term", identity="signed", identityKey=self.portal.public_key,
             keepActiveAfterBooking=True, buyerGroups=[{"id": "year4", "claim": "year", "values": ["4"]}],
             ticketTypes=[{"id": "full"}, {"id": "grant", "price": 500, "quota": 2}],
             areas=[{"id": "thesis", "name": "Thesis", "category": "seat", "capacity": 9, "limitPerUser": 1, "eligible": ["year4"]},

@@ -26,6 +26,7 @@ std::string selection_summary(const json::document& summary) {
       {"CREDITS_EXCEEDED", "over the buyer's credits"},
       {"LIMIT_PER_USER", "over a limit per user"},
       {"NOT_ELIGIBLE", "not open to the buyer, by the groups of their last join and their grants"},
+      {"CLIENT_BLOCKED", "the buyer is on the block list"},
       {"PREVIEW_OUTDATED", "changed since it was saved"},
       {"AREA_UNKNOWN", "cancelled or removed"},
       {"ACTION_NOT_ALLOWED", "has a price or a ticket type"}};
@@ -36,6 +37,9 @@ std::string selection_summary(const json::document& summary) {
     text += "\n  left out                  " + figure_in(left, "count") + ": " +
             (cause != causes.end() ? cause->second : printable(text_in(left, "reason")));
   }
+  if (number_in(summary, "withoutAddress") > 0)
+    text += "\n  cannot be mailed          " + figure_in(summary, "withoutAddress") +
+            ": no address is known; set contact, and add email to identityProvider.reportClaims";
   return text;
 }
 
