@@ -98,8 +98,8 @@ void check_nothing_is_left(const std::string& event, const json::document& stats
   if (auto open = open_money_text(stats); !open.empty())
     say("sluicectl: money is still open (" + open + "); see: sluicectl report open " + event);
   if (auto owed = number_in(stats, "payoutAmount") - open_in(stats, "forwarded", "amount"); owed > 0)
-    say("sluicectl: the box office owes " + money_in_stats(stats, owed) + "; see: sluicectl refund list " + event +
-        " --owed");
+    say("sluicectl: staff must still refund " + money_in_stats(stats, owed) + "; see how: sluicectl report open " +
+        event);
   if (number_in(stats, "refundsFailed") > 0)
     throw failure{exit_code::refused, money_in_stats(stats, number_in(stats, "moneyOwed")) +
                                           " is owed; see: sluicectl refund list " + event + " --owed"};
