@@ -180,18 +180,6 @@ TEST_CASE("notices: a cancelled area is not announced as a cancelled event", "[d
   CHECK_THAT(told(refund, event).subject, Catch::StartsWith("Part of the event is cancelled"));
 }
 
-TEST_CASE("notices: the retry of an earlier refund does not name a booking's last items", "[delivery]") {
-  domain::reservation_moved ended;
-  ended.user = "ann";
-  ended.state = domain::reservation_state::refunded;
-  ended.currency = "EUR";
-  ended.parts = domain::parts_of({{{1}, true, 0, 1, 0, "child", 900}});
-  ended.refund.emplace().amount = 900;
-  CHECK_THAT(told(ended).text, Catch::Contains("lab"));
-  ended.refund->amount = 4'165;
-  CHECK_THAT(told(ended).text, Catch::Contains("41.65") && !Catch::Contains("lab"));
-}
-
 TEST_CASE("notices: an offer that has ended is not announced", "[delivery]") {
   domain::consumer_terms mail;
   mail.sender = "box@example.org";

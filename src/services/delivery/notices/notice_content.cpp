@@ -59,10 +59,6 @@ notice_content content_of(const domain::reservation_moved& f) {
     told.phrase = refund && refund->rebooked_to ? &notice_wording::rebooked
                   : told.amount > 0             ? &notice_wording::refunded
                                                 : &notice_wording::cancelled;
-    if (refund && refund->parts.empty() && told.amount > 0 && told.amount != domain::price_of(f.parts)) {
-      told.phrase = &notice_wording::amount_refunded; // a retry, perhaps for items that went before these
-      told.parts = {};
-    }
     if (refund)
       word_if_forwarded(told, *refund);
   }
