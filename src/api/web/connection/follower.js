@@ -51,6 +51,7 @@ export function follow(platform, subject) {
   let isConnected;
   let failures = 0;
   let streamsFailedAt = -Infinity;
+  let signRefusedAt = -Infinity;
   const share = platform.shareStreams(() => asking());
   const allowSleep = subject.staysAwake ? platform.stayAwake() : null;
   const stopWaking = platform.onWake(() => {
@@ -139,17 +140,20 @@ export function follow(platform, subject) {
 
     /** Returns false if the page needs none. */
     function scheduleSignOfLife() {
-      const every = subject.signOfLifeEvery?.();
+      const every = platform.now() - signRefusedAt < pollFor ? undefined : subject.signOfLifeEvery?.();
       if (every === undefined) return false;
-      stopSigns();
       signDueAt = platform.now() + every;
       stopSigns = platform.after(every, sendSignOfLife);
       return true;
     }
 
-    function sendSignOfLife() {
-      if (scheduleSignOfLife()) subject.ask({ waitMs: 0, signal, tries: 1 }).catch(() => {}); // the watchdog notices an outage
-      else asking();
+    async function sendSignOfLife() {
+      stopSigns();
+      signDueAt = Infinity;
+      await subject.ask({ waitMs: 0, signal, tries: 1 }).catch((error) => {
+        if (error.status > 0) signRefusedAt = platform.now(); // as by a rate limit; the watchdog notices an outage
+      });
+      if (!signal.aborted && !scheduleSignOfLife()) streaming(); // the next stream is the sign of life, if any is needed
     }
 
     /** @param {number} ms */
