@@ -89,7 +89,7 @@ TEST_CASE_METHOD(registration, "selections: a blocked user gets nothing, and com
   save("ann", {"bio", "lab"});
   save("bob", {"bio", "lab"});
   blocked = "ann";
-  CHECK(results() == "ann: bio=CLIENT_BLOCKED lab=CLIENT_BLOCKED; bob: bio lab; ");
+  CHECK(results() == "bob: bio lab; ");
 }
 
 TEST_CASE_METHOD(registration, "selections: a repeat books no dropped course, and tells nothing twice", "[reports]") {

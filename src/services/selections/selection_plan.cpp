@@ -48,12 +48,9 @@ public:
   selection_plan run(const selection_book& book, const user_test& is_blocked) {
     std::vector<buyer_plan> buyers;
     for (const auto& [user, buyer] : book.buyers())
-      if (!buyer.selection.empty() && !buyer.is_signed_out && !domain::is_alias(user)) {
+      if (!buyer.selection.empty() && !buyer.is_signed_out && !domain::is_alias(user) && !is_blocked(user)) {
         auto& own = buyers.emplace_back(buyer_plan{&user, &buyer, buyer.groups()});
         read_selection(own);
-        if (is_blocked(user))
-          for (auto& area : own.areas)
-            area.result.refusal = errc::client_blocked;
         apply_rules(own);
         count(own);
       }

@@ -151,14 +151,14 @@ class Courses(Campus):
 
         def addresses(event):
             return {(row["area"], row["userId"], row.get("email")) for row in self.node.admin("GET", f"/events/{event}/reports/attendees")["rows"]}
-        for event, claims, unreachable in (("claimed", ["email"], 0), ("unclaimed", ["name"], 2)):
+        for event, claims, unreachable in (("claimed", ["email"], 0), ("unclaimed", ["name"], 1)):
             self.node.put_event(term(event, contact="optional", identity="signed",
                                      identityProvider={"keys": [portal.public_key], "reportClaims": claims}))
             save(event, "ann")
             save(event, f"{event}-expelled")
             self.assertEqual(self.node.ctl("edge", "block", f"user:{event}-expelled", "--for", "1h").returncode, 0)
             done = json.loads(self.node.ctl("event", "book-selections", event, "--json", "--yes").stdout)
-            self.assertEqual((done["booked"], done["leftOut"], done["withoutAddress"]), (1, [{"reason": "CLIENT_BLOCKED", "count": 1}], unreachable))
+            self.assertEqual((done["buyers"], done["booked"], done["withoutAddress"]), (1, 1, unreachable))
         self.assertEqual(addresses("claimed"), {("art", "ann", "ann@example.edu")})
         self.assertEqual(addresses("unclaimed"), {("art", "ann", None)})
 

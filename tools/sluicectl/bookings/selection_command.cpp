@@ -26,7 +26,6 @@ std::string selection_summary(const json::document& summary) {
       {"CREDITS_EXCEEDED", "over the buyer's credits"},
       {"LIMIT_PER_USER", "over a limit per user"},
       {"NOT_ELIGIBLE", "not open to the buyer, by the groups of their last join and their grants"},
-      {"CLIENT_BLOCKED", "the buyer is on the block list"},
       {"PREVIEW_OUTDATED", "changed since it was saved"},
       {"AREA_UNKNOWN", "cancelled or removed"},
       {"ACTION_NOT_ALLOWED", "has a price or a ticket type"}};
@@ -39,7 +38,7 @@ std::string selection_summary(const json::document& summary) {
   }
   if (number_in(summary, "withoutAddress") > 0)
     text += "\n  cannot be mailed          " + figure_in(summary, "withoutAddress") +
-            ": no address is known; set contact, and add email to identityProvider.reportClaims";
+            ": no address is known; set contact, and add email to identityProvider.reportClaims before buyers save";
   return text;
 }
 
