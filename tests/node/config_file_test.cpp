@@ -50,6 +50,7 @@ TEST_CASE("config_file: what editors add does no harm", "[node][config]") {
 TEST_CASE("config_file: an array is a list with commas", "[node][config]") {
   program p;
   CHECK(p.read(R"(data = ["a", '[::1]', ] # hosts)") == "data=a,[::1];");
+  CHECK(p.read("data = [\"a,b\", \u201cc\u201d]") == "data=a,b,c;");
   CHECK(p.read("data = [::1]") == "data=[::1];");
 }
 

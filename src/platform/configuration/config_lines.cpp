@@ -49,11 +49,10 @@ std::optional<std::string> list_in(const std::string& written) {
   std::string list;
   std::istringstream elements{trimmed(text.substr(1, text.size() - 2), blanks)};
   for (std::string element; std::getline(elements, element, ',');) {
-    element = trimmed(element, blanks);
-    auto value = element.starts_with('"') || element.starts_with('\'') ? value_in(element) : std::nullopt;
-    if (!value)
-      return std::nullopt;
-    list.append(list.empty() ? "" : ",").append(*value);
+    element = with_plain_quotes(trimmed(element, blanks));
+    if (list.empty() && !element.starts_with('"') && !element.starts_with('\''))
+      return std::nullopt; // such as [::1]
+    list.append(list.empty() ? "" : ",").append(trimmed(element, "\"'"));
   }
   return list.empty() ? std::nullopt : std::optional{list};
 }
