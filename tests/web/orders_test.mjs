@@ -15,3 +15,10 @@ test('an order is resent with the items of the moves that the restore has lost',
   const sent = await new Orders({ authorization: () => ({}), call }, 'drop').resend({ state: 'CANCELLED', amount: 5900, refunds });
   assert.deepEqual([sent.items.map((item) => [item.area, item.quantity]), sent.prices, sent.amount], [[['shirt', 2]], [2500], 3900]);
 });
+
+test('a resent order keeps its fee if one of its seats was moved', async () => {
+  const orders = new Orders({ authorization: () => ({}), call: async (_, __, { body }) => body }, 'show');
+  const refunds = [{ amount: 0, moved: 3000, seats: [{ id: 'A-2', price: 3000 }] }];
+  const sent = await orders.resend({ state: 'CONFIRMED', seats: [{ id: 'A-1', price: 3000 }], amount: 6200, refunds });
+  assert.deepEqual([sent.prices, sent.extraAmount], [[3000, 3000], 200]);
+});

@@ -4,8 +4,9 @@ import { keyed, pathOf } from './transport.js';
 /**
  * @typedef {import('./documents.js').Places} Places
  * @typedef {import('./documents.js').Reservation} Reservation
- * @typedef {Pick<Reservation, 'items' | 'seats' | 'area' | 'quantity' | 'unitPrice' | 'amount' | 'refunds'>} Bought
+ * @typedef {Pick<Reservation, 'seats' | 'area' | 'quantity' | 'unitPrice' | 'amount' | 'refunds'> & {items?: PricedItem[]}} Bought
  * @typedef {import('./documents.js').WantedItem} WantedItem
+ * @typedef {WantedItem & {category: string, price: number}} PricedItem
  * @typedef {import('./transport.js').CallOptions} CallOptions
  * @typedef {import('./transport.js').KeyedOptions} KeyedOptions
  */
@@ -15,7 +16,7 @@ const itemsMax = 100; // of one request
 /**
  * Empty if their prices are not known.
  * @param {Bought} booked
- * @returns {(WantedItem & {category: string, price: number})[]}
+ * @returns {PricedItem[]}
  */
 function pricedItems(booked) {
   const { items, seats, area, quantity = 0, unitPrice, refunds = [] } = booked;
@@ -29,7 +30,7 @@ function pricedItems(booked) {
  * @param {Bought} booked
  */
 function priceOf({ items, seats, quantity = 0, unitPrice, amount, refunds = [] }) {
-  if (items) return items.reduce((sum, item) => sum + item.price * item.quantity, 0);
+  if (items) return items.reduce((sum, item) => sum + item.price * (item.quantity ?? 1), 0);
   if (quantity === 0) return seats.reduce((sum, seat) => sum + seat.price, 0);
   if (unitPrice !== undefined) return unitPrice * quantity;
   const bought = refunds.reduce((sum, refund) => sum + (refund.quantity ?? 0), quantity);
@@ -112,7 +113,7 @@ export class Orders {
 
   /**
    * @private
-   * @param {Reservation} booked
+   * @param {Omit<Reservation, 'items'> & {items?: PricedItem[]}} booked
    * @param {AbortSignal} [signal]
    * @returns {Promise<Reservation | null>}
    */
