@@ -1,17 +1,9 @@
 # Sluice for systems other than Debian. See docs/how-to/operate/install.md#in-a-container.
 ARG BASE=debian:13
 
-# The context is either a folder with Sluice's Debian package, or the source, from which the package is then built.
-FROM $BASE AS build
-WORKDIR /source
-COPY . .
-RUN if [ -e CMakeLists.txt ]; then \
-      bash -ec 'source tools/lib.sh; need_packages build; configure build -DCMAKE_BUILD_TYPE=Release; build build' \
-      && cpack --config build/CPackConfig.cmake -G DEB -B /package; \
-    else install -D -t /package sluice*.deb; fi
-
+# The context is a folder with Sluice's package for that Debian release.
 FROM $BASE
-COPY --from=build /package/*.deb /tmp/
+COPY sluice*.deb /tmp/
 RUN export DEBIAN_FRONTEND=noninteractive && apt-get update && apt-get upgrade -y \
  && apt-get install -y --no-install-recommends /tmp/*.deb age \
  && apt-get clean && rm -rf /tmp/*.deb /var/lib/apt/lists/* \

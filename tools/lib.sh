@@ -21,7 +21,6 @@ packages_for() {
 }
 
 is_installed() {
-  [[ $1 == npm ]] && command -v npm >/dev/null && return 0 # other builds of Node.js bring their own, and conflict with Debian's
   [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]
 }
 
@@ -45,11 +44,21 @@ missing_packages() {
   done < <(packages_for "$1")
 }
 
+# need_version PROGRAM OLDEST NAME
+need_version() {
+  local found
+  found=$("$1" --version 2>/dev/null | grep -oE '[0-9]+([.][0-9]+)+' | sed -n 1p) || true
+  [[ -n $found ]] && printf '%s\n' "$2" "$found" | sort --version-sort --check=quiet ||
+    die "needs $3 $2 or later, but $1 is ${found:-not installed}; see docs/how-to/operate/install.md#from-the-source"
+}
+
 # Installs what is missing from the packages of this machine's own sources, or says what an administrator has to.
 need_packages() {
   local missing names as_root=()
   command -v dpkg-query >/dev/null && command -v apt-get >/dev/null ||
     die "needs Debian 12 or 13 (apt-get and dpkg-query are not here); on other systems, see docs/how-to/operate/install.md#try-the-demos"
+  need_version "${CXX:-c++}" 16 GCC
+  need_version cmake 4.4 CMake
   missing=$(missing_packages "$1")
   [[ -n $missing ]] || return 0
   mapfile -t names < <(cut -d' ' -f1 <<<"$missing")
@@ -74,6 +83,17 @@ need_packages() {
     "${as_root[@]}" "${quiet[@]}" install --no-install-recommends "${names[@]}" ||
       die "installing failed; the packages are: ${names[*]}"
   fi
+}
+
+# Other people's clients, TypeScript and type definitions, which Debian does not have.
+need_npm_packages() {
+  need_version node 26 Node.js
+  PATH=$PWD/build/outside/node_modules/.bin:$PATH
+  cmp -s tests/e2e/outside/package.json build/outside/installed.json && return 0
+  install -D -m 644 tests/e2e/outside/package.json build/outside/package.json
+  npm install --prefix build/outside --ignore-scripts --no-audit --no-fund --no-package-lock --loglevel=error ||
+    die "npm could not install tests/e2e/outside/package.json"
+  cp build/outside/package.json build/outside/installed.json
 }
 
 # configure FOLDER OPTION...: a build folder with just these options. Cheap when it is so already.

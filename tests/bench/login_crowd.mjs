@@ -9,7 +9,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const [port, providerPort] = process.argv.slice(2).map(Number);
 const issuer = `http://127.0.0.1:${providerPort}`;
-// Calling export() on a generated key can deadlock Node.js 20 in a garbage collection.
 const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicKeyEncoding: { format: 'jwk' } });
 const encoded = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
 const OPEN_MAX = 128; // people at a time: with more, a slow machine's provider would time out

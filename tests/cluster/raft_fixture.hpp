@@ -82,9 +82,8 @@ public:
 
   replica(config c, start s) : core_{c} { give(std::move(s)); }
 
-  /// One input; returns what came out of this call alone. Not inlined: g++ 12 takes the alternatives of a variant it
-  /// sees through for uninitialised.
-  [[gnu::noinline]] const outputs& give(input in) {
+  /// One input; returns what came out of this call alone.
+  const outputs& give(input in) {
     out.clear();
     core_.handle(now, std::move(in), out);
     for (auto& w : out.writes)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { inspect } from 'node:util';
-import { isPaymentPending, Sluice, verifyWebhook } from '../../src/api/web/connection/node.mjs';
+import { isPaymentPending, Sluice, verifyWebhook } from '../../src/api/web/connection/client.js';
 import { Problem } from '../../src/api/web/connection/request.js';
 import { foreignAnswers, problem, response, World } from './world.mjs';
 

@@ -173,7 +173,7 @@ check_threads() {
 check_fuzz() {
   local targets target
   need_packages "tests clang fuzz"
-  configure build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DCMAKE_CXX_COMPILER=clang++ -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
+  configure build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DCMAKE_CXX_COMPILER=clang++-22 -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
   build_strictly build-fuzz sluice-fuzz
   targets=$(build-fuzz/bin/sluice-fuzz --targets)
   for target in $targets; do
@@ -185,7 +185,7 @@ check_fuzz() {
 check_clang() {
   selection=(-L '^unit$' -LE '^sim$')
   need_packages "tests clang"
-  configure build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF -DCMAKE_CXX_COMPILER=clang++
+  configure build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF -DCMAKE_CXX_COMPILER=clang++-22
   build_strictly build-clang
   tests_of build-clang
 }

@@ -39,15 +39,6 @@ also() {
   } >>"$list"
 }
 
-# Other people's clients and type definitions, which Debian does not have.
-need_npm_packages() {
-  cmp -s tests/e2e/outside/package.json build/outside/installed.json && return 0
-  install -D -m 644 tests/e2e/outside/package.json build/outside/package.json
-  npm install --prefix build/outside --ignore-scripts --no-audit --no-fund --no-package-lock --loglevel=error ||
-    die "npm could not install tests/e2e/outside/package.json"
-  cp build/outside/package.json build/outside/installed.json
-}
-
 # Debian has no S3 server that is quick to set up. Without micromamba, the test of buckets is skipped.
 need_s3_server() {
   [[ -x build/minio/bin/minio ]] || command -v minio >/dev/null || ! command -v micromamba >/dev/null ||

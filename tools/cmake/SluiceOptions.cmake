@@ -6,10 +6,26 @@ set(SLUICE_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,unde
 set(SLUICE_SANITIZE_EXCEPT "" CACHE STRING "Checks of those sanitizers to leave out, e.g. null,vptr")
 set(SLUICE_PROFILE "" CACHE STRING "Profile-guided optimisation with g++: generate or use. tools/package does both")
 
+if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16) OR
+   (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))
+  message(FATAL_ERROR "Sluice needs GCC 16 or Clang 22, but ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX.")
+endif()
+
+# The compiler's C++ library is newer than Debian's, so the programs load it from lib/sluice, where it is installed with them.
+# A program with file capabilities ignores $ORIGIN.
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE SLUICE_CXX_LIBRARY
+                OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+file(REAL_PATH "${SLUICE_CXX_LIBRARY}" SLUICE_CXX_LIBRARY)
+set(CMAKE_BUILD_RPATH "${CMAKE_BINARY_DIR}/lib/sluice")
+set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib/sluice" /usr/lib/sluice)
+file(MAKE_DIRECTORY "${CMAKE_BUILD_RPATH}")
+file(CREATE_LINK "${SLUICE_CXX_LIBRARY}" "${CMAKE_BUILD_RPATH}/libstdc++.so.6" SYMBOLIC)
+
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -49,12 +65,11 @@ endif()
 add_library(sluice_flags INTERFACE)
 target_compile_options(sluice_flags INTERFACE
   -Wall -Wextra -Wpedantic -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-align -Wunused
+  -Wno-cpp # the Abseil of Debian 12 includes <ciso646>
   -fno-omit-frame-pointer -fstack-protector-strong)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # A local named like a type (reply, slot) is fine; one local hiding another is not.
   target_compile_options(sluice_flags INTERFACE -Wduplicated-cond -Wlogical-op -Wshadow=local
-    # False alarms of g++ 12 on std::string (GCC bugs 105329, 105651).
-    -Wno-restrict -Wno-stringop-overread -Wno-stringop-overflow -Wno-array-bounds
     # In a unity build every source is an included file, where g++ suspects anonymous types and Asio's coroutines.
     -Wno-subobject-linkage -Wno-mismatched-new-delete)
 endif()

@@ -52,6 +52,7 @@ else()
 endif()
 
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
+install(FILES "${SLUICE_CXX_LIBRARY}" DESTINATION lib/sluice RENAME libstdc++.so.6 COMPONENT programs)
 install(PROGRAMS "${PROJECT_SOURCE_DIR}/tools/sluice-demo" DESTINATION bin COMPONENT programs)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tools/demo" DESTINATION share/sluice COMPONENT programs) # a system may omit share/doc
 install(FILES "${PROJECT_SOURCE_DIR}/src/api/web/buyer/event-file.schema.json" DESTINATION share/sluice COMPONENT programs)

@@ -1,11 +1,11 @@
 // A shop that takes payments itself, for events with `payment: external`. It charges nobody, and keeps its orders in memory.
-// docs/how-to/integrate/external-checkout.md explains the flow. It needs Node.js 18 or later, and nothing else.
+// docs/how-to/integrate/external-checkout.md explains the flow. It needs Node.js 26 or later, and nothing else.
 //
 //     SLUICE_KEY=<caller key> node shop.mjs SLUICE_URL[,SLUICE_URL…] PORT [URL of Sluice's pages]
 import { createHash, randomUUID, timingSafeEqual } from 'node:crypto';
 import { createServer } from 'node:http';
 import { json as readJson } from 'node:stream/consumers';
-import { Refusal, Sluice } from '../../src/api/web/connection/node.mjs'; // in your shop: 'sluice-client'
+import { Refusal, Sluice } from '../../src/api/web/connection/client.js'; // in your shop: 'sluice-client'
 
 /**
  * @typedef {object} Order

@@ -1,5 +1,5 @@
 // A small server that lets in whoever shows an admission token of Sluice. It checks tokens by itself, with the public keys that
-// any node gives out: Sluice is asked for those alone. Node.js 18 or later, and nothing else.
+// any node gives out: Sluice is asked for those alone. Node.js 26 or later, and nothing else.
 //
 //     node server.mjs http://127.0.0.1:8080 shop 3000
 import { createPublicKey, verify } from 'node:crypto';

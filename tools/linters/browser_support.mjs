@@ -43,7 +43,8 @@ const optional = {
 const [packages, folder = 'src/api/web'] = process.argv.slice(2);
 const require = createRequire(resolve(packages, 'package.json'));
 const data = require('@mdn/browser-compat-data');
-const ts = require('typescript');
+const { API } = require('typescript/sync');
+const ts = require('typescript/ast');
 
 const entryAt = (path) => path.split('.').reduce((at, name) => (at && Object.hasOwn(at, name) ? at[name] : undefined), data);
 
@@ -79,17 +80,19 @@ for (const group of ['api', 'javascript.builtins'])
     for (const name of Object.keys(entries)) members.set(name, [...(members.get(name) ?? []), `${group}.${owner}.${name}`]);
 
 function checkScripts(files) {
-  const program = ts.createProgram(files, { allowJs: true, noEmit: true, target: ts.ScriptTarget.ESNext, types: [] });
-  const checker = program.getTypeChecker();
-  const isBuiltIn = (symbol) => symbol?.declarations?.some((one) => program.isSourceFileDefaultLibrary(one.getSourceFile()));
+  using api = new API();
+  const program = api.createProgram(files, { allowJs: true, noEmit: true, strict: false, target: ts.ScriptTarget.ESNext, types: [] });
+  const { checker } = program.getProject();
+  const declarationsOf = (symbol) => symbol.declarations.map((handle) => handle.resolve());
+  const isBuiltIn = (symbol) => declarationsOf(symbol).some((one) => program.isSourceFileDefaultLibrary(one.getSourceFile()));
   const globalPaths = (name) => [`api.${name}`, `api.Window.${name}`, `javascript.builtins.${name}`];
 
   const ownMethods = new Set();
   const noteMethods = (node) => {
-    const value = ts.isShorthandPropertyAssignment(node) ? checker.getShorthandAssignmentValueSymbol(node)?.valueDeclaration : node.initializer;
+    const value = ts.isShorthandPropertyAssignment(node) ? checker.getShorthandAssignmentValueSymbol(node)?.valueDeclaration?.resolve() : node.initializer;
     const isProperty = ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node);
     if (ts.isMethodDeclaration(node) || (isProperty && value && ts.isFunctionLike(value))) ownMethods.add(node.name.text);
-    ts.forEachChild(node, noteMethods);
+    node.forEachChild(noteMethods);
   };
   files.forEach((file) => noteMethods(program.getSourceFile(file)));
 
@@ -107,7 +110,7 @@ function checkScripts(files) {
     const object = access.expression.getText().split('.').pop();
     if (['window', 'globalThis'].includes(object)) return globalPaths(name);
     const type = checker.getApparentType(checker.getNonNullableType(checker.getTypeAtLocation(access.expression)));
-    const owners = [object, type.symbol?.name, ...symbol.declarations.map((one) => one.parent.name?.text)];
+    const owners = [object, type.getSymbol()?.name, ...declarationsOf(symbol).map((one) => one.parent.name?.text)];
     const paths = owners.flatMap((owner = '') => [
       `api.${owner}.${name}${owner === object && /^[A-Z]/.test(object) ? '_static' : ''}`,
       `javascript.builtins.${owner.replace(/^Readonly|Constructor$/, '').replace(/^(Uint|Int|Float)\d+Array$/, 'TypedArray')}.${name}`,
@@ -129,7 +132,7 @@ function checkScripts(files) {
     const source = program.getSourceFile(file);
     const visit = (node) => {
       for (const path of pathsOf(node)) use(file, source.getLineAndCharacterOfPosition(node.getStart()).line + 1, path);
-      ts.forEachChild(node, visit);
+      node.forEachChild(visit);
     };
     visit(source);
   }

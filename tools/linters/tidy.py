@@ -19,11 +19,12 @@ from typing import Optional
 
 Lines = Optional[list[list[int]]]  # ranges of line numbers; None: the whole file
 
+CLANG_TIDY = "clang-tidy-22"
 WORK = pathlib.Path("build-tidy")
 PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "sluice" / "tidy"
 INCLUDE_PATH = ["src", ".", "tests", "tools"]
 PANGO_FLAGS = subprocess.run(["pkg-config", "--cflags-only-I", "pangocairo"], check=True, stdout=subprocess.PIPE, text=True).stdout.split()
-FLAGS = ["-std=c++20", "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
+FLAGS = ["-std=c++23", "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
          *(flag.replace("-I", "-isystem", 1) for flag in PANGO_FLAGS), "-isystem", str(WORK), "-idirafter", "tests/support/catch3",
          *(f"-I{folder}" for folder in INCLUDE_PATH)]
 # Lines that only wire files together, and hold nothing to check.
@@ -86,7 +87,7 @@ def digest_of(unit: pathlib.Path, command: list[str]) -> str:
         if file not in files:
             files.add(file)
             pending += included_by(file)
-    digest = hashlib.sha256(json.dumps([command, output_of("clang-tidy", "--version")]).encode())
+    digest = hashlib.sha256(json.dumps([command, output_of(CLANG_TIDY, "--version")]).encode())
     for file in sorted(files):
         digest.update(file.read_bytes())
     return digest.hexdigest()
@@ -97,7 +98,7 @@ def passes(group: str, files: dict[str, Lines], deep: bool) -> bool:
     unit = WORK / f"UnifiedSource-{group.replace('/', '-')}.cpp"
     unit.write_text("".join(f'#include "{file}" // NOLINT\n' for file in sorted(files)))
     lines = [{"name": file, "lines": ranges or []} for file, ranges in sorted(files.items())]
-    command = ["clang-tidy", "--quiet", f"--line-filter={json.dumps(lines)}", str(unit)]
+    command = [CLANG_TIDY, "--quiet", f"--line-filter={json.dumps(lines)}", str(unit)]
     if not deep or group.startswith("tests/"):
         command.append("--checks=-clang-analyzer-*")
     elif any("awaitable" in pathlib.Path(file).read_text() for file in files):

@@ -9,6 +9,8 @@ foreach(program ${programs})
   endif()
 endforeach()
 
+execute_process(COMMAND strip --strip-unneeded "${root}/usr/lib/sluice/libstdc++.so.6" COMMAND_ERROR_IS_FATAL ANY)
+
 # A strict umask must not end in folders the daemon cannot enter.
 file(CHMOD_RECURSE "${root}/etc" "${root}/usr" DIRECTORY_PERMISSIONS
      OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)

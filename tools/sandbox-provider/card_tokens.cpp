@@ -27,7 +27,7 @@ std::string read_key(const std::filesystem::path& file) {
   auto key = from_hex(text);
   if (!key || key->size() != key_size)
     throw std::runtime_error{file.string() + " is damaged; without it nothing but its tokens is lost: delete it"};
-  return std::string{*key}; // moved, g++ 12 sees an overflow that is none
+  return *std::move(key);
 }
 
 } // namespace

@@ -136,7 +136,7 @@ void admission_settings::fields(auto& m, auto& f) {
 
 /// A change to a running event's admission: only what is set changes, at once.
 struct admission_patch {
-  std::array<std::optional<std::uint32_t>, std::size(admission_table)> values; // by row of the table
+  std::array<std::optional<std::uint32_t>, std::size(admission_table)> values = {}; // by row of the table
 
   template <auto Member>
   std::optional<std::uint32_t> get() const {

@@ -43,7 +43,9 @@ struct buyer_group_definition {
   std::uint32_t credits_per_user = 0;       // instead of the event's; 0: none of its own
 
   std::vector<claim_condition> conditions() const {
-    return claim.empty() ? claims : std::vector<claim_condition>{{claim, values}};
+    if (claim.empty())
+      return claims;
+    return {{claim, values}};
   }
 
   static void fields(auto& m, auto& f) {

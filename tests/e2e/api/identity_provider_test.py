@@ -13,7 +13,6 @@ ALGORITHMS = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES
 MAKE_TOKENS = """
 const crypto = require('crypto');
 const [algorithms, claims] = JSON.parse(process.argv[1]);
-// Calling export() on a generated key can deadlock Node.js 20 in a garbage collection.
 const generate = (type, options) => crypto.generateKeyPairSync(type, { ...options, publicKeyEncoding: { format: 'jwk' } });
 const rsa = generate('rsa', { modulusLength: 2048 });
 const text = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');

@@ -7,7 +7,6 @@ import { pathToFileURL } from 'node:url';
 
 const [folder, port, secret, ...uris] = process.argv.slice(2);
 const { Provider } = await import(pathToFileURL(`${folder}/node_modules/oidc-provider/lib/index.js`));
-// Calling export() on a generated key can deadlock Node.js 20 in a garbage collection.
 const key = generateKeyPairSync('rsa', { modulusLength: 2048, privateKeyEncoding: { format: 'jwk' } }).privateKey;
 
 const provider = new Provider(`http://localhost:${port}`, {

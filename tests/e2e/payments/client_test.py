@@ -11,7 +11,8 @@ from harness import APPROVED, PROGRAMS, REPOSITORY, Program, definition, free_po
 
 MANUAL = (REPOSITORY / "docs/how-to/integrate/client.md").read_text()
 INSTALL, PURCHASE = (re.search(rf"```{language}\n(.*?)```", MANUAL, re.S)[1] for language in ("sh", "js"))
-TOOLS = {name: shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin") for name in ("node", "npm", "tsc", "nginx")}
+PATH = f"{PROGRAMS.parent}/outside/node_modules/.bin:{os.environ['PATH']}:/usr/sbin"
+TOOLS = {name: shutil.which(name, path=PATH) for name in ("node", "npm", "tsc", "nginx")}
 SLOW_BANK, DECLINED = "4000000000000150", "4000000000009995"
 
 # Buys all orders in a folder at once, also those that an earlier run has bought.
@@ -43,7 +44,7 @@ class PackedClient(ClusterCase):
         source = cls.folder / "source"  # a copy, since packing writes into it
         shutil.copytree(REPOSITORY / "src/api/web/connection", source / "src/api/web/connection")
         key = cls.cluster.any().admin("POST", "/keys", {"name": "shop", "role": "caller"})["key"]
-        cls.env = {**os.environ, "SLUICE_SOURCE": str(source), "SLUICE_KEY": key, "SLUICE_URL": cls.start_nginx(), "npm_config_offline": "true",
+        cls.env = {**os.environ, "PATH": PATH, "SLUICE_SOURCE": str(source), "SLUICE_KEY": key, "SLUICE_URL": cls.start_nginx(), "npm_config_offline": "true",
                    "npm_config_audit": "false", "npm_config_update_notifier": "false", "npm_config_cache": str(cls.folder / "npm")}
         for name, text in (("package.json", '{"type": "module"}'), ("buy.mjs", PURCHASE), ("shop.mjs", SHOP)):
             (cls.shop / name).write_text(text)
@@ -208,7 +209,7 @@ class PackedClient(ClusterCase):
             await visit.pay('hold', { method: 'card' });
             // @ts-expect-error
             (await sluice.orders('show').checkout('hold')).price;""")
-        self.run_in_shop("tsc", "--strict", "--noEmit", "--target", "es2022", "--module", "node16", "typed.ts")
+        self.run_in_shop("tsc", "--strict", "--noEmit", "--target", "es2022", "--module", "nodenext", "typed.ts")
 
 
 if __name__ == "__main__":

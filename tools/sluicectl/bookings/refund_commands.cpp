@@ -468,7 +468,8 @@ void assign_refund(const settings& s, const refund_arguments& a) {
   w.field("assignTo", a.is_goodwill ? "goodwill" : names_tickets ? "tickets" : "refund");
   auto purpose = std::string{a.is_goodwill ? "goodwill" : "tickets"};
   if (!a.debt.empty()) {
-    const auto& debt = refund_called(before, a.debt.find('-') == std::string::npos ? a.subject + "-" + a.debt : a.debt);
+    auto debt_id = a.debt.contains('-') ? a.debt : a.subject + "-" + a.debt;
+    const auto& debt = refund_called(before, debt_id);
     w.field("refund", number_in(debt, "number"));
     purpose = "refund " + figure_in(debt, "number") + " of " + amount_in(debt, "amount", before);
   }

@@ -124,8 +124,9 @@ class warning_printer {
 public:
   void print(const loaded_event& file, const std::vector<domain::definition_error>& doubts) {
     for (const auto& [pointer, detail, cause] : doubts) {
-      auto at =
-          pointer.starts_with('/') ? located(file, {{{}, 0, pointer, {}}}).front() : mistake{file.path, 0, {}, {}};
+      mistake at{file.path, 0, {}, {}};
+      if (pointer.starts_with('/'))
+        at = located(file, {{{}, 0, pointer, {}}}).front();
       auto line = "sluicectl: " + at.file + (at.line > 0 ? ":" + std::to_string(at.line) : std::string{});
       line.append(": warning: ").append(pointer).append(" ").append(detail);
       if (printed_.insert(line).second)

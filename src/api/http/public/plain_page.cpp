@@ -109,8 +109,9 @@ std::string plain_page::organiser_html() const {
   std::ranges::for_each(seller.legal, add_line);
   add_line(seller.email);
   add_line(seller.phone);
-  for (const auto& [url, text] :
-       {std::pair{&seller.terms, say(msg("Terms and conditions"))}, {&seller.privacy, say(msg("Privacy notice"))}})
+  const auto links = {std::pair{&seller.terms, say(msg("Terms and conditions"))},
+                      std::pair{&seller.privacy, say(msg("Privacy notice"))}};
+  for (const auto& [url, text] : links)
     if (!url->empty())
       html.append("<a href=\"")
           .append(markup_escaped(*url))

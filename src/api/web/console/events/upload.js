@@ -24,7 +24,7 @@ function uploadCards(signal, event) {
     await task(show).catch((error) => show(problemNote(error)));
   }
 
-  /** @type {(name: string, file: any, force: boolean, show: (...content: any[]) => void) => Promise<void>} */
+  /** @type {(name: string, file: any, force: boolean, show: (...content: any[]) => void, isRepeated?: boolean) => Promise<void>} */
   async function dryRun(name, file, force, show, isRepeated = false) {
     const target = file.isSeries ? path`/series/${file.id}` : path`/events/${file.id}`;
     const request = { body: file.json, query: { force: force || undefined, confirm: true } }; // the dialog below confirms it

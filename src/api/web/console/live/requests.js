@@ -12,10 +12,10 @@ const polls = {
 /** Short, so that a node that has stopped answering does not pass for a quiet sale. */
 const timeout = 8000;
 
-export const pause = (/** @type {keyof polls} */ name) => polls[name].everyMs;
+export const pause = (/** @type {keyof typeof polls} */ name) => polls[name].everyMs;
 
 /**
- * @param {keyof polls} name
+ * @param {keyof typeof polls} name
  * @param {string} event
  * @param {AbortSignal} signal
  * @param {import('../frame/address.js').Query} [query]
