@@ -170,10 +170,13 @@ check_threads() {
   done
 }
 
+# configure_clang FOLDER OPTION...: with the C++ library of GCC 16, not Debian's.
+configure_clang() { configure "$@" -DCMAKE_CXX_COMPILER=clang++-22 "-DCMAKE_CXX_FLAGS=--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")"; }
+
 check_fuzz() {
   local targets target
   need_packages "tests clang fuzz"
-  configure build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DCMAKE_CXX_COMPILER=clang++-22 -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
+  configure_clang build-fuzz -DCMAKE_BUILD_TYPE=Debug -DSLUICE_TESTS=ON -DSLUICE_SANITIZE=address,undefined,fuzzer-no-link
   build_strictly build-fuzz sluice-fuzz
   targets=$(build-fuzz/bin/sluice-fuzz --targets)
   for target in $targets; do
@@ -185,7 +188,7 @@ check_fuzz() {
 check_clang() {
   selection=(-L '^unit$' -LE '^sim$')
   need_packages "tests clang"
-  configure build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF -DCMAKE_CXX_COMPILER=clang++-22
+  configure_clang build-clang -DCMAKE_BUILD_TYPE=Release -DSLUICE_TESTS=ON -DSLUICE_UNITY=OFF
   build_strictly build-clang
   tests_of build-clang
 }

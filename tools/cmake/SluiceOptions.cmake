@@ -12,15 +12,15 @@ if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_
                       "Delete ${CMAKE_BINARY_DIR}, and name a newer compiler in the environment variable CXX.")
 endif()
 
-# The compiler's C++ library is newer than Debian's, so the programs load it from lib/sluice, where it is installed with them.
-# A program with file capabilities ignores $ORIGIN.
-execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE SLUICE_CXX_LIBRARY
+# The compiler's C++ library is newer than Debian's, so the programs load it from lib/sluice, in the build folder and once installed.
+separate_arguments(flags NATIVE_COMMAND "${CMAKE_CXX_FLAGS}")
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${flags} -print-file-name=libstdc++.so OUTPUT_VARIABLE SLUICE_CXX_LIBRARY
                 OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 file(REAL_PATH "${SLUICE_CXX_LIBRARY}" SLUICE_CXX_LIBRARY)
-set(CMAKE_BUILD_RPATH "${CMAKE_BINARY_DIR}/lib/sluice")
-set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib/sluice" /usr/lib/sluice)
-file(MAKE_DIRECTORY "${CMAKE_BUILD_RPATH}")
-file(CREATE_LINK "${SLUICE_CXX_LIBRARY}" "${CMAKE_BUILD_RPATH}/libstdc++.so.6" SYMBOLIC)
+file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/lib/sluice")
+file(CREATE_LINK "${SLUICE_CXX_LIBRARY}" "${CMAKE_BINARY_DIR}/lib/sluice/libstdc++.so.6" SYMBOLIC)
+set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib/sluice" /usr/lib/sluice) # a program with file capabilities ignores $ORIGIN
+set(CMAKE_BUILD_WITH_INSTALL_RPATH ON) # or CMake pads the path with empty entries, which mean the current folder
 
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)

@@ -1,4 +1,5 @@
 # cmake -DPROTOC=program -DOUTPUT=header -P descriptors.cmake, in proto/: writes the descriptors of all schemas as a C++ constant.
+cmake_minimum_required(VERSION 4.4)
 file(GLOB schemas RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" sluice/*.proto)
 cmake_path(GET OUTPUT PARENT_PATH folder)
 file(MAKE_DIRECTORY "${folder}")

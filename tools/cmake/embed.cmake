@@ -1,5 +1,5 @@
 # cmake -DESBUILD=… -DWEB=… -DFOLDER=… -P embed.cmake: fills FOLDER with the files that sluiced serves, built from WEB (src/api/web).
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(sources "${FOLDER}.sources") # a copy of WEB, which split() changes
 

@@ -1,5 +1,5 @@
 # cmake -DPO=… -DOUTPUT=… -P embed_catalogues.cmake: writes the PO files of a folder as the definition of `embedded_catalogues`.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(GLOB_RECURSE names RELATIVE "${PO}" "${PO}/*.po" "${PO}/sluice.pot")
 list(FILTER names EXCLUDE REGEX "staff/.*[.]pot$")

@@ -1,8 +1,8 @@
 // browser_support.mjs PACKAGES [FOLDER]: checks the scripts and style sheets of FOLDER (src/api/web) against MDN's compatibility data.
 // PACKAGES has the node_modules of tests/e2e/outside/package.json. Syntax needs no check, since esbuild rewrites it.
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, extname, join, resolve } from 'node:path';
+import { basename, extname, resolve } from 'node:path';
 
 const oldest = { safari_ios: 15, samsunginternet_android: 16 };
 const oldestFor = (file) => (file.includes('/console/') ? { ...oldest, safari_ios: 15.4 } : oldest); // the console uses <dialog>
@@ -67,9 +67,6 @@ function use(file, line, path) {
   if (Object.keys({ ...optional[basename(file)], ...optional[`*${extname(file)}`] }).some((name) => `${path}.`.startsWith(`${name}.`))) return;
   faults.add(`${file}:${line}: ${path} is missing in ${browsers.map((name) => `${name} ${oldestFor(file)[name]}`).join(' and ')}`);
 }
-
-const filesIn = (at) =>
-  readdirSync(at, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? filesIn(join(at, entry.name)) : [join(at, entry.name)]));
 
 // ---- scripts ----
 
@@ -158,9 +155,8 @@ function checkStyles(file) {
   });
 }
 
-const files = filesIn(folder);
-checkScripts(files.filter((file) => file.endsWith('.js')));
-files.filter((file) => file.endsWith('.css')).forEach(checkStyles);
+checkScripts(globSync(`${folder}/**/*.js`));
+globSync(`${folder}/**/*.css`).forEach(checkStyles);
 for (const fault of faults) console.error(fault);
 if (faults.size) console.error('Use an older feature, or give it a fallback and list it in tools/linters/browser_support.mjs.');
 process.exit(faults.size ? 1 : 0);

@@ -24,7 +24,9 @@ WORK = pathlib.Path("build-tidy")
 PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "sluice" / "tidy"
 INCLUDE_PATH = ["src", ".", "tests", "tools"]
 PANGO_FLAGS = subprocess.run(["pkg-config", "--cflags-only-I", "pangocairo"], check=True, stdout=subprocess.PIPE, text=True).stdout.split()
-FLAGS = ["-std=c++23", "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
+GCC_FOLDER = os.path.dirname(subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True))
+FLAGS = ["-std=c++23", f"--gcc-install-dir={GCC_FOLDER}",
+         "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
          *(flag.replace("-I", "-isystem", 1) for flag in PANGO_FLAGS), "-isystem", str(WORK), "-idirafter", "tests/support/catch3",
          *(f"-I{folder}" for folder in INCLUDE_PATH)]
 # Lines that only wire files together, and hold nothing to check.

@@ -13,10 +13,6 @@ const placed_block* known(const placed_event& placed, block_number number) {
   return number.value <= placed.blocks.size() ? &placed.blocks[number.value - 1] : nullptr;
 }
 
-bool contains(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
 bool is_extra_in(const event_definition& d, const std::string& id) {
   const auto* area = find_by_id(d.areas, id);
   return area != nullptr && extra_group_of(d, *area) != nullptr;
@@ -30,7 +26,7 @@ std::optional<error> keep_sold_names(const placed_event& before, placed_event& m
       continue;
     if (auto count = taken.counts.find(area.number); count == taken.counts.end() || count->second == 0)
       area.sold_as.clear();
-    else if (was->name != area.name && !contains(area.sold_as, was->name))
+    else if (was->name != area.name && !std::ranges::contains(area.sold_as, was->name))
       area.sold_as.push_back(was->name);
   }
   std::multimap<std::string_view, const placed_block*> by_sold_name; // equal ones in the order of the blocks

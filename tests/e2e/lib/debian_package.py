@@ -16,7 +16,7 @@ def why_no_package():
     """Why no package can be made here; empty if one can."""
     absent = programs_missing("cpack", "dpkg", "dpkg-deb", "dpkg-shlibdeps", "strip", "help2man")
     if absent:
-        return f"{', '.join(absent)} is missing (packages cmake, dpkg-dev, binutils, help2man)"
+        return f"{', '.join(absent)} is missing (CMake, and the packages dpkg-dev, binutils, help2man)"
     return "" if GIVEN or (BUILD / "CPackConfig.cmake").exists() else f"{BUILD} is no build folder to make a package from"
 
 

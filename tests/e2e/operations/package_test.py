@@ -22,7 +22,7 @@ UNIT = "usr/lib/systemd/system/sluiced.service"
 CONFIG = "etc/sluice/sluiced.toml"
 FILES = {"usr/bin/sluiced": 0o755, "usr/bin/sluicectl": 0o755, "usr/bin/sandbox-provider": 0o755, UNIT: 0o644, CONFIG: 0o644,
          "usr/lib/systemd/system/sandbox-provider.service": 0o644, "usr/share/doc/sluice/examples/concert.yaml": 0o644,
-         "usr/share/bash-completion/completions/sluicectl": 0o644,
+         "usr/share/bash-completion/completions/sluicectl": 0o644, "usr/lib/sluice/libstdc++.so.6": 0o644,
          "usr/share/doc/sluice/README.Debian": 0o644, "usr/share/doc/sluice/copyright": 0o644,
          "usr/share/doc/sluice/changelog.gz": 0o644, "usr/share/doc/sluice/examples/nginx.conf": 0o644,
          "usr/share/doc/sluice/examples/README.md": 0o644, "usr/share/doc/sluice/examples/three-nodes/n1.toml": 0o644,

@@ -11,7 +11,7 @@ from harness import PROGRAMS, Case, Customer, definition, main, wait_for
 
 def recover(node, cluster, *more):
     return subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "recover", *more, "--data", node.data, cluster],
-                          capture_output=True, text=True, timeout=60)
+                          env={"LD_LIBRARY_PATH": PROGRAMS.parent / "lib/sluice"}, capture_output=True, text=True, timeout=60)
 
 
 class Command(Case):
