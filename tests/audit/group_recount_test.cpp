@@ -86,4 +86,28 @@ TEST_CASE("group recount: only a used item may outlast its requirement, after it
   }
 }
 
+TEST_CASE("group recount: a booking whose record has no parts is an admission until it is refunded", "[audit]") {
+  feed f{{}};
+  f.recount.take(stock_moved{.block = floor_area, .move = stock_move::held, .quantity = 1});
+  f.recount.take(reservation_moved{.user = "ann", .state = reservation_state::confirmed});
+  f.recount.end_entry(f.rules);
+  auto accepts = [&f](std::uint8_t number, block_number block) {
+    reservation_moved confirmed{.user = "ann", .state = reservation_state::confirmed, .parts = {feed::place_in(block)}};
+    confirmed.reservation.bytes[0] = confirmed.hold.bytes[0] = number;
+    f.recount.take(rules_defined{f.rules});
+    f.recount.take(items_held{.hold = confirmed.hold});
+    f.recount.take(confirmed);
+    return f.recount.end_entry(f.rules).empty();
+  };
+  SECTION("booked") {
+    CHECK(accepts(1, parking));
+  }
+  SECTION("refunded") {
+    CHECK(f.accepts_refund_of_ticket());
+    CHECK_FALSE(accepts(1, parking));
+    CHECK(accepts(2, floor_area));
+    CHECK(accepts(3, dinner));
+  }
+}
+
 } // namespace group_recount_test

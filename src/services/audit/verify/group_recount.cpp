@@ -99,14 +99,20 @@ void group_recount::take(const domain::fact& f) {
             auto sign = m.move == held ? 1 : m.move == released || m.move == lapsed || m.move == returned ? -1 : 0;
             taken_[m.block] += sign * std::int64_t{m.quantity};
             moved_[m.block] += sign * std::int64_t{m.quantity};
-            if (m.move == released || m.move == lapsed)
+            if (m.move == held)
+              held_[m.hold][m.block] += std::ssize(m.seats) + m.quantity;
+            if (m.move == released || m.move == lapsed) {
               leaving_.erase(m.hold);
+              held_.erase(m.hold);
+            }
           },
           [&](const domain::reservation_moved& m) {
             if (m.state != domain::reservation_state::confirmed)
               return;
             leaving_.erase(m.hold);
-            add_places(change(m.user, m.reservation) = {}, m.parts);
+            // Before feature level 4, the record has no parts.
+            add_places(change(m.user, m.reservation) = m.parts.empty() ? held_[m.hold] : places{}, m.parts);
+            held_.erase(m.hold);
             if (checked_holds_.erase(m.hold) == 0)
               excused_.insert(m.user);
             if (m.restored || m.reason == "RESTORED")

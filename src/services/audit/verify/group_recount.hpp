@@ -34,6 +34,7 @@ private:
   places taken_;
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
   std::set<hold_id> checked_holds_;                                  // unbooked, and made under the present rules
+  std::map<hold_id, places> held_;
   std::map<reservation_id, std::set<domain::ticket_key>> used_;
   bool has_groups_ = false;
   // The rest are of the current entry.
