@@ -48,7 +48,10 @@ endif()
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   # Paths relative to the source tree and no time stamps: build folders share results, precompiled headers included.
-  # In depend mode, a miss does not run the preprocessor twice.
+  # In depend mode, a miss does not run the preprocessor twice. ccache does not recognise GCC behind a script named c++.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_COMPILERTYPE=gcc)
+  endif()
   list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE_PROGRAM})
 endif()
@@ -56,6 +59,9 @@ endif()
 # All libraries are static, and a shared precompiled header needs the same flags in every target.
 add_compile_options(-fPIE -fno-plt)
 add_compile_definitions(BOOST_ALL_NO_LIB FMT_SHARED SPDLOG_COMPILED_LIB SPDLOG_FMT_EXTERNAL SPDLOG_SHARED_LIB)
+# Without this, a GCC that was built for an older C library times std::condition_variable by the wall clock. Setting that clock
+# back would then stop every timer, Raft's included.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 
 find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM)
