@@ -110,4 +110,19 @@ TEST_CASE("group recount: a booking whose record has no parts is an admission un
   }
 }
 
+TEST_CASE("group recount: an override also covers what the buyer is paying for", "[audit]") {
+  feed f{{floor_area}};
+  reservation_moved paid{.user = "ann", .state = reservation_state::confirmed, .parts = {feed::place_in(parking)}};
+  paid.reservation.bytes[0] = paid.hold.bytes[0] = 1;
+  f.recount.take(rules_defined{f.rules});
+  f.recount.take(items_held{.hold = paid.hold, .user = "ann"});
+  refund_moved refunded{.reservation = f.booking, .user = "ann", .is_new = true};
+  refunded.refund.parts = {feed::place_in(floor_area)};
+  refunded.refund.keeps_dependants = GENERATE(false, true);
+  f.recount.take(refunded);
+  CHECK(f.recount.end_entry(f.rules).empty());
+  f.recount.take(paid);
+  CHECK(f.recount.end_entry(f.rules).empty() == refunded.refund.keeps_dependants);
+}
+
 } // namespace group_recount_test

@@ -35,9 +35,16 @@ void link_checker::note_loss(const entry_stamp& at, event_number event, const st
         stock_.may_end(hold);
 }
 
+void link_checker::note_override(event_number event, const std::string& user) {
+  sales_[event].buyers[user].is_excused = true;
+  for (const auto& [hold, has] : model_.holds_of(event, user))
+    sales_[event].checked_holds.erase(hold);
+}
+
 void link_checker::on(const entry_stamp& at, event_number event, const domain::items_exchanged& f) {
   note_loss(at, event, f.user);
-  sales_[event].buyers[f.user].is_excused |= f.overrides.which.limits;
+  if (f.overrides.which.limits)
+    note_override(event, f.user);
 }
 
 void link_checker::on(const entry_stamp&, event_number event, const domain::reservation_moved& f) {
@@ -61,7 +68,8 @@ void link_checker::on(const entry_stamp& at, event_number event, const domain::r
       return fail_at(run_, "links", at, event, f.user + " loses an item that required nothing that they have lost");
   }
   note_loss(at, event, f.user);
-  b.is_excused |= f.refund.keeps_dependants;
+  if (f.refund.keeps_dependants)
+    note_override(event, f.user);
   b.gave_up |= f.refund.source == domain::refund_source::buyer;
 }
 

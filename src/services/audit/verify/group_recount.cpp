@@ -73,6 +73,11 @@ group_recount::places& group_recount::change(const std::string& user, const rese
   return bookings_[user][booking];
 }
 
+void group_recount::keep_dependants(const std::string& user) {
+  excused_.insert(user);
+  std::erase_if(checked_holds_, [&user](const auto& hold) { return hold.second == user; });
+}
+
 void group_recount::take(const domain::fact& f) {
   auto note_overrides = [this](const std::string& user, const domain::override_set& overrides) {
     may_exceed_capacity_ = may_exceed_capacity_ || overrides.capacity;
@@ -87,7 +92,7 @@ void group_recount::take(const domain::fact& f) {
           },
           [&](const domain::items_held& m) {
             if (has_groups_)
-              checked_holds_.insert(m.hold);
+              checked_holds_[m.hold] = m.user;
             place_counts given_up;
             add_places(given_up, m.takes_over ? m.replaces : m.gives);
             add_places(given_up, m.parts, -1);
@@ -104,6 +109,7 @@ void group_recount::take(const domain::fact& f) {
             if (m.move == released || m.move == lapsed) {
               leaving_.erase(m.hold);
               held_.erase(m.hold);
+              checked_holds_.erase(m.hold);
             }
           },
           [&](const domain::reservation_moved& m) {
@@ -125,12 +131,14 @@ void group_recount::take(const domain::fact& f) {
             if (m.reservation)
               add_places(change(m.user, *m.reservation) = {}, m.parts);
             note_overrides(m.user, m.overrides.which);
+            if (m.overrides.which.limits)
+              keep_dependants(m.user);
           },
           [&](const domain::refund_moved& m) {
             if (m.is_new)
               add_places(change(m.user, m.reservation), m.refund.parts, -1);
             if (m.is_new && m.refund.keeps_dependants)
-              excused_.insert(m.user);
+              keep_dependants(m.user);
             if (m.is_new && m.refund.source == domain::refund_source::buyer)
               gave_up_.insert(m.user);
           },
