@@ -44,6 +44,7 @@ void follow_lost_dispute(std::vector<ledger_line>& lines) {
       if (lost.gross() == 0 || rest.gross() < lost.gross())
         continue;
       std::vector<amount_share> shares;
+      shares.reserve(lost.shares.size());
       for (const auto& [key, amount] : lost.shares)
         shares.push_back({key.first, key.second, amount});
       auto shift = taxed_amount{rest}.take(lost.gross(), shares);
