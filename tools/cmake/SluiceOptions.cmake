@@ -19,7 +19,7 @@ execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${flags} -print-file-name=libstd
 file(REAL_PATH "${SLUICE_CXX_LIBRARY}" SLUICE_CXX_LIBRARY)
 file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/lib/sluice")
 file(CREATE_LINK "${SLUICE_CXX_LIBRARY}" "${CMAKE_BINARY_DIR}/lib/sluice/libstdc++.so.6" SYMBOLIC)
-set(CMAKE_INSTALL_RPATH "$ORIGIN/../lib/sluice" /usr/lib/sluice) # a program with file capabilities ignores $ORIGIN
+set(CMAKE_INSTALL_RPATH "${CMAKE_BINARY_DIR}/lib/sluice") # the programs that are installed set their own
 set(CMAKE_BUILD_WITH_INSTALL_RPATH ON) # or CMake pads the path with empty entries, which mean the current folder
 
 if(NOT CMAKE_BUILD_TYPE)

@@ -51,6 +51,8 @@ else()
   message(WARNING "help2man is not installed: no manual pages are built, and cpack refuses to make the Debian package")
 endif()
 
+# A program with file capabilities ignores $ORIGIN.
+set_target_properties(sluiced sluicectl sandbox-provider PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/sluice;/usr/lib/sluice")
 install(TARGETS sluiced sluicectl sandbox-provider RUNTIME DESTINATION bin COMPONENT programs)
 install(FILES "${SLUICE_CXX_LIBRARY}" DESTINATION lib/sluice RENAME libstdc++.so.6 COMPONENT programs)
 install(PROGRAMS "${PROJECT_SOURCE_DIR}/tools/sluice-demo" DESTINATION bin COMPONENT programs)
