@@ -45,17 +45,35 @@ struct feed {
     return part;
   }
 
+  /// Ann holds one place under the present rules. The result is the record that books it.
+  reservation_moved hold(std::uint8_t number, block_number block) {
+    reservation_moved confirmed;
+    confirmed.reservation.bytes[0] = confirmed.hold.bytes[0] = number;
+    confirmed.user = "ann";
+    confirmed.state = reservation_state::confirmed;
+    confirmed.parts = {place_in(block)};
+    recount.take(rules_defined{rules});
+    recount.take(items_held{.hold = confirmed.hold, .user = "ann"});
+    recount.take(stock_moved{block, confirmed.hold, stock_move::held, {}, 1});
+    return confirmed;
+  }
+
+  bool accepts(const fact& record) {
+    recount.take(record);
+    return recount.end_entry(rules).empty();
+  }
+
   void scan(block_number block, bool undone = false) {
     recount.take(ticket_scanned{booking, "ann", {block}, "adult", "scan", "door", undone});
     recount.end_entry(rules);
   }
 
-  bool accepts_refund_of_ticket(refund_source source = refund_source::buyer) {
+  bool accepts_refund_of_ticket(refund_source source = refund_source::buyer, bool keeps_dependants = false) {
     refund_moved refunded{booking, "ann", "EUR", {}, true};
     refunded.refund.source = source;
     refunded.refund.parts = {place_in(floor_area)};
-    recount.take(refunded);
-    return recount.end_entry(rules).empty();
+    refunded.refund.keeps_dependants = keeps_dependants;
+    return accepts(refunded);
   }
 };
 
@@ -88,41 +106,26 @@ TEST_CASE("group recount: only a used item may outlast its requirement, after it
 
 TEST_CASE("group recount: a booking whose record has no parts is an admission until it is refunded", "[audit]") {
   feed f{{}};
-  f.recount.take(stock_moved{.block = floor_area, .move = stock_move::held, .quantity = 1});
-  f.recount.take(reservation_moved{.user = "ann", .state = reservation_state::confirmed});
-  f.recount.end_entry(f.rules);
-  auto accepts = [&f](std::uint8_t number, block_number block) {
-    reservation_moved confirmed{.user = "ann", .state = reservation_state::confirmed, .parts = {feed::place_in(block)}};
-    confirmed.reservation.bytes[0] = confirmed.hold.bytes[0] = number;
-    f.recount.take(rules_defined{f.rules});
-    f.recount.take(items_held{.hold = confirmed.hold});
-    f.recount.take(confirmed);
-    return f.recount.end_entry(f.rules).empty();
-  };
+  auto old = f.hold(0, floor_area);
+  old.parts.clear();
+  CHECK(f.accepts(old));
   SECTION("booked") {
-    CHECK(accepts(1, parking));
+    CHECK(f.accepts(f.hold(1, parking)));
   }
   SECTION("refunded") {
     CHECK(f.accepts_refund_of_ticket());
-    CHECK_FALSE(accepts(1, parking));
-    CHECK(accepts(2, floor_area));
-    CHECK(accepts(3, dinner));
+    CHECK_FALSE(f.accepts(f.hold(1, parking)));
+    CHECK(f.accepts(f.hold(2, floor_area)));
+    CHECK(f.accepts(f.hold(3, dinner)));
   }
 }
 
 TEST_CASE("group recount: an override also covers what the buyer is paying for", "[audit]") {
   feed f{{floor_area}};
-  reservation_moved paid{.user = "ann", .state = reservation_state::confirmed, .parts = {feed::place_in(parking)}};
-  paid.reservation.bytes[0] = paid.hold.bytes[0] = 1;
-  f.recount.take(rules_defined{f.rules});
-  f.recount.take(items_held{.hold = paid.hold, .user = "ann"});
-  refund_moved refunded{.reservation = f.booking, .user = "ann", .is_new = true};
-  refunded.refund.parts = {feed::place_in(floor_area)};
-  refunded.refund.keeps_dependants = GENERATE(false, true);
-  f.recount.take(refunded);
-  CHECK(f.recount.end_entry(f.rules).empty());
-  f.recount.take(paid);
-  CHECK(f.recount.end_entry(f.rules).empty() == refunded.refund.keeps_dependants);
+  auto paid = f.hold(1, parking);
+  bool is_overridden = GENERATE(false, true);
+  CHECK(f.accepts_refund_of_ticket(refund_source::admin, is_overridden));
+  CHECK(f.accepts(paid) == is_overridden);
 }
 
 } // namespace group_recount_test
