@@ -11,7 +11,7 @@ from harness import PROGRAMS, Case, Customer, definition, main, wait_for
 
 def recover(node, cluster, *more):
     return subprocess.run([str(PROGRAMS / "sluicectl"), "cluster", "recover", *more, "--data", node.data, cluster],
-                          env={"LD_LIBRARY_PATH": PROGRAMS.parent / "lib/sluice"}, capture_output=True, text=True, timeout=60)
+                          capture_output=True, text=True, timeout=60)
 
 
 class Command(Case):
@@ -22,7 +22,7 @@ class Command(Case):
         (folder / "sluiced").write_text('#!/bin/sh\necho "$@"\n')
         (folder / "sluiced").chmod(0o755)
         done = subprocess.run([shutil.copy(PROGRAMS / "sluicectl", folder), "cluster", "recover", "--unsafe", "--data", folder, "id"],
-                              capture_output=True, text=True, timeout=60)
+                              env={"LD_LIBRARY_PATH": PROGRAMS.parent / "lib/sluice"}, capture_output=True, text=True, timeout=60)
         self.assertIn("--listen 127.0.0.1:0 ", done.stdout)
 
 
