@@ -53,7 +53,7 @@ struct feed {
     confirmed.state = reservation_state::confirmed;
     confirmed.parts = {place_in(block)};
     recount.take(rules_defined{rules});
-    recount.take(items_held{.hold = confirmed.hold, .user = "ann"});
+    recount.take(items_held{.hold = confirmed.hold, .user = "ann", .parts = confirmed.parts});
     recount.take(stock_moved{block, confirmed.hold, stock_move::held, {}, 1});
     return confirmed;
   }
@@ -126,6 +126,26 @@ TEST_CASE("group recount: an override also covers what the buyer is paying for",
   bool is_overridden = GENERATE(false, true);
   CHECK(f.accepts_refund_of_ticket(refund_source::admin, is_overridden));
   CHECK(f.accepts(paid) == is_overridden);
+}
+
+TEST_CASE("group recount: an override does not cover a hold that loses nothing by it", "[audit]") {
+  feed f{{floor_area}};
+  auto paid = f.hold(1, parking);
+  items_exchanged other_seat;
+  other_seat.reservation = f.booking;
+  other_seat.user = "ann";
+  other_seat.parts = {feed::place_in(floor_area)};
+  other_seat.overrides.which.limits = true;
+  CHECK(f.accepts(other_seat));
+  CHECK(f.accepts_refund_of_ticket(refund_source::admin));
+  CHECK_FALSE(f.accepts(paid));
+}
+
+TEST_CASE("group recount: a hold is still checked after a part of it is released", "[audit]") {
+  feed f{{}};
+  auto paid = f.hold(1, parking);
+  CHECK(f.accepts(stock_moved{floor_area, paid.hold, stock_move::released, {}, 1}));
+  CHECK_FALSE(f.accepts(paid));
 }
 
 } // namespace group_recount_test

@@ -35,16 +35,17 @@ void link_checker::note_loss(const entry_stamp& at, event_number event, const st
         stock_.may_end(hold);
 }
 
-void link_checker::note_override(event_number event, const std::string& user) {
-  sales_[event].buyers[user].is_excused = true;
-  for (const auto& [hold, has] : model_.holds_of(event, user))
-    sales_[event].checked_holds.erase(hold);
+void link_checker::excuse_holds(const entry_stamp& at, event_number event, const std::string& user, const items& had) {
+  const auto& booked = sales_[event].buyers[user].booked;
+  for (const auto& rules : model_.rules(at, event))
+    for (const auto& [hold, has] : model_.holds_of(event, user))
+      if (rules.lacking(has, merged(booked, has)).size() > rules.lacking(has, merged(had, has)).size())
+        sales_[event].checked_holds.erase(hold);
 }
 
 void link_checker::on(const entry_stamp& at, event_number event, const domain::items_exchanged& f) {
   note_loss(at, event, f.user);
-  if (f.overrides.which.limits)
-    note_override(event, f.user);
+  sales_[event].buyers[f.user].is_excused |= f.overrides.which.limits;
 }
 
 void link_checker::on(const entry_stamp&, event_number event, const domain::reservation_moved& f) {
@@ -68,8 +69,7 @@ void link_checker::on(const entry_stamp& at, event_number event, const domain::r
       return fail_at(run_, "links", at, event, f.user + " loses an item that required nothing that they have lost");
   }
   note_loss(at, event, f.user);
-  if (f.refund.keeps_dependants)
-    note_override(event, f.user);
+  b.is_excused |= f.refund.keeps_dependants;
   b.gave_up |= f.refund.source == domain::refund_source::buyer;
 }
 
@@ -128,6 +128,8 @@ void link_checker::end_entry(const entry_stamp& at, event_number event, const st
     if (!std::exchange(b.is_changed, false) && !is_excused)
       continue;
     auto before = std::exchange(b.booked, model_.booked_by(event, user));
+    if (is_excused)
+      excuse_holds(at, event, user, before);
     if (!rules.empty() && !is_excused &&
         rules.front().lacking(beyond(b.booked, spared), b.booked).size() >
             rules.front().lacking(beyond(before, spared), before).size())

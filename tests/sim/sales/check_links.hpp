@@ -40,8 +40,8 @@ private:
   };
 
   void note_loss(const entry_stamp& at, event_number event, const std::string& user);
-  /// Staff let the buyer keep what lacks its requirement, booked or held.
-  void note_override(event_number event, const std::string& user);
+  /// A hold that loses its requirement by an override may still be booked.
+  void excuse_holds(const entry_stamp& at, event_number event, const std::string& user, const items& had);
   /// What may stay without its requirement: a booking's places in an area where one of them is used.
   items used_items(event_number event, const buyer& b) const;
   void check_room(const entry_stamp& at, event_number event, const naive_rules& rules,

@@ -4,6 +4,8 @@
 #include "domain/definition/sale_settings.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <ranges>
 
 namespace sluice::audit {
 
@@ -73,9 +75,15 @@ group_recount::places& group_recount::change(const std::string& user, const rese
   return bookings_[user][booking];
 }
 
-void group_recount::keep_dependants(const std::string& user) {
-  excused_.insert(user);
-  std::erase_if(checked_holds_, [&user](const auto& hold) { return hold.second == user; });
+void group_recount::excuse_holds(const domain::rule_set& rules, const std::string& user, const places& had) {
+  auto lacking_beside = [&rules](const places& booked, places held) {
+    for (const auto& [block, count] : booked)
+      held[block] += count;
+    return std::ranges::fold_left(lacking_in(rules, held, booked) | std::views::values, std::int64_t{0}, std::plus{});
+  };
+  std::erase_if(checked_holds_[user], [&](const auto& hold) {
+    return lacking_beside(booked_by(user), hold.second) > lacking_beside(had, hold.second);
+  });
 }
 
 void group_recount::take(const domain::fact& f) {
@@ -92,7 +100,7 @@ void group_recount::take(const domain::fact& f) {
           },
           [&](const domain::items_held& m) {
             if (has_groups_)
-              checked_holds_[m.hold] = m.user;
+              add_places(checked_holds_[m.user][m.hold] = {}, m.parts);
             place_counts given_up;
             add_places(given_up, m.takes_over ? m.replaces : m.gives);
             add_places(given_up, m.parts, -1);
@@ -109,17 +117,15 @@ void group_recount::take(const domain::fact& f) {
             if (m.move == released || m.move == lapsed) {
               leaving_.erase(m.hold);
               held_.erase(m.hold);
-              checked_holds_.erase(m.hold);
             }
           },
           [&](const domain::reservation_moved& m) {
             if (m.state != domain::reservation_state::confirmed)
               return;
             leaving_.erase(m.hold);
-            // Before feature level 4, the record has no parts.
             add_places(change(m.user, m.reservation) = m.parts.empty() ? held_[m.hold] : places{}, m.parts);
             held_.erase(m.hold);
-            if (checked_holds_.erase(m.hold) == 0)
+            if (!has_groups_ || checked_holds_[m.user].erase(m.hold) == 0)
               excused_.insert(m.user);
             if (m.restored || m.reason == "RESTORED")
               note_overrides(m.user, domain::override_set::all());
@@ -130,15 +136,15 @@ void group_recount::take(const domain::fact& f) {
           [&](const domain::items_exchanged& m) {
             if (m.reservation)
               add_places(change(m.user, *m.reservation) = {}, m.parts);
+            else if (has_groups_ && checked_holds_[m.user].contains(m.hold))
+              add_places(checked_holds_[m.user][m.hold] = {}, m.parts);
             note_overrides(m.user, m.overrides.which);
-            if (m.overrides.which.limits)
-              keep_dependants(m.user);
           },
           [&](const domain::refund_moved& m) {
             if (m.is_new)
               add_places(change(m.user, m.reservation), m.refund.parts, -1);
             if (m.is_new && m.refund.keeps_dependants)
-              keep_dependants(m.user);
+              excused_.insert(m.user);
             if (m.is_new && m.refund.source == domain::refund_source::buyer)
               gave_up_.insert(m.user);
           },
@@ -184,9 +190,13 @@ group_recount::breaches group_recount::end_entry(const domain::rule_set& rules) 
     if (!may_exceed_capacity_)
       check_capacities(rules, found);
     for (const auto& [user, had] : before_) {
+      if (excused_.contains(user)) {
+        excuse_holds(rules, user, had);
+        continue;
+      }
       auto spared = gave_up_.contains(user) ? used_by(user) : places{};
       for (const auto& [required, count] : lacking_in(rules, booked_by(user), spared))
-        if (!excused_.contains(user) && count > lacking_in(rules, had, spared)[required])
+        if (count > lacking_in(rules, had, spared)[required])
           found.emplace_back(domain::rule_kind::requirement, required);
     }
   }

@@ -27,16 +27,16 @@ private:
 
   /// What the buyer has booked, for a change. It remembers what they had before this entry.
   places& change(const std::string& user, const reservation_id& booking);
-  /// Staff have let the buyer keep what lacks its requirement. That includes what she holds, and pays later.
-  void keep_dependants(const std::string& user);
+  /// A hold that loses its requirement by an override may still be booked.
+  void excuse_holds(const domain::rule_set& rules, const std::string& user, const places& had);
   places booked_by(const std::string& user) const;
   places used_by(const std::string& user) const;
   void check_capacities(const domain::rule_set& rules, breaches& found) const;
 
   places taken_;
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
-  std::map<hold_id, std::string> checked_holds_; // unbooked, and made under the present rules; with their user
-  std::map<hold_id, places> held_;
+  std::map<std::string, std::map<hold_id, places>> checked_holds_;   // by user; unbooked, made under the present rules
+  std::map<hold_id, places> held_; // for bookings from before feature level 4, whose records have no parts
   std::map<reservation_id, std::set<domain::ticket_key>> used_;
   bool has_groups_ = false;
   // The rest are of the current entry.
