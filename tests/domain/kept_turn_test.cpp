@@ -87,4 +87,24 @@ TEST_CASE_METHOD(sale, "admitByStock: a visitor who has gone or was refused does
   }
 }
 
+TEST_CASE_METHOD(sale, "admitByStock: switched on during a visit, it uses the hold time of that moment",
+                 "[domain][queue]") {
+  file.limit_per_user = 1;
+  file.hold_ttl_seconds = 300;
+  file.areas.front().capacity = 1;
+  apply();
+  enters("buyer");
+  wait(10s);
+  file.hold_ttl_seconds = 60;
+  file.admission.admit_by_stock = true;
+  apply();
+  joins("waits");
+  wait(59s);
+  CHECK(state("waits") == ticket_state::waiting);
+  wait(1s);
+  wait(1s);
+  CHECK(state("waits") == ticket_state::admitted);
+  CHECK(state("buyer") == ticket_state::active);
+}
+
 } // namespace kept_turn_test

@@ -89,6 +89,11 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     if (!std::ranges::equal(d->lanes, before.lanes, {}, &domain::lane_definition::weight,
                             &domain::lane_definition::weight))
       l.turns.clear();
+    if (!before.admission.admit_by_stock) // nothing was set aside for the former hold time
+      for (auto& k : l.tickets) {
+        k.set_aside_until = std::min(k.set_aside_until, at.log + std::chrono::seconds{d->hold_ttl_seconds});
+        k.chooses_until = std::min(k.chooses_until, k.set_aside_until);
+      }
     l.replaced.push_back(before);
   }
   l.definition = *d;
