@@ -81,7 +81,7 @@ void run_round(controller_pointer self, const Policy& decide) {
 void place_replicas(controller_pointer self) {
   run_round(self, [self](const observation& seen, actions& out) {
     self->state.policy.detector.step(seen, out);
-    replica_placer::place(seen, out);
+    self->state.policy.placer.place(seen, out);
   });
   self->scheduled_send(self, actors::aligned_due(self->clock().now(), replica_placer::interval), time_to_place{});
 }
@@ -120,7 +120,7 @@ controller_actor::behavior_type controller(controller_pointer self, controller_p
       [self](const removal_timed_out& m) { self->state.policy.sweeper.on_removal_timeout(m.event); },
       [self](const peer_connected&) { self->state.policy.heartbeat.on_peer_connected(); },
       [self](const rebalance_now&) {
-        run_round(self, replica_placer::spread);
+        run_round(self, [self](const observation& seen, actions& out) { self->state.policy.placer.spread(seen, out); });
         balance_leaders(self, leader_balancer::round::forced);
       },
       [self](const pin_leader& m) { self->state.policy.balancer.pin(m.partition, now_of(self)); },

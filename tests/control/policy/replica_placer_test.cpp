@@ -13,7 +13,7 @@ namespace {
 
 actions place(const observation& seen) {
   actions out;
-  replica_placer::place(seen, out);
+  replica_placer{}.place(seen, out);
   return out;
 }
 
@@ -76,7 +76,7 @@ TEST_CASE("replica_placer: an only replica leaves an active member only on reque
   actions out = place(seen);
   CHECK(out.empty());
   SECTION("by a rebalance") {
-    replica_placer::spread(seen, out);
+    replica_placer{}.spread(seen, out);
   }
   SECTION("by a drain") {
     set_state(seen.cluster, 1, domain::node_state::draining);
@@ -109,9 +109,13 @@ TEST_CASE("replica_placer: a repair copies two partitions at a time", "[control]
   auto set_members = [&](std::uint32_t p, const raft::membership& members) {
     seen.replicas[p].consensus.members = report_of(seen, 1).replicas[p].members = members;
   };
-  auto copied = [&] {
+  replica_placer placer;
+  auto copied_after = [&](milliseconds time) {
+    seen.now += time;
+    actions out;
+    placer.place(seen, out);
     std::vector<std::uint32_t> all;
-    for (const auto& change : only<change_replicas>(place(seen)))
+    for (const auto& change : only<change_replicas>(out))
       if (change.target.voters.contains({4}))
         all.push_back(change.partition.value);
       else
@@ -120,12 +124,19 @@ TEST_CASE("replica_placer: a repair copies two partitions at a time", "[control]
   };
   for (std::uint32_t p = 0; p < 8; ++p)
     set_members(p, {nodes({1, 2, 3}), {}});
-  CHECK(copied() == std::vector{0u, 1u});
+  CHECK(copied_after(0s).empty());
+  CHECK(copied_after(2s) == std::vector{0u, 1u});
   set_members(5, {nodes({1, 2, 3}), nodes({4})});
-  CHECK(copied() == std::vector{0u, 5u});
+  CHECK(copied_after(0s) == std::vector{0u, 5u});
   set_members(5, {nodes({1, 2, 4}), {}});
   set_members(0, {nodes({1, 2, 4}), {}});
-  CHECK(copied() == std::vector{1u, 2u});
+  CHECK(copied_after(0s).empty());
+  CHECK(copied_after(2s) == std::vector{1u, 2u});
+  set_members(1, {nodes({1, 2, 3}), nodes({4})});
+  set_members(2, {nodes({1, 2, 3}), nodes({4})});
+  report_of(seen, 1).replicas[2].leading = false; // as after an election, until the new leader reports
+  CHECK(copied_after(0s) == std::vector{1u, 2u});
+  CHECK(copied_after(1s) == std::vector{1u, 2u});
 }
 
 TEST_CASE("replica_placer: a departure is stored at once, and the replica deleted later", "[control][placer]") {

@@ -86,7 +86,7 @@ void sim_cluster::rebalance() {
     auto seen = node.running.seen;
     seen.replicas = node.replicas;
     control::actions out;
-    control::replica_placer::spread(seen, out);
+    node.placer.spread(seen, out);
     node.running.balancer.balance(seen, control::leader_balancer::round::forced, out);
     for (const auto& what : out)
       execute(id, node, what);

@@ -80,9 +80,9 @@ control::actions sim_node::decide(bool is_time_to_balance, planted_bug bug) {
   running.heartbeat.step(seen, out);
   placer.track_departures(seen, out);
   if (bug < planted_bug::assumes_peers_run)
-    control::replica_placer::place(seen, out);
+    placer.place(seen, out);
   else
-    control::replica_placer::place(as_placed(seen, bug), out);
+    placer.place(as_placed(seen, bug), out);
   if (!is_legacy) {
     auto now =
         std::exchange(seen.now, bug == planted_bug::hasty_detector ? seen.now + seen.now.time_since_epoch() : seen.now);

@@ -266,7 +266,7 @@ private:
     };
     auto deadline = cluster_.now() + repaired_within;
     log_index last = 0;
-    for (auto changed_at = cluster_.now(); cluster_.now() - changed_at < repair_after + 10s; cluster_.run_for(tick)) {
+    for (auto changed_at = cluster_.now(); cluster_.now() - changed_at < repair_after + 20s; cluster_.run_for(tick)) {
       require(std::ranges::count_if(cluster_.partitions, is_copying) <= 2,
               "a repair copies more than two partitions at a time");
       require(changed_at <= deadline, "a repair does not end");

@@ -3,6 +3,7 @@
 #include "services/control/policy/connectivity.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -15,9 +16,9 @@ bool is_repairing(const domain::catalogue_update& catalogue) {
                              [](const auto& n) { return n.has_data() && n.liveness != domain::liveness::alive; });
 }
 
-/// The partitions that may begin a copy during a repair. All leaders rank them alike: those that are being copied, and then
-/// those with the fewest reachable voters.
-std::set<partition_id> next_to_copy(const cluster_view& view) {
+/// The partitions whose turn it is during a repair, and whether each is being copied. All leaders rank them alike: those that
+/// are being copied, and then those with the fewest reachable voters.
+std::map<partition_id, bool> next_to_copy(const cluster_view& view) {
   std::set<std::tuple<bool, std::ptrdiff_t, partition_id>> ranked;
   auto leaders = leader_reports(view);
   for (std::uint32_t p = 0; p < leaders.size(); ++p) {
@@ -25,15 +26,14 @@ std::set<partition_id> next_to_copy(const cluster_view& view) {
       continue;
     const auto& present = leaders[p].replica->members;
     auto is_reachable = [&](node_id n) { return are_linked(view, leaders[p].node, n); };
-    auto missing = wanted_members(*view.catalogue, {p}).voters;
-    std::erase_if(missing, [&](node_id n) { return present.voters.contains(n) || !is_reachable(n); });
-    if (!missing.empty())
-      ranked.emplace(std::ranges::none_of(missing, [&](node_id n) { return present.learners.contains(n); }),
-                     std::ranges::count_if(present.voters, is_reachable), partition_id{p});
+    auto is_missing = [&](node_id n) { return !present.voters.contains(n) && is_reachable(n); };
+    bool is_copying = std::ranges::any_of(present.learners, is_reachable);
+    if (is_copying || std::ranges::any_of(wanted_members(*view.catalogue, {p}).voters, is_missing))
+      ranked.emplace(!is_copying, std::ranges::count_if(present.voters, is_reachable), partition_id{p});
   }
-  std::set<partition_id> first;
-  for (auto at = ranked.begin(); at != ranked.end() && first.size() < replica_placer::repairs_max; ++at)
-    first.insert(std::get<partition_id>(*at));
+  std::map<partition_id, bool> first;
+  for (const auto& [is_waiting, live, partition] : ranked | std::views::take(replica_placer::repairs_max))
+    first[partition] = !is_waiting;
   return first;
 }
 
@@ -47,7 +47,24 @@ raft::membership with_live_copies(const cluster_view& view, const raft::membersh
   return target;
 }
 
-void move_replicas(const observation& seen, bool is_requested, actions& out) {
+} // namespace
+
+replica_placer::replica_placer(std::set<partition_id> departed) : departed_{std::move(departed)} {}
+
+std::optional<std::set<partition_id>> replica_placer::allowed_copies(const observation& seen) {
+  auto before = std::exchange(next_since_, {});
+  if (!is_repairing(*seen.cluster.catalogue))
+    return std::nullopt;
+  std::set<partition_id> allowed;
+  for (auto [partition, is_copying] : next_to_copy(seen.cluster)) {
+    auto since = next_since_[partition] = before.try_emplace(partition, seen.now).first->second;
+    if (is_copying || seen.now - since >= report_lifetime)
+      allowed.insert(partition);
+  }
+  return allowed;
+}
+
+void replica_placer::move_replicas(const observation& seen, bool is_requested, actions& out) {
   const auto& view = seen.cluster;
   const auto& catalogue = *view.catalogue;
   auto members = active_members(catalogue);
@@ -56,7 +73,7 @@ void move_replicas(const observation& seen, bool is_requested, actions& out) {
   const raft::membership alone{{view.self}, {}};
   bool keeps_only_replicas =
       !is_requested && catalogue.replication == 1 && std::ranges::find(members, view.self) != members.end();
-  auto allowed = is_repairing(catalogue) ? std::optional{next_to_copy(view)} : std::nullopt;
+  auto allowed = allowed_copies(seen);
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
     const auto& present = seen.replicas[p].consensus.members;
     if (!seen.replicas[p].leading || (keeps_only_replicas && present == alone))
@@ -70,10 +87,6 @@ void move_replicas(const observation& seen, bool is_requested, actions& out) {
     out.emplace_back(change_replicas{{p}, with_live_copies(view, present, std::move(target))});
   }
 }
-
-} // namespace
-
-replica_placer::replica_placer(std::set<partition_id> departed) : departed_{std::move(departed)} {}
 
 void replica_placer::place(const observation& seen, actions& out) {
   move_replicas(seen, false, out);

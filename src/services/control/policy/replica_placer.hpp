@@ -5,6 +5,7 @@
 #include "services/control/policy/observation.hpp"
 
 #include <map>
+#include <optional>
 #include <set>
 
 namespace sluice::control {
@@ -22,10 +23,10 @@ public:
   /// Moves the replicas of the partitions that this node leads. Their target depends on the catalogue alone, so all
   /// nodes agree on it without a coordinator, and a node that is merely unreachable keeps its replicas.
   /// A partition's only replica stays on an active member, though: a node that has just joined may still be set up again.
-  static void place(const observation& seen, actions& out);
+  void place(const observation& seen, actions& out);
 
   /// The same at an operator's request, which also moves only replicas.
-  static void spread(const observation& seen, actions& out);
+  void spread(const observation& seen, actions& out);
 
   /// Notices that a partition has moved away from this node, and deletes the replica after `delete_after`. The replica's
   /// own log does not show the move, since the leader just stops sending; the leader's report does. A draining or dead
@@ -36,6 +37,12 @@ public:
   const std::set<partition_id>& departed() const { return departed_; }
 
 private:
+  /// The partitions that may begin a copy; all, unless a repair is going on. A partition waits for `report_lifetime` after its
+  /// turn has come, since another leader may just have begun a copy, or its report may be missing after an election.
+  std::optional<std::set<partition_id>> allowed_copies(const observation& seen);
+  void move_replicas(const observation& seen, bool is_requested, actions& out);
+
+  std::map<partition_id, host_time> next_since_; // when each partition's turn to be copied came
   std::set<partition_id> departed_;
   std::map<partition_id, host_time> waiting_since_; // when the wait for `delete_after` began
 };
