@@ -102,6 +102,7 @@ void sim_cluster::run_for(milliseconds duration) {
     now_ += tick;
     for (auto& p : partitions)
       advance(p);
+    active_when_decided_ = control::active_members(*catalogue_).size();
     for (auto& [id, node] : nodes) {
       if (!node.is_up)
         continue;
@@ -145,7 +146,9 @@ void sim_cluster::reconfigure(sim_partition& p) const {
   auto missing = std::ranges::find_if(wanted, [&](node_id n) { return !control::has_replica(next, n); });
   auto copied = std::ranges::find_if(
       next.learners, [&](node_id n) { return has_link(p.leader, n) && now_ - p.copying_since[n] >= copy_time; });
-  auto extra = std::ranges::find_if(next.voters, [&](node_id n) { return is_unwanted(n) && n != p.leader; });
+  auto extra = std::ranges::find_if(next.voters, [&](node_id n) { return is_unwanted(n) && !has_link(p.leader, n); });
+  if (extra == next.voters.end()) // Raft, too, removes those that do not answer first
+    extra = std::ranges::find_if(next.voters, [&](node_id n) { return is_unwanted(n) && n != p.leader; });
   bool has_enough = next.voters.size() > wanted.size();
   node_id removed;
   if (std::ranges::any_of(next.learners, is_unwanted)) {
@@ -179,7 +182,7 @@ void sim_cluster::check_live_copies(const sim_partition& p, node_id removed) con
     return works == is_live && now_ - since > std::chrono::seconds{3};
   };
   auto live = std::ranges::count_if(p.members.voters, [&](node_id n) { return !is_known_as(n, false); });
-  auto promised = std::min<std::size_t>(plan.replication, control::active_members(*catalogue_).size());
+  auto promised = std::min<std::size_t>(plan.replication, active_when_decided_);
   if (is_known_as(removed, true) && std::cmp_less(live, promised))
     throw violation{"removing node " + std::to_string(removed.value) + " leaves only " + std::to_string(live) +
                     " live copies"};

@@ -89,6 +89,8 @@ private:
   simulation::chance& random_;
   std::shared_ptr<const domain::catalogue_update> catalogue_;
   host_time now_{};
+  std::size_t active_when_decided_ =
+      0; // members, when the policies last ran: Raft may still follow a drain that has just ended
   std::map<std::pair<node_id, node_id>, std::pair<bool, host_time>> links_; // whether each works, and since when
 };
 
