@@ -29,33 +29,32 @@ void insert_line(std::vector<ledger_line>& lines, ledger_line line) {
   lines.insert(place, std::move(line));
 }
 
-/// A lost dispute names no items, so it takes from all shares. When a later refund needs one of those, a line without money
+/// A lost dispute names no items, so it takes from all shares. When a refund or a move needs one of those, a line without money
 /// shifts the dispute to the others.
 void follow_lost_dispute(std::vector<ledger_line>& lines) {
   taxed_amount rest; // of the payment, without the dispute
   taxed_amount lost;
   for (auto line = lines.begin(); line != lines.end(); ++line) {
-    if (line->kind == "dispute") {
+    if (line->kind == "dispute")
       lost = negated(line->amount);
-    } else if (line->kind == "dispute_reversal") {
+    else if (line->kind == "dispute_reversal")
       line->amount = std::exchange(lost, {});
-    } else if (line->kind != "move") {
+    else
       rest.add(line->amount);
-      if (lost.gross() == 0 || rest.gross() < lost.gross())
-        continue;
-      std::vector<amount_share> shares;
-      shares.reserve(lost.shares.size());
-      for (const auto& [key, amount] : lost.shares)
-        shares.push_back({key.first, key.second, amount});
-      auto shift = taxed_amount{rest}.take(lost.gross(), shares);
-      shift.add(lost, -1);
-      bool is_only_rounding = is_zero({shift.shares, {}}) && rest.gross() > lost.gross();
-      if (is_zero(shift) || is_only_rounding)
-        continue;
-      lost.add(shift);
-      line =
-          lines.insert(line + 1, {line->at, "exchange", lines.front().payment, negated(shift), line->by, line->refund});
-    }
+    if (lost.gross() == 0 || rest.gross() < lost.gross())
+      continue;
+    std::vector<amount_share> shares;
+    shares.reserve(lost.shares.size());
+    for (const auto& [key, amount] : lost.shares)
+      shares.push_back({key.first, key.second, amount});
+    auto shift = taxed_amount{rest}.take(lost.gross(), shares);
+    shift.add(lost, -1);
+    bool is_only_rounding = is_zero({shift.shares, {}}) && rest.gross() > lost.gross();
+    if (is_zero(shift) || is_only_rounding)
+      continue;
+    lost.add(shift);
+    line =
+        lines.insert(line + 1, {line->at, "exchange", lines.front().payment, negated(shift), line->by, line->refund});
   }
 }
 
