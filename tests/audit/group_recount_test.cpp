@@ -148,4 +148,16 @@ TEST_CASE("group recount: a hold is still checked after a part of it is released
   CHECK_FALSE(f.accepts(paid));
 }
 
+TEST_CASE("group recount: a restored booking counts for the buyer to whom it is assigned", "[audit]") {
+  feed f{{}};
+  auto restored = f.hold(1, floor_area);
+  restored.user = "restored";
+  restored.restored = true;
+  CHECK(f.accepts(restored));
+  bool is_assigned = GENERATE(false, true);
+  if (is_assigned)
+    CHECK(f.accepts(payment_noted{restored.reservation, "ann", "assigned", {}}));
+  CHECK(f.accepts(f.hold(2, parking)) == is_assigned);
+}
+
 } // namespace group_recount_test

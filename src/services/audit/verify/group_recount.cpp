@@ -127,11 +127,21 @@ void group_recount::take(const domain::fact& f) {
             held_.erase(m.hold);
             if (!has_groups_ || checked_holds_[m.user].erase(m.hold) == 0)
               excused_.insert(m.user);
-            if (m.restored || m.reason == "RESTORED")
+            if (m.restored || m.reason == "RESTORED") {
               note_overrides(m.user, domain::override_set::all());
+              owners_of_restored_[m.reservation] = m.user;
+            }
             if (m.box_office)
               note_overrides(m.user, {.capacity = m.box_office->overrides.capacity,
                                       .limits = m.box_office->ignores_limits || m.box_office->overrides.limits});
+          },
+          [&](const domain::payment_noted& m) {
+            auto owner = owners_of_restored_.find(m.reservation);
+            if (m.what != "assigned" || owner == owners_of_restored_.end())
+              return;
+            auto former = std::exchange(owner->second, m.user);
+            change(m.user, m.reservation) = std::exchange(change(former, m.reservation), {});
+            excused_.insert({former, m.user});
           },
           [&](const domain::items_exchanged& m) {
             if (m.reservation)

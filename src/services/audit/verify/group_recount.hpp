@@ -37,6 +37,7 @@ private:
   std::map<std::string, std::map<reservation_id, places>> bookings_; // by user
   std::map<std::string, std::map<hold_id, places>> checked_holds_;   // by user; unbooked, made under the present rules
   std::map<hold_id, places> held_; // for bookings from before feature level 4, whose records have no parts
+  std::map<reservation_id, std::string> owners_of_restored_; // staff can assign these to others
   std::map<reservation_id, std::set<domain::ticket_key>> used_;
   bool has_groups_ = false;
   // The rest are of the current entry.
