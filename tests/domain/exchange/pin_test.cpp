@@ -405,6 +405,27 @@ TEST_CASE_METHOD(pinning, "refund: naming the seat of a refund at the provider c
   CHECK(lines.back().amount.fees() == -200);
 }
 
+TEST_CASE_METHOD(pinning, "ledger: a lost dispute and a move that take all the money leave no fee",
+                 "[domain][refund]") {
+  file.limit_per_user = 10;
+  file.fee.amount = 200;
+  apply();
+  leave("ann");
+  enter("ann");
+  auto bought = booking("ann", book("ann", holds("ann", {seats(1, {6, 7})})));
+  auto& move = bought.refunds.emplace_back();
+  move.number = 1;
+  move.moved = 5'000;
+  move.parts = bought.parts;
+  move.created = now.wall + std::chrono::hours{GENERATE(1, 3)};
+  taxed_amount left;
+  for (const auto& line :
+       ledger_of(bought, bought.parts, now.wall, {{now.wall + std::chrono::hours{2}, 0, false, false, 5'400}}))
+    left.add(line.amount);
+  CHECK(left.gross() == 0);
+  CHECK(left.fees() == 0);
+}
+
 TEST_CASE_METHOD(pinning, "refund: each seat that the provider has refunded returns its fee, and no other does",
                  "[domain][refund]") {
   file.limit_per_user = 10;
