@@ -175,6 +175,7 @@ void refund_as_staff(sale& s, dice& d) {
 void exchange_tickets(sale& s, dice& d, booking* b, bool is_buyer) {
   if (b == nullptr)
     return;
+  maybe_park(s, d, *b);
   auto give = some_of(b->tickets, d);
   auto take = instead_of(give, s, d, b->date);
   auto c = is_buyer ? by_buyer(s, *b, "/exchange") : by_staff(*b, "/exchange", d);

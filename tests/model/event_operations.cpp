@@ -77,22 +77,14 @@ void cancel_sales(sale& s, const std::string& date, const std::string& area) {
     expect_equal(preview["refund"].number(), refunded, "a cancellation does what its preview said", "refund");
 }
 
-/// Scans a ticket that was printed now, or before the booking changed.
-void scan(sale& s, dice& d) {
-  auto tickets_of = [&](const booking* b) {
-    return s.api.get("/admin/v1/reservations/" + b->id + "/tickets")["tickets"].items();
-  };
-  if (auto* b = live_booking(s, d); b != nullptr && d.chance(60))
-    for (const auto& t : tickets_of(b))
-      if (t["code"])
-        s.printed_tickets.emplace_back(b, t);
-  const auto* printed = d.pick(s.printed_tickets);
-  if (printed == nullptr)
-    return;
-  const auto& [b, shown] = *printed;
+std::vector<json_value> tickets_of(sale& s, const booking* b) {
+  return s.api.get("/admin/v1/reservations/" + b->id + "/tickets")["tickets"].items();
+}
+
+void scan_ticket(sale& s, dice& d, booking* b, const json_value& shown) {
   auto code = shown["code"].json();
   bool is_valid = std::ranges::any_of(
-      tickets_of(b), [&](const json_value& t) { return t["code"].json() == code && t["status"].text() == "VALID"; });
+      tickets_of(s, b), [&](const json_value& t) { return t["code"].json() == code && t["status"].text() == "VALID"; });
   request call{"POST",
                d.one_of({"/admin/v1/events/", "/api/v1/door/events/"}) + b->date + "/check-ins",
                {{"code", code}, {"scanId", json_string(s.api.new_key())}}};
@@ -108,6 +100,16 @@ void scan(sale& s, dice& d) {
   bool stands = !(d.chance(30) && s.api.send(call).is_ok());
   t->is_used = stands && t->is_seat();
   b->has_parked = b->has_parked || (stands && t->place == "park");
+}
+
+/// Scans a ticket that was printed now, or before the booking changed.
+void scan(sale& s, dice& d) {
+  if (auto* b = live_booking(s, d); b != nullptr && d.chance(60))
+    for (const auto& t : tickets_of(s, b))
+      if (t["code"])
+        s.printed_tickets.emplace_back(b, t);
+  if (const auto* printed = d.pick(s.printed_tickets))
+    scan_ticket(s, d, printed->first, printed->second);
 }
 
 void send_tickets(sale& s, dice& d) {
@@ -126,6 +128,14 @@ void send_tickets(sale& s, dice& d) {
 }
 
 } // namespace
+
+void maybe_park(sale& s, dice& d, booking& b) {
+  if (count(b.tickets, "park") == 0 || !d.chance(40))
+    return;
+  for (const auto& t : tickets_of(s, &b))
+    if (t["code"] && t["area"].text() == "park")
+      return scan_ticket(s, d, &b, t);
+}
 
 operation_list event_operations() {
   return {

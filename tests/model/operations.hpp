@@ -33,6 +33,9 @@ void move_floor(sale& s, dice& d);
 /// The floor's list. Unless `old` is null, the entry gives some of its tickets.
 void join_waiting_list(sale& s, dice& d, booking* old);
 
+/// Often, a buyer who has parking uses it now: just before a change, or in the middle of one.
+void maybe_park(sale& s, dice& d, booking& b);
+
 /// Reconciliation reads the payment.
 void reconcile(sale& s, booking& b);
 
@@ -68,10 +71,10 @@ inline ticket_list free_seats(const sale& s, dice& d, const std::string& date, s
 
 /// As many free seats, any other tickets, or the same places with another ticket type.
 inline ticket_list instead_of(ticket_list tickets, const sale& s, dice& d, const std::string& date) {
+  if (s.show.has_group_rules && d.chance(25)) // extras that cost as much
+    return ticket_list(static_cast<std::size_t>(total(tickets) / s.show.prices.at("parking") + 1), {"park", "adult"});
   if (d.chance(s.show.percent_careful))
     return free_seats(s, d, date, tickets.size());
-  if (s.show.has_group_rules && d.chance(15)) // extras that cost as much
-    return ticket_list(static_cast<std::size_t>(total(tickets) / s.show.prices.at("parking") + 1), {"park", "adult"});
   if (!d.chance(10))
     return s.show.random_tickets(d);
   tickets.front().type = tickets.front().type == "child" ? "adult" : "child";

@@ -14,7 +14,7 @@ std::map<std::string, std::vector<std::uint64_t>> search() {
   std::map<std::string, std::vector<std::uint64_t>> failures;
   for (auto seed = std::stoull(range); seed <= std::stoull(range.substr(range.rfind('.') + 1)); ++seed) {
     sale s{dice{seed}};
-    if (auto broken = play(s, steps_of(seed)))
+    if (auto broken = play(s, steps_of(seed, s.show)))
       failures[broken->promise].push_back(seed);
   }
   return failures;
@@ -27,7 +27,8 @@ void fail_with_shortest_story(std::uint64_t seed, const std::string& promise) {
     return broken && broken->promise == promise ? std::optional{broken->what() + s.api.transcript()} : std::nullopt;
   };
   test::check_sequences<step>(
-      seed, 1, [seed](test::rng&) { return steps_of(seed); }, run, [](const step& one) { return one.what->name; });
+      seed, 1, [seed](test::rng&) { return steps_of(seed, sale{dice{seed}}.show); }, run,
+      [](const step& one) { return one.what->name; });
   FAIL("seed " << seed << " passed when it was repeated");
 }
 
@@ -44,7 +45,7 @@ TEST_CASE("model: Sluice keeps its promises", "[promises]") {
 void expect_to_find(std::uint32_t level, std::set<std::string> unfound) {
   for (std::uint64_t seed = 1; seed <= 3'000 && !unfound.empty(); ++seed) {
     sale s{dice{seed}, level};
-    if (auto broken = play(s, steps_of(seed)))
+    if (auto broken = play(s, steps_of(seed, s.show)))
       unfound.erase(broken->promise);
   }
   CAPTURE(unfound);

@@ -125,6 +125,8 @@ void hold_tickets(sale& s, dice& d, hold h, const ticket_list& wanted, json_fiel
                total(h.tickets) >= answer["replaces"]["refund"].number(),
            "cancelUntil holds", h.id);
   auto& made = s.holds.emplace_back(std::move(h));
+  if (made.replaces != nullptr)
+    maybe_park(s, d, *made.replaces);
   if (d.chance(70))
     pay_for(s, d, made);
 }
@@ -135,8 +137,14 @@ std::optional<hold> enter_as_anybody(sale& s, dice& d) {
 }
 
 void buy(sale& s, dice& d) {
-  if (auto visit = enter_as_anybody(s, d))
-    hold_tickets(s, d, *visit, s.show.random_tickets(d));
+  auto visit = enter_as_anybody(s, d);
+  if (!visit)
+    return;
+  bool adds_parking = s.show.has_group_rules && d.chance(40);
+  auto wanted = adds_parking ? free_seats(s, d, visit->date, 1) : s.show.random_tickets(d);
+  if (adds_parking && count(wanted, "park") == 0)
+    wanted.push_back({"park", "adult"});
+  hold_tickets(s, d, *visit, wanted);
 }
 
 void buy_as_party(sale& s, dice& d) {
@@ -172,7 +180,9 @@ void rebook(sale& s, dice& d) {
   if (!h)
     return;
   h->replaces = old;
-  h->replaced = some_of(old->tickets, d);
+  auto admissions = admissions_among(old->tickets);
+  bool leaves_parking = !admissions.empty() && count(old->tickets, "park") > 0 && d.chance(60);
+  h->replaced = leaves_parking ? admissions : some_of(old->tickets, d);
   json_fields replaces{{"reservationId", json_string(old->id)}, {"items", items_json(h->replaced)}};
   if (h->date != old->date)
     replaces["token"] = json_string(s.on[old->date].tokens[old->user]);

@@ -93,7 +93,7 @@ TEST_CASE("model: it uses every route that changes a booking, with success") {
     }
   for (std::uint64_t seed = 1; seed <= 2'000 && !unused.empty(); ++seed) {
     sale s{dice{seed}};
-    play(s, steps_of(seed));
+    play(s, steps_of(seed, s.show));
     for (const auto& call : s.api.accepted())
       std::erase_if(unused, [&](const auto& route) { return is_call_of(route, call); });
   }

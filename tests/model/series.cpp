@@ -39,18 +39,19 @@ std::string areas_of(const series& s) {
 } // namespace
 
 series::series(dice& d, std::int64_t now)
-    : payment{d.one_of({"card", "card", "redirect", "external"})}, limit{d.one_of({2, 2, 4, 8})},
-      fee{d.one_of({0, 150})}, has_rules{d.chance(50)}, keeps_visits{d.chance(30)},
-      presale_ends{d.chance(20) ? now + 50'000 : 0}, cancel_until{now + d.one_of({100'000, 86'400'000, 86'400'000})},
+    : payment{d.one_of({"card", "card", "redirect", "external"})}, limit{d.one_of({2, 2, 4, 8})}, fee{d.one_of(
+                                                                                                      {0, 150})},
+      has_rules{d.chance(50)}, keeps_visits{d.chance(30)}, presale_ends{d.chance(20) ? now + 50'000 : 0},
+      cancel_until{now + d.one_of({-60'000, 100'000, 86'400'000, 86'400'000, 86'400'000})},
       percent_careful{d.one_of({0, 30, 90})}, demand{d.one_of<std::vector<std::string>>(
                                                   {{"A", "B"},
                                                    {"floor", "floor", "floor", "A"},
                                                    {"talk", "tour", "B"},
                                                    {"A", "A", "B", "floor", "talk", "tour"}})} {}
 
-void series::add_group_rules() {
+void series::add_group_rules(dice& d) {
   has_group_rules = true;
-  prices["parking"] = 600;
+  prices["parking"] = d.one_of({600, 6'000});
   capacities["park"] = 4;
   demand.insert(demand.end(), {"park", "park", "talk"});
 }

@@ -25,7 +25,7 @@ struct series {
   series(dice& d, std::int64_t now);
 
   /// The area park is an extra that requires an admission, floor and talk share a capacity, and a group restricts the tour.
-  void add_group_rules();
+  void add_group_rules(dice& d);
 
   json_fields file() const;
   std::int64_t price_of(const ticket& t) const;
