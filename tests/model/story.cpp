@@ -22,13 +22,13 @@ const std::vector<std::set<std::string_view>> themes{
     {"buy", "move at the counter", "refund in the dashboard", "refuse or accept refunds", "cancel a date"},
     {"buy", "scan a ticket", "rebook", "pay", "exchange as staff"},
 };
-const std::set<std::string_view> theme_of_extras{"buy", "rebook", "pay", "end a payment"};
 
 } // namespace
 
 std::vector<step> steps_of(std::uint64_t seed, const series& show) {
   static const std::vector lists{purchase_operations(), change_operations(), money_operations(), provider_operations(),
                                  event_operations()};
+  const std::set<std::string_view> theme_of_extras{"buy", "rebook", "pay", "end a payment"};
   std::mt19937_64 numbers{~seed};
   bool is_about_extras = show.has_group_rules && numbers() % 3 == 0;
   const auto& theme = is_about_extras ? theme_of_extras : themes[numbers() % themes.size()];
