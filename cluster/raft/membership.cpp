@@ -110,6 +110,7 @@ std::optional<membership> core::impl::remove_voter(const membership& now) const 
                              [&now](node_id v) { return !now.voters.contains(v); });
   auto removable = now.voters.size() > as_leader_.target->voters.size() || !awaited;
   std::optional<membership> best;
+  const progress* quietest = nullptr; // it may just have died
   for (auto v : now.voters) {
     auto* p = find_peer(v);
     if (!p || (!p->lost_its_log() && (as_leader_.target->voters.contains(v) || !removable)))
@@ -122,8 +123,10 @@ std::optional<membership> core::impl::remove_voter(const membership& now) const 
       continue;
     if (!answers(v))
       return next; // the dead first
-    if (!best)
+    if (quietest == nullptr || p->round < quietest->round) {
+      quietest = p;
       best = std::move(next);
+    }
   }
   return best;
 }

@@ -293,4 +293,16 @@ TEST_CASE("raft rule 7: what the dead said before a pause of the leader does not
   CHECK(r.status().members == voters({1, 2}));
 }
 
+TEST_CASE("raft rule 7: of two voters that must go, the one that answered longer ago goes first", "[cluster][raft]") {
+  auto r = leader_of_three();
+  r.wait(50ms);
+  r.hear(2, ack(r.status().term, 1, 1));
+  r.hear(3, ack(r.status().term, 1, 1));
+  r.wait(50ms);
+  auto alive = GENERATE(2u, 3u);
+  r.hear(alive, ack(r.status().term, 1, 1));
+  r.give(towards(voters({1})));
+  CHECK(r.status().members == voters({1, alive}));
+}
+
 } // namespace raft_membership_test
