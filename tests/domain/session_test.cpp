@@ -266,6 +266,18 @@ TEST_CASE("session: extending is bounded, and a repeat extends once", "[domain][
   CHECK(g.block(1).counts().held == 1);
 }
 
+TEST_CASE("session: a repeated extension keeps its outcome without a valid visit", "[domain][session]") {
+  group g;
+  g.now.level = kept_turn_level;
+  g.define(group::two_blocks_and_a_floor());
+  auto id = g.admit("alice");
+  g.hold("alice", id, 1, {group::seats(1, {0})});
+  auto longer = g.get<hold_reply>(alice, extend_hold{id, group::hold_named(1), "r1"});
+  decltype(id) ended{};
+  CHECK(g.get<hold_reply>(alice, extend_hold{ended, group::hold_named(1), "r1"}) == longer);
+  CHECK(g.refused(alice, extend_hold{ended, group::hold_named(1), "r2"}) == errc::not_admitted);
+}
+
 TEST_CASE("session: seats are confirmed before the money is captured, the reservation after", "[domain][session]") {
   group g;
   g.define(group::two_blocks_and_a_floor());

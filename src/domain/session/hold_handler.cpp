@@ -75,12 +75,13 @@ void hold_handler::on(const extend_hold& c) {
     return ctx_.respond(describe_kept_hold(*r, ctx_.now));
   if (buyer_.offers.contains(c.hold))
     return ctx_.refuse(errc::extension_limit, "an offer from a waiting list cannot be extended");
-  if (!buyer_.visit.admits(ctx_.now.log, c.admission))
-    return ctx_.respond(not_admitted_refusal());
   const auto* h = holds_.find(c.hold);
+  bool is_repeat = h != nullptr && std::ranges::contains(h->extended_by, c.request_id);
+  if (!(is_repeat && ctx_.now.level >= kept_turn_level) && !buyer_.visit.admits(ctx_.now.log, c.admission))
+    return ctx_.respond(not_admitted_refusal());
   if (h == nullptr)
     return ctx_.respond(buyer_.unknown_hold(c.hold));
-  if (std::find(h->extended_by.begin(), h->extended_by.end(), c.request_id) == h->extended_by.end()) {
+  if (!is_repeat) {
     const auto& terms = buyer_.visit->terms;
     if (h->extended_by.size() >= terms.hold_extensions_max)
       return ctx_.refuse(errc::extension_limit, "the hold cannot be extended again");
