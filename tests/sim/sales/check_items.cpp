@@ -174,7 +174,8 @@ void item_checker::check_refusal(const entry_stamp& at, const entity_ref& to,
       r.why == errc::ticket_type_sold_out)
     is_true = type != nullptr && type->quota && model_.count_of_type(to.event, type->id) + took.size() > *type->quota;
   if (r.why == errc::requirement_missing) { // the buyer's other holds count for nothing
-    auto sure = merged(beyond(model_.booked_by(to.event, to.user), gave), took);
+    auto leaving = gave.empty() ? gave : merged(gave, rebookings_.items_about_to_go(to.event, to.user));
+    auto sure = merged(beyond(model_.booked_by(to.event, to.user), leaving), took);
     is_true = !rules.front().lacking(all, rules.front().without_cancelled(sure)).empty();
   } else if (r.why == errc::ticket_type_unknown) { // a removed category has none
     is_true = is_true || std::ranges::any_of(took, [&](const item& i) { return !rules.front().category_for_sale(i); });

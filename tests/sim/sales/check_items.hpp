@@ -2,6 +2,7 @@
 // true.
 #pragma once
 
+#include "sim/sales/check_rebookings.hpp"
 #include "sim/sales/check_seating.hpp"
 #include "sim/sales/sale_model.hpp"
 
@@ -10,8 +11,8 @@ namespace sluice::simulation {
 class item_checker {
 public:
   item_checker(scene& run, const history& asked, const stock_checker& stock, const sale_model& model,
-               const seating_checker& seating)
-      : run_{run}, asked_{asked}, stock_{stock}, model_{model}, seating_{seating} {}
+               const seating_checker& seating, const rebooking_checker& rebookings)
+      : run_{run}, asked_{asked}, stock_{stock}, model_{model}, seating_{seating}, rebookings_{rebookings} {}
 
   void end_entry(const entry_stamp& at, event_number event, const std::vector<acquisition>& acquired);
   void compare(const entry_stamp& at, const domain::board_update& board);
@@ -40,6 +41,7 @@ private:
   const stock_checker& stock_;
   const sale_model& model_;
   const seating_checker& seating_;
+  const rebooking_checker& rebookings_;
   std::map<hold_id, std::size_t> exchanges_; // made on request
 };
 

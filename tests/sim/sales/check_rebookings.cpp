@@ -99,6 +99,16 @@ void rebooking_checker::on(const entry_stamp& at, event_number event, const doma
     fail(at, event, f.reservation, "is said to have failed, but the old items are returned");
 }
 
+items rebooking_checker::items_about_to_go(event_number event, const std::string& user) const {
+  items all;
+  for (const auto& [id, s] : all_)
+    if (const auto* old = money_.find(s.old.reservation); s.is_pinned && s.state == rebooking_state::pending &&
+                                                          !s.has_returned && old != nullptr && old->event == event &&
+                                                          old->user == user)
+      all = merged(all, items_in(s.old.parts));
+  return all;
+}
+
 bool rebooking_checker::may_fail(const saga& s, const std::string& failure) const {
   const auto& old = *money_.find(s.old.reservation);
   bool is_changed_at_provider =

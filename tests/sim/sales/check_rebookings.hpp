@@ -29,6 +29,9 @@ public:
   void compare(const entry_stamp& at, const domain::board_update& board);
   void at_the_end(event_number event);
 
+  /// The user's pinned items that a confirmed booking has yet to take away.
+  items items_about_to_go(event_number event, const std::string& user) const;
+
   bool has_moved_value(const reservation_id& id) const { return all_.contains(id) && all_.at(id).moved > 0; }
 
   bool has_failed(const reservation_id& id) const {

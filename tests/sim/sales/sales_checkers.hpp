@@ -23,18 +23,19 @@ public:
   sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock,
                  const money_checker& money)
       : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model},
-        purchases{run, asked, stock, model, seating}, lists{run, asked, lines, stock, model, seating},
-        tickets{run, stock}, messages{run}, changes{run, model, seating}, rebookings{run, asked, lines, model, money},
+        rebookings{run, asked, lines, model, money}, purchases{run, asked, stock, model, seating, rebookings},
+        lists{run, asked, lines, stock, model, seating}, tickets{run, stock}, messages{run}, changes{run, model,
+                                                                                                     seating},
         groups{run, asked, lines, stock, model}, links{run, stock, model}, run_{run}, lines_{lines}, stock_{stock} {}
 
   sale_model model;
   seating_checker seating;
+  rebooking_checker rebookings;
   item_checker purchases;
   waiting_list_checker lists;
   ticket_checker tickets;
   message_checker messages;
   change_checker changes;
-  rebooking_checker rebookings;
   group_checker groups;
   link_checker links;
 
