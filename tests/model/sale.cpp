@@ -49,7 +49,7 @@ void sale::take_parking(booking& b) {
   if (b.give_back(matching(b.tickets, "park")).gave.empty())
     return;
   for (auto& h : holds)
-    if (h.replaces == &b && !h.reservation.empty())
+    if (h.replaces == &b)
       h.replaced_extras = matching(h.replaced, "park");
 }
 
