@@ -100,6 +100,19 @@ TEST_CASE("replica_placer: a live copy stays while a wanted voter is down", "[co
   CHECK(only<change_replicas>(place(seen)).at(0).target.voters == nodes({1, 2, 3, 4}));
 }
 
+TEST_CASE("replica_placer: a move that is no longer wanted is withdrawn", "[control][placer]") {
+  auto seen = healthy(3, 1);
+  replica_placer placer;
+  actions out;
+  for (auto state : {domain::node_state::draining, domain::node_state::active, domain::node_state::active}) {
+    set_state(seen.cluster, 3, state);
+    placer.place(seen, out);
+  }
+  auto changes = only<change_replicas>(out);
+  REQUIRE(changes.size() == 2);
+  CHECK(changes[1].target.voters == nodes({1, 2, 3}));
+}
+
 TEST_CASE("replica_placer: a repair copies two partitions at a time", "[control][placer]") {
   auto seen = healthy(4, 8);
   edit_catalogue(seen.cluster, [](auto& c) {

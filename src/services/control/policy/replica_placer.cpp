@@ -79,7 +79,9 @@ void replica_placer::move_replicas(const observation& seen, bool is_requested, a
     if (!seen.replicas[p].leading || (keeps_only_replicas && present == alone))
       continue;
     auto target = wanted_members(catalogue, {p});
-    if (target == present)
+    if (target != present)
+      moving_.insert({p});
+    else if (moving_.erase({p}) == 0) // otherwise the leader may still have a target that is no longer wanted
       continue;
     if (allowed && !allowed->contains({p}) &&
         std::ranges::any_of(target.voters, [&](node_id n) { return !has_replica(present, n); }))

@@ -43,6 +43,7 @@ private:
   void move_replicas(const observation& seen, bool is_requested, actions& out);
 
   std::map<partition_id, host_time> next_since_; // when each partition's turn to be copied came
+  std::set<partition_id> moving_;                // their last target differed from their members
   std::set<partition_id> departed_;
   std::map<partition_id, host_time> waiting_since_; // when the wait for `delete_after` began
 };
