@@ -80,6 +80,8 @@ void cluster_sim::synced(replica& r, std::uint64_t upto) {
       r.applied = w.install->index;
       r.state = w.install->manifest ? payload_number(*w.install->manifest) : 0;
       r.members = w.install->members;
+      if (w.install->index == 0) // also one that began while this write waited
+        r.checkpoint_void = r.checkpointing;
       ++(w.install->index == 0 ? counts_.vacated : counts_.snapshots_installed);
       if (w.install->index > safety_.committed() || r.state != safety_.rolling(w.install->index))
         violated("node " + std::to_string(r.id.value) + " installs a checkpoint of another history");
