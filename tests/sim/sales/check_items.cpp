@@ -151,7 +151,7 @@ void item_checker::compare(const entry_stamp& at, const domain::board_update& bo
 
 void item_checker::check_refusal(const entry_stamp& at, const entity_ref& to,
                                  const std::vector<domain::wanted_part>& wanted, const items& gave,
-                                 const domain::refusal& r) {
+                                 const std::optional<reservation_id>& changed, const domain::refusal& r) {
   run_.counts[deed::share_refused] += r.why == errc::reserved_for_group ? 1 : 0;
   if (!r.rule || r.rule->kind == domain::rule_kind::event || r.rule->kind == domain::rule_kind::phase ||
       r.rule->kind == domain::rule_kind::stock)
@@ -174,7 +174,7 @@ void item_checker::check_refusal(const entry_stamp& at, const entity_ref& to,
       r.why == errc::ticket_type_sold_out)
     is_true = type != nullptr && type->quota && model_.count_of_type(to.event, type->id) + took.size() > *type->quota;
   if (r.why == errc::requirement_missing) { // the buyer's other holds count for nothing
-    auto leaving = gave.empty() ? gave : merged(gave, rebookings_.items_about_to_go(to.event, to.user));
+    auto leaving = changed ? merged(gave, rebookings_.possibly_pinned(to.event, to.user, *changed)) : gave;
     auto sure = merged(beyond(model_.booked_by(to.event, to.user), leaving), took);
     is_true = !rules.front().lacking(all, rules.front().without_cancelled(sure)).empty();
   } else if (r.why == errc::ticket_type_unknown) { // a removed category has none
@@ -194,14 +194,15 @@ void item_checker::answered(const entry_stamp& at, const entity_ref& to, const d
   if (auto has = model_.booked_by(to.event, to.user); m.replaces && r.why == errc::requirement_missing)
     replaced = beyond(has, beyond(has, items_in(m.replaces->parts)));
   if (!m.best)
-    check_refusal(at, to, m.parts, replaced, r);
+    check_refusal(at, to, m.parts, replaced, m.replaces.transform([](const auto& old) { return old.reservation; }), r);
 }
 
 void item_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::exchange_items& m,
                             const domain::refusal& r) {
   auto has = model_.items_of_user(to.event, to.user);
   if (!m.best)
-    check_refusal(at, to, m.take, beyond(has, beyond(has, items_in(m.give))), r);
+    check_refusal(at, to, m.take, beyond(has, beyond(has, items_in(m.give))), m.reservation.value_or(reservation_id{}),
+                  r);
 }
 
 void item_checker::answered(const entry_stamp& at, const entity_ref& to, const domain::ask_hold& m,

@@ -34,7 +34,7 @@ private:
   void check_quotas(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
   void check_rules(const entry_stamp& at, event_number event, const acquisition& a, const naive_rules& rules);
   void check_refusal(const entry_stamp& at, const entity_ref& to, const std::vector<domain::wanted_part>& wanted,
-                     const items& gave, const domain::refusal& r);
+                     const items& gave, const std::optional<reservation_id>& changed, const domain::refusal& r);
 
   scene& run_;
   const history& asked_;

@@ -99,13 +99,12 @@ void rebooking_checker::on(const entry_stamp& at, event_number event, const doma
     fail(at, event, f.reservation, "is said to have failed, but the old items are returned");
 }
 
-items rebooking_checker::items_about_to_go(event_number event, const std::string& user) const {
+items rebooking_checker::possibly_pinned(event_number event, const std::string& user,
+                                         const reservation_id& except) const {
   items all;
-  for (const auto& [id, s] : all_)
-    if (const auto* old = money_.find(s.old.reservation); s.is_pinned && s.state == rebooking_state::pending &&
-                                                          !s.has_returned && old != nullptr && old->event == event &&
-                                                          old->user == user)
-      all = merged(all, items_in(s.old.parts));
+  for (const auto& [id, parts] : pinned_)
+    if (const auto* b = money_.find(id); id != except && b != nullptr && b->event == event && b->user == user)
+      all = merged(all, beyond(items_in(parts), beyond(items_in(parts), model_.items_of_booking(event, id))));
   return all;
 }
 

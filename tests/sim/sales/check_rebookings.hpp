@@ -29,8 +29,8 @@ public:
   void compare(const entry_stamp& at, const domain::board_update& board);
   void at_the_end(event_number event);
 
-  /// The user's pinned items that a confirmed booking has yet to take away.
-  items items_about_to_go(event_number event, const std::string& user) const;
+  /// The user's items that a client has asked to rebook. The feed does not say when their pin ends.
+  items possibly_pinned(event_number event, const std::string& user, const reservation_id& except) const;
 
   bool has_moved_value(const reservation_id& id) const { return all_.contains(id) && all_.at(id).moved > 0; }
 
