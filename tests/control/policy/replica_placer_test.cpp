@@ -129,10 +129,11 @@ TEST_CASE("replica_placer: a repair copies two partitions at a time", "[control]
     placer.place(seen, out);
     std::vector<std::uint32_t> all;
     for (const auto& change : only<change_replicas>(out))
-      if (change.target.voters.contains({4}))
+      if (const auto& present = seen.replicas[change.partition.value].consensus.members.voters;
+          change.target.voters.contains({4}) && !present.contains({4}))
         all.push_back(change.partition.value);
       else
-        CHECK(change.target.voters == nodes({1, 2, 3}));
+        CHECK(change.target.voters == present);
     return all;
   };
   for (std::uint32_t p = 0; p < 8; ++p)
