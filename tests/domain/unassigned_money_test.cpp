@@ -204,6 +204,18 @@ TEST_CASE_METHOD(booking, "dispute: what a lost one has left can be refunded", "
   CHECK(pay_out() == 14'000);
 }
 
+TEST_CASE_METHOD(booking, "dispute: a lost one settles a refund that a dashboard refund holds back in the same report",
+                 "[domain][refund]") {
+  return_seats({0});
+  return_seats({1}); // not sent until the first is answered
+  auto in_dashboard = GENERATE(2'000, 5'000);
+  reconcile({.refunds = {{"re_x", 0, in_dashboard, refund_state::succeeded}}, .dispute = dispute_state::lost});
+  CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
+  refuse_refund();
+  CHECK(pay_out() == 0);
+  CHECK(open(open_kind::failed) == 0);
+}
+
 TEST_CASE_METHOD(booking, "dispute: a late copy of a report does not reopen it", "[domain][refund]") {
   reconcile({.dispute = dispute_state::open});
   reconcile({.dispute = dispute_state::lost});

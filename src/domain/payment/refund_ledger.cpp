@@ -120,6 +120,8 @@ void settle_part_by_dispute(reservation_handle r, std::uint32_t number, std::int
 
 /// The bank has repaid the buyer. A refund that was under way can also fail after that.
 void settle_by_lost_dispute(reservation_handle r) {
+  if (r->dispute != dispute_state::lost || r.context().now.level < appeals_level)
+    return;
   for (std::uint32_t number = 1; number <= r->refunds.size(); ++number) {
     auto& refund = r->refunds[number - 1];
     bool is_of_rest = r->dispute_amount > 0 && number > r->refunds_at_loss && refund.failure != disputed_failure;
@@ -292,9 +294,9 @@ void move_refund(reservation_handle r, std::uint32_t number, refund_state state,
 
 void advance_refunds(reservation_handle r, std::int64_t reported) {
   const auto& ctx = r.context();
-  if (ctx.now.level >= appeals_level && r->dispute == dispute_state::lost)
-    settle_by_lost_dispute(r);
+  settle_by_lost_dispute(r);
   apply_unassigned_money(r);
+  settle_by_lost_dispute(r); // a refund that was just held back is owed too
   send_next_refund(r, reported);
   if (auto state = r->cancelled_by != 0 ? r->cancelled_state() : r->state; state != r->state) {
     r->reason = state == reservation_state::refund_failed ? "REFUND_REFUSED" : "";
