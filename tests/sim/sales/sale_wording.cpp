@@ -77,7 +77,10 @@ std::string rule_words(const domain::event_definition& d) {
 std::string sale_words(const domain::fact& f) {
   return std::visit(
       overloaded{
-          [](const domain::items_held& x) { return "items of " + brief(x.hold) + " " + x.user + item_words(x.parts); },
+          [](const domain::items_held& x) {
+            return "items of " + brief(x.hold) + " " + x.user + item_words(x.parts) +
+                   (x.replaces.empty() ? "" : " instead of" + item_words(x.replaces));
+          },
           [](const domain::items_exchanged& x) {
             return "exchanged " + brief(x.hold) + " of " + x.user + item_words(x.gave) + " for" + item_words(x.took) +
                    " refund " + std::to_string(x.refund) + " by " + std::string{word_of(x.source)};
