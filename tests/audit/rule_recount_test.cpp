@@ -51,6 +51,15 @@ struct recounted_sale : ruled_sale {
     end_entry();
     return h;
   }
+
+  /// With an id that a rebooking can name.
+  reservation_id books(const std::string& user, const hold_id& hold) {
+    std::array<std::uint8_t, 14> random{1};
+    auto id = make_routed_id<reservation_id>(slot_of(number), number, random, visits.at(user).ticket);
+    get<reservation_reply>(session_of(user), pay_hold{{"pay"}, visits.at(user).id, hold, id, payment_method::free, {}});
+    end_entry();
+    return id;
+  }
 };
 
 using texts = std::vector<std::string>;
@@ -93,17 +102,32 @@ TEST_CASE("rule recount: a rebooking within a shared capacity counts only what i
   auto wanted = GENERATE(1U, 2U);
   g.file.groups[0].capacity = 1 + wanted;
   g.apply();
-  std::array<std::uint8_t, 14> random{1};
-  auto old = make_routed_id<reservation_id>(slot_of(g.number), g.number, random, g.visits.at("ann").ticket);
-  auto hold = g.takes("ann", g.maths, {"adult"}).hold;
-  g.get<reservation_reply>(g.session_of("ann"),
-                           pay_hold{{"pay"}, g.visits.at("ann").id, hold, old, payment_method::free, {}});
+  auto old = g.books("ann", g.takes("ann", g.maths, {"adult"}).hold);
   g.takes("bob", g.lab, {"adult"});
   auto move = g.wish("ann", {g.typed(group::places(g.lab, wanted), texts(wanted, "adult"))});
   move.replaces = replaced_items{old, g.number, {group::places(g.maths, 1)}};
   g.get<hold_reply>(g.session_of("ann"), move);
   CHECK(g.breaches().empty());
   CHECK(g.breaches([](rule_set& r) { r.groups[0].capacity = 1; }) == texts(wanted, "group g")); // Bob's hold, and hers
+}
+
+TEST_CASE("rule recount: follows a rebooking that takes over all of its stock", "[audit]") {
+  recounted_sale g;
+  g.now.level = GENERATE(pin_level, feature_level());
+  auto adult = [&g](std::uint32_t area) { return g.typed(group::places(area, 1), {"adult"}); };
+  auto old = g.books("ann", g.holds("ann", {adult(g.maths), adult(g.lab)}).hold);
+  g.area_at(g.maths).slots = g.area_at(g.lab).slots = {ruled_sale::hours(9, 10)};
+  g.file.starts_at = g.now.wall + std::chrono::hours{1};
+  g.apply();
+  g.end_entry();
+  auto move = g.wish("ann", {g.typed(group::places(g.maths, 1), {"child"})});
+  move.replaces = replaced_items{old, g.number, {group::places(g.maths, 1), group::places(g.lab, 1)}};
+  auto hold = g.get<hold_reply>(g.session_of("ann"), move).hold;
+  CHECK(g.breaches().empty());
+  CHECK(g.breaches([](rule_set& r) { r.types[1].quota = 0; }) == texts{"ticketType child"});
+  g.release("ann", hold);
+  g.takes("bob", g.art, {"child", "child"});
+  CHECK(g.breaches().empty());
 }
 
 } // namespace rule_recount_test

@@ -76,6 +76,8 @@ void rule_recount::take(log_index index, const domain::fact& f, wall_time at) {
             using enum domain::stock_move;
             auto sign = m.move == held ? 1 : m.move == released || m.move == lapsed || m.move == returned ? -1 : 0;
             holdings_[m.hold].stock += sign * static_cast<std::int64_t>(m.quantity + m.seats.size());
+            if (sign < 0)
+              set_leaving(m.hold, {});
             moved_.insert(m.hold);
           },
           [&](const domain::items_held& m) {
@@ -147,9 +149,8 @@ void rule_recount::take_refund(const domain::refund_moved& m) {
 void rule_recount::end_entry() {
   for (const auto& hold : std::exchange(moved_, {})) {
     auto found = holdings_.find(hold);
-    if (found->second.stock > 0)
+    if (found->second.stock > 0 || !found->second.leaving.empty()) // a rebooking may need no stock of its own
       continue;
-    set_leaving(hold, {});
     for (const auto& item : found->second.has)
       taken_[item.type] -= item.quantity;
     if (auto owner = holds_of_.find(found->second.user); owner != holds_of_.end())
