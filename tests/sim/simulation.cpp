@@ -141,6 +141,7 @@ private:
     until(run_.time.now() + 3 * second);
     last.somebody_leads();
     until(run_.time.now() + 9 * second); // calls that are late arrive
+    last.copies_have_ended();
     last.schedules_follow_the_clock();
     operators_.settle();
     until(run_.time.now() + 75 * second);

@@ -163,9 +163,20 @@ void reckoning::check_partitions() {
 }
 
 void reckoning::somebody_leads() {
-  for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p)
-    if (home_.leader({p}) == nullptr)
+  for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p) {
+    if (home_.leader({p}) != nullptr)
+      continue;
+    if (home_.is_refilling_voter({p}))
+      copying_.push_back({p});
+    else
       run_.fail("liveness", "partition " + std::to_string(p) + " has no leader 3 s after the storm");
+  }
+}
+
+void reckoning::copies_have_ended() {
+  for (auto p : copying_)
+    if (home_.leader(p) == nullptr)
+      run_.fail("liveness", "partition " + std::to_string(p.value) + " still waits for a copy of its checkpoint");
 }
 
 void reckoning::schedules_follow_the_clock() {

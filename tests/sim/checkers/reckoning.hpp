@@ -34,8 +34,10 @@ public:
   /// Everything a user was told it has is still there.
   void ask_for_all(const user_client& user);
   void all_was_answered();
-  /// Every partition has a leader.
+  /// Every partition has a leader. It serves already, unless its majority needs a voter that is copying a checkpoint.
   void somebody_leads();
+  /// Those leaders serve too.
+  void copies_have_ended();
   /// Bridges show each event as on sale or not according to the right time, without any request from a buyer.
   void schedules_follow_the_clock();
   /// Every replica has all there is, equal.
@@ -69,6 +71,7 @@ private:
   sim_cluster& home_;
   network& net_;
   std::vector<std::shared_ptr<canary>> canaries_;
+  std::vector<partition_id> copying_;
   std::uint32_t open_questions_ = 0;
 };
 

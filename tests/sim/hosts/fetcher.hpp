@@ -28,6 +28,10 @@ public:
 
   bool is_fetching() const { return !transfers_.empty(); }
 
+  bool is_fetching(partition_id partition, node_id from) const {
+    return transfers_.contains(partition) && transfers_.at(partition).wanted.from == from;
+  }
+
   // ---- the sender ----
   void give(node_id to, const chunk_request& wanted);
 

@@ -128,6 +128,16 @@ replica* sim_cluster::leader(partition_id p) {
   return best;
 }
 
+bool sim_cluster::is_refilling_voter(partition_id p) {
+  return std::ranges::any_of(nodes_, [&](sim_node& source) {
+    auto* r = source.up() ? source.find(p) : nullptr;
+    auto status = r != nullptr ? r->core().status().consensus : raft::status{};
+    return status.role == raft::role::leader && std::ranges::any_of(status.members.voters, [&](node_id voter) {
+             return node(voter).up() && node(voter).fetches().is_fetching(p, source.id());
+           });
+  });
+}
+
 std::vector<node_id> sim_cluster::candidates(partition_id p) const {
   const auto& m = checkers_.cluster.members(p);
   std::vector<node_id> all{m.voters.begin(), m.voters.end()};
