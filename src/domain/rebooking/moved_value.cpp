@@ -113,7 +113,8 @@ std::string moved_value_handler::refund_moved_value(const relayed<forward_refund
   if ((rest < due && (is_undecided || is_automatic)) || is_outdated)
     return std::string{maybe_refunded_failure};
   due = counts ? rest : due;
-  auto beyond_payment = std::max<std::int64_t>(due + refunded_amount(r->refunds) - r->amount, 0);
+  // The records can exceed the payment already, while a refund that the dashboard has overtaken is being sent.
+  auto beyond_payment = std::clamp<std::int64_t>(due + refunded_amount(r->refunds) - r->amount, 0, due);
   auto assigned = counts ? std::min(due, split.unassigned) : beyond_payment;
   due -= assigned;
   if (is_undecided && due > 0 && split.unassigned > assigned)

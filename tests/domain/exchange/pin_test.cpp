@@ -240,6 +240,26 @@ TEST_CASE_METHOD(pinning, "moved value: after a refund at the provider, the orig
   CHECK(statement_of(bought, 10'000, refunds).refunds.back().gross() == 3'000);
 }
 
+TEST_CASE_METHOD(pinning, "moved value: a dashboard refund that overtook another refund has paid it too",
+                 "[domain][rebooking]") {
+  now.level = unassigned_level;
+  auto c = pinning_first_seat();
+  auto next = fresh_id<reservation_id>();
+  c.old.moved = 5'000;
+  c.old.refund = 0;
+  get<change_preview>(queue, c);
+  run(queue, replace_items{next, other_date, c.old});
+  get<reservation_reply>(session_of("ann"), refund_reservation{.reservation = paid, .key = "sorry", .amount = 2'000});
+  run(session_of("ann"), note_provider_change{paid, {.refunds = {{"re_x", 0, 10'000, refund_state::succeeded}}}});
+  auto decision = GENERATE(provider_refund_is::undecided, provider_refund_is::another, provider_refund_is::automatic);
+  run(queue, forward_refund{paid, next, other_date, to_text(next) + "-1", 5'000, {}, {}, 0, decision});
+  CHECK(sent<refund_forwarded>().back().failure.empty());
+  settle("ann", charge_step::refund, charge_outcome::refused, "charge_already_refunded");
+  auto split = split_of(booking("ann", paid));
+  CHECK(std::tie(split.refunded, split.owed, split.moved) == std::tuple{10'000, 0, 0});
+  CHECK(charges.empty());
+}
+
 TEST_CASE_METHOD(pinning, "pin: a rebooking that the other date has refused stays refused", "[domain][rebooking]") {
   auto c = wish("ann", {seats(1, {4})});
   auto first = c;
