@@ -269,8 +269,12 @@ bool limit_checker::fits(event_number event, const sale& s, const purchase& adde
 bool limit_checker::has_seat(event_number event, const std::string& user) const {
   auto s = sales_.find(event);
   return s != sales_.end() && !s->second.exempt.contains(user) &&
-         std::ranges::any_of(s->second.purchases, [&user](const auto& known) {
-           return known.second.visit && known.second.people.size() == 1 && known.second.people.front() == user;
+         std::ranges::any_of(s->second.purchases, [&](const auto& known) {
+           const purchase& p = known.second;
+           auto admissions = p.seats + p.shared;
+           for (const auto& [area, places] : p.places)
+             admissions -= stock_.is_extra(event, area) ? places : 0;
+           return p.visit && p.people.size() == 1 && p.people.front() == user && admissions > 0;
          });
 }
 
