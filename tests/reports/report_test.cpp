@@ -395,6 +395,26 @@ TEST_CASE("ledger: a payment and its refunds have their receipts, their tax and 
   CHECK(shown(ledger, {"receipt"}) == lines{number, number + "-R1", number + "-R2"});
 }
 
+TEST_CASE("ledger: a dashboard refund beside one that staff have paid returns no more tax, once it is assigned",
+          "[reports]") {
+  reported_sale g;
+  g.now.level = unassigned_level;
+  g.file.tax = {7'000};
+  g.apply();
+  auto id = g.buys("ann", {group::seats(1, {0, 1})});
+  auto ann = g.session_of("ann");
+  g.get<reservation_reply>(ann, cancel_reservation{id, true});
+  g.settle("ann", charge_step::refund, charge_outcome::refused, "balance_insufficient");
+  g.get<reservation_reply>(ann, resolve_refund{.reservation = id, .number = 1, .by = "clerk"});
+  g.run(ann, note_provider_change{id, {.refunds = {{"re_x", 0, 10'000, refund_state::succeeded}}}});
+  CHECK(shown(g.ledger(), {"payment", "tax"}) == lines{"card 654", "other -654", "card -654"});
+  bool is_same_money = GENERATE(true, false);
+  g.get<reservation_reply>(
+      ann, refund_reservation{.reservation = id, .key = "why", .assigns = refund_assignment{is_same_money ? 1U : 0U}});
+  CHECK(sum(g.ledger(), "amount") == (is_same_money ? 0 : -10'000));
+  CHECK(sum(g.ledger(), "tax") == 0);
+}
+
 TEST_CASE("ledger: no exchange moves money to another tax rate", "[reports]") {
   reported_sale g;
   g.now.level = billing_level;

@@ -38,10 +38,11 @@ std::string accounts_checker::differs_in_tax(const reports::booking_history& his
     return {};
   domain::taxed_amount kept;
   std::int64_t by_hand = 0; // the provider's dashboard can refund the same money again, which then has no tax to return
-  for (const auto& line : all) {
-    kept.add(line.amount);
+  for (const auto& line : all)
     by_hand -= line.payment == "other" ? line.amount.gross() : 0;
-  }
+  for (const auto& line : all) // unassigned money may be what staff have paid, and then has the same tax
+    if (by_hand == 0 || line.refund == 0 || history.refunds().at(line.refund - 1).unassigned == 0)
+      kept.add(line.amount);
   for (const auto& [rate, gross] : kept.gross_by_rate())
     if (gross < (rate == 0 ? -by_hand : 0) ||
         kept.taxes[rate] != domain::tax_in(std::max<std::int64_t>(gross, 0), rate))
