@@ -289,8 +289,8 @@ void answer_checker::on(const domain::refund_reservation& m, const domain::reser
   auto has_key = [&m](const domain::refund_record& refund) { return refund.key == m.key; };
   if (std::count_if(r.refunds.begin(), r.refunds.end(), has_key) != 1)
     return fail("key " + m.key + " does not stand for exactly one refund");
-  auto [granted, is_new] = refunds_.try_emplace({m.reservation, m.key}, granted_refund{m.amount, at_.index});
-  if (!is_new && granted->second.amount != m.amount)
+  auto [granted, is_new] = refunds_.try_emplace({m.reservation, m.key}, granted_refund{m.amount, m.parts, at_.index});
+  if (!is_new && !granted->second.is_repeated_by(m))
     return fail("key " + m.key + " was answered for two different refunds");
   // A refund of the rest shrinks if the provider has less.
   const auto& made = *std::find_if(r.refunds.begin(), r.refunds.end(), has_key);
@@ -307,7 +307,7 @@ void answer_checker::on(const domain::refund_reservation& m, const domain::refus
   auto granted = refunds_.find({m.reservation, m.key});
   bool has_moved = r.why == errc::reservation_unknown || lines_.removed(to_->event);
   if (granted != refunds_.end() && granted->second.since < at_.index && !has_moved &&
-      (granted->second.amount == m.amount || r.why != errc::idempotency_key_reused))
+      (granted->second.is_repeated_by(m) || r.why != errc::idempotency_key_reused))
     fail("key " + m.key + " was granted before, and is now refused with " + std::string{code_of(r.why)});
 }
 

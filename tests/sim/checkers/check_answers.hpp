@@ -88,8 +88,11 @@ private:
   std::map<hold_id, std::set<wall_time>> extended_to_;
 
   struct granted_refund {
-    std::optional<std::int64_t> amount; // as it was asked for; repeats differ in nothing else
+    std::optional<std::int64_t> amount; // these two as they were asked for
+    std::vector<domain::wanted_part> parts;
     log_index since = 0;
+
+    bool is_repeated_by(const domain::refund_reservation& m) const { return m.amount == amount && m.parts == parts; }
   };
 
   std::map<std::pair<reservation_id, std::string>, granted_refund> refunds_; // by key
