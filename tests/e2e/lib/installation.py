@@ -23,6 +23,14 @@ def put_package(host, package):
     shutil.copy(package, host.file("/root"))
 
 
+class ClosingClient(Client):
+    """Keeps no idle connection, since a reload of nginx closes those, perhaps just as the next request is sent."""
+
+    def request(self, *arguments, **options):
+        with contextlib.closing(self):
+            return super().request(*arguments, **options)
+
+
 class Shop:
     """Buyers who come through the proxy, over TLS. They retry nothing."""
 
@@ -33,7 +41,7 @@ class Shop:
         self.sold = set()
 
     def client(self):
-        client = Client(443, host=PROXY)
+        client = ClosingClient(443, host=PROXY)
         client.tls = self.tls
         return client
 
