@@ -115,6 +115,7 @@ check_compatibility() {
   main_build check e2e long
   build_strictly build sluiced sluicectl sandbox-provider e2e_programs
   suites=$(python3 -B tools/checks/compatibility.py "$tree")
+  ln -s "$PWD/build-released" "$tree" # some cases need the programs that tools/released builds
   cd "$tree" && need_npm_packages && cd - >/dev/null || return # the versions that these suites were written for
   for suite in $suites; do
     also "released_$suite" 30 900 env SLUICE_BIN="$PWD/build/bin" SLUICE_TEST_OUTPUT="$output/released_$suite" "$tree/tests/e2e/run" "$suite"
