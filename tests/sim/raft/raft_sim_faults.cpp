@@ -397,7 +397,9 @@ void cluster_sim::say_absurd() {
 void cluster_sim::change_members() {
   if (nodes_.size() + 6 > nodes_max)
     return;
-  auto voters_min = weather_.wipe_every > 0 ? std::size_t{3} : std::size_t{1};
+  // As in `may_lose_disk`, most voters keep their logs. A leader cannot know of a disk that was lost a moment ago.
+  auto lost = static_cast<std::size_t>(std::ranges::count(nodes_, true, &replica::lost));
+  auto voters_min = std::max<std::size_t>(weather_.wipe_every > 0 ? 3 : 1, 2 * lost + 1);
   auto next = target_;
   auto pick = [this](const std::set<node_id>& of) {
     auto i = of.begin();
