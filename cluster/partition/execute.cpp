@@ -300,7 +300,8 @@ void core::answer_queries(const reading& now, outputs& out) {
       return false;
     std::erase_if(ready.second, [&](query& q) {
       auto of = q.to.event;
-      if (!state_.slots.is_here(of)) {
+      bool is_for_partition = q.is_barrier && !of;
+      if (!is_for_partition && !state_.slots.is_here(of)) {
         out.refusals.push_back({q.from, errc::not_leader, state_.slots.home_of(of)});
         return true;
       }

@@ -98,7 +98,7 @@ struct node::components {
   std::chrono::seconds feed_retention{settings.feed_retention_seconds};
 
   rpc::command_port commands{routes};
-  delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, pools, jobs}};
+  delivery::feed_server feed_pages{{folder.store(), replicas.log(), routes, calls, commands, pools, jobs}};
   delivery::feed_reader feed{
       {&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system(), pools};
   delivery::consumer_watch consumers{{&pools,

@@ -62,6 +62,12 @@ struct page {
   }
 };
 
+/// A position beyond the log is from before a recovery, or from this leader's successor. The search by time is right only for the
+/// first: if the successor's clock is behind, it would repeat records.
+inline bool needs_current_leader(const page_request& asked, log_index applied) {
+  return asked.after.index > applied;
+}
+
 /// The part that a partition's core knows, as of entry `applied`.
 page begin_page(partition_id partition, const partition::slot_table& slots, log_index applied);
 

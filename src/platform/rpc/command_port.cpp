@@ -28,6 +28,11 @@ void command_port::stop() {
     thread_.join();
 }
 
+void command_port::confirm_leadership(partition_id partition, on_reply done) {
+  barriers_.confirm(partition, std::move(done));
+  boost::asio::post(context_, [this] { ticker_.start(); });
+}
+
 void command_port::confirm_leadership(event_number event, on_reply done) {
   barriers_.confirm(event, std::move(done));
   boost::asio::post(context_, [this] { ticker_.start(); });

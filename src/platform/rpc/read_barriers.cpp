@@ -2,13 +2,12 @@
 
 namespace sluice::rpc {
 
-void read_barriers::confirm(event_number event, on_reply done) {
+void read_barriers::confirm(partition_id partition, event_number event, on_reply done) {
   constexpr std::chrono::seconds timeout{5};
   std::unique_lock lock{lock_};
   auto number = ++last_number_;
   waiting_.emplace(number, waiting{std::chrono::steady_clock::now() + timeout, std::move(done)});
   lock.unlock();
-  auto partition = routes_.partition_of(event);
   if (!routes_.local().handle_of(partition))
     return finish(number, false);
   routes_.local().ask(partition, {{entity_ref::of_event(event), routes_.origin_of(port_, number), {}, true}});

@@ -21,7 +21,10 @@ public:
 
   /// Calls `done` once. With `domain::done`, a majority has confirmed after this call that this node leads the event, and
   /// it has executed every entry that was committed before.
-  void confirm(event_number event, on_reply done);
+  void confirm(event_number event, on_reply done) { confirm(routes_.partition_of(event), event, std::move(done)); }
+
+  /// The same for a partition, whichever events it has.
+  void confirm(partition_id partition, on_reply done) { confirm(partition, {}, std::move(done)); }
 
   /// Fails those that wait for too long. To be called several times a second.
   /// Returns whether any barrier is still open.
@@ -35,6 +38,7 @@ private:
     on_reply done;
   };
 
+  void confirm(partition_id partition, event_number event, on_reply done);
   void finish(std::uint64_t number, bool is_confirmed);
 
   actors::cluster_router& routes_;

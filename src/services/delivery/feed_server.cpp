@@ -14,13 +14,23 @@ feed_server::feed_server(const parts& p) : parts_{p} {
   p.jobs.every(rpc::calls::feed_written::timeout / 2, "feed long polls", [this](auto) { version_.release_waiters(); });
 }
 
-void feed_server::serve_page(const feed::page_request& request, const on_page& done) const {
+void feed_server::serve_if_leading(const feed::page_request& request, const on_page& done) const {
+  parts_.commands.confirm_leadership(request.partition, [this, request, done](const domain::reply& reply) {
+    if (std::holds_alternative<domain::refusal>(reply))
+      return done(rpc::not_the_leader());
+    serve_page(request, done, true);
+  });
+}
+
+void feed_server::serve_page(const feed::page_request& request, const on_page& done, bool is_confirmed) const {
   auto replica = parts_.routes.local().handle_of(request.partition);
   if (!replica)
     return done(rpc::not_the_leader());
-  auto look = [this, request, done](const partition::core& core) {
+  auto look = [this, request, done, is_confirmed](const partition::core& core) {
     if (!core.leading())
       return done(rpc::not_the_leader());
+    if (!is_confirmed && feed::needs_current_leader(request, core.applied()))
+      return serve_if_leading(request, done);
     auto page = feed::begin_page(request.partition, core.slots(), core.applied());
     auto fill = [this, request, done, page = std::move(page)]() mutable {
       parts_.log.drain_feed();

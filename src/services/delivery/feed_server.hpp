@@ -5,6 +5,7 @@
 #include "actors/node_pools.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/log_writer.hpp"
+#include "platform/rpc/command_port.hpp"
 #include "platform/rpc/rpc_channel.hpp"
 #include "services/delivery/feed_version.hpp"
 
@@ -18,6 +19,7 @@ public:
     storage::log_writer& log;
     actors::cluster_router& routes;
     rpc::rpc_channel& calls;
+    rpc::command_port& commands;
     actors::node_pools& pools;
     actors::job_scheduler& jobs;
   };
@@ -30,7 +32,8 @@ public:
 private:
   using on_page = rpc::rpc_channel::on_answer<rpc::calls::feed_page>;
 
-  void serve_page(const feed::page_request& request, const on_page& done) const;
+  void serve_page(const feed::page_request& request, const on_page& done, bool is_confirmed = false) const;
+  void serve_if_leading(const feed::page_request& request, const on_page& done) const;
 
   parts parts_;
   feed_version version_;

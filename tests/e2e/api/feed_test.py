@@ -1,6 +1,7 @@
 """The feed and its consumers, on one node and through moves and failovers."""
 import collections
 import json
+import shutil
 
 from cluster import PARTITIONS, ClusterCase
 from harness import Case, Customer, definition, main, wait_for
@@ -61,6 +62,21 @@ class OneNode(Case):
         self.node.admin("DELETE", "/keys/reader")
         Customer(self.node, "live").join()
         self.assertIsNone(again.next())
+
+    def test_an_offset_beyond_the_log_continues_by_its_time(self):
+        node = self.make_node(name="rolled-back").start()
+        node.put_event(definition("show"))
+        node.stop()
+        earlier = shutil.copytree(node.data, node.data.with_name("earlier"))
+        node.start()
+        for n in range(100):
+            Customer(node, "show", f"lost-{n}").join()
+        offset = facts(node, event="show")[-1]["offset"]
+        node.stop()
+        shutil.rmtree(node.data)
+        earlier.rename(node.data)
+        Customer(node.start(), "show", "ann").join()
+        self.assertEqual([f["data"]["userId"] for f in facts(node, type="ticket.joined", after=offset)], ["ann"])
 
     def test_facts_outlive_their_event(self):
         self.node.put_event(definition("brief"))

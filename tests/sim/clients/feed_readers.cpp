@@ -63,9 +63,14 @@ feed::pages feed_readers::pages_after(const feed_offset& offset) {
       auto was_stormy = std::exchange(run_.stormy, false); // the power goes only within a node's own turn
       node.writer().write_feed();
       run_.stormy = was_stormy;
+      feed::page_request asked{partition, position_in(offset, partition),
+                               static_cast<std::uint32_t>(run_.dice.below(1'000))};
+      if (feed::needs_current_leader(asked, r->core().applied()) && &*r != home_.leader(partition)) {
+        all.erase(partition); // its read barrier fails
+        continue;
+      }
       auto& page = all[partition] = feed::begin_page(partition, r->core().slots(), r->core().applied());
-      feed::fill_page(page, node.disk(),
-                      {partition, position_in(offset, partition), static_cast<std::uint32_t>(run_.dice.below(1'000))});
+      feed::fill_page(page, node.disk(), asked);
     }
   return all;
 }
