@@ -166,7 +166,7 @@ void reckoning::somebody_leads() {
   for (std::uint32_t p = 0; p < home_.assigned().partitions(); ++p) {
     if (home_.leader({p}) != nullptr)
       continue;
-    if (home_.is_refilling_voter({p}))
+    if (home_.majority_awaits_checkpoint({p}))
       copying_.push_back({p});
     else
       run_.fail("liveness", "partition " + std::to_string(p) + " has no leader 3 s after the storm");

@@ -128,13 +128,16 @@ replica* sim_cluster::leader(partition_id p) {
   return best;
 }
 
-bool sim_cluster::is_refilling_voter(partition_id p) {
+bool sim_cluster::majority_awaits_checkpoint(partition_id p) {
   return std::ranges::any_of(nodes_, [&](sim_node& source) {
     auto* r = source.up() ? source.find(p) : nullptr;
     auto status = r != nullptr ? r->core().status().consensus : raft::status{};
-    return status.role == raft::role::leader && std::ranges::any_of(status.members.voters, [&](node_id voter) {
-             return node(voter).up() && node(voter).fetches().is_fetching(p, source.id());
-           });
+    auto is_up = [&](node_id voter) { return node(voter).up(); };
+    auto is_ready = [&](node_id voter) { return is_up(voter) && !node(voter).fetches().is_fetching(p, source.id()); };
+    auto is_majority = [&voters = status.members.voters](auto counts) {
+      return 2 * std::ranges::count_if(voters, counts) > std::ssize(voters);
+    };
+    return status.role == raft::role::leader && is_majority(is_up) && !is_majority(is_ready);
   });
 }
 

@@ -55,8 +55,8 @@ public:
   bool is_at_work();
   /// Some replica is copying a checkpoint.
   bool is_fetching();
-  /// A leader is elected, and a voter is copying its checkpoint.
-  bool is_refilling_voter(partition_id p);
+  /// A leader is elected, but it has a majority only with a voter that is still copying its checkpoint.
+  bool majority_awaits_checkpoint(partition_id p);
   /// Somebody leads, is awake, and hears a majority that hears it.
   bool can_work(partition_id p);
   /// Where a request for this partition may be sent when nobody knows better.
