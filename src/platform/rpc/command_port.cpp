@@ -28,13 +28,8 @@ void command_port::stop() {
     thread_.join();
 }
 
-void command_port::confirm_leadership(partition_id partition, on_reply done) {
-  barriers_.confirm(partition, std::move(done));
-  boost::asio::post(context_, [this] { ticker_.start(); });
-}
-
-void command_port::confirm_leadership(event_number event, on_reply done) {
-  barriers_.confirm(event, std::move(done));
+void command_port::confirm_leadership(read_barriers::scope of, on_reply done) {
+  barriers_.confirm(of, std::move(done));
   boost::asio::post(context_, [this] { ticker_.start(); });
 }
 

@@ -43,8 +43,7 @@ public:
   }
 
   /// A read barrier; see read_barriers::confirm.
-  void confirm_leadership(event_number event, on_reply done);
-  void confirm_leadership(partition_id partition, on_reply done);
+  void confirm_leadership(read_barriers::scope of, on_reply done);
 
 private:
   domain::reply wait_for(const std::function<void(on_reply)>& begin);

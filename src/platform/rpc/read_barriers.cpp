@@ -2,8 +2,11 @@
 
 namespace sluice::rpc {
 
-void read_barriers::confirm(partition_id partition, event_number event, on_reply done) {
+void read_barriers::confirm(scope of, on_reply done) {
   constexpr std::chrono::seconds timeout{5};
+  bool is_event = std::holds_alternative<event_number>(of);
+  auto event = is_event ? std::get<event_number>(of) : event_number{};
+  auto partition = is_event ? routes_.partition_of(event) : std::get<partition_id>(of);
   std::unique_lock lock{lock_};
   auto number = ++last_number_;
   waiting_.emplace(number, waiting{std::chrono::steady_clock::now() + timeout, std::move(done)});

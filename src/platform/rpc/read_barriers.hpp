@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <variant>
 
 namespace sluice::rpc {
 
@@ -16,15 +17,14 @@ namespace sluice::rpc {
 class read_barriers final : public actors::answer_port {
 public:
   using on_reply = std::function<void(const domain::reply&)>;
+  /// An event, or a partition with whichever events it has.
+  using scope = std::variant<event_number, partition_id>;
 
   explicit read_barriers(actors::cluster_router& routes) : routes_{routes}, port_{routes.add_port(*this)} {}
 
-  /// Calls `done` once. With `domain::done`, a majority has confirmed after this call that this node leads the event, and
+  /// Calls `done` once. With `domain::done`, a majority has confirmed after this call that this node leads the scope, and
   /// it has executed every entry that was committed before.
-  void confirm(event_number event, on_reply done) { confirm(routes_.partition_of(event), event, std::move(done)); }
-
-  /// The same for a partition, whichever events it has.
-  void confirm(partition_id partition, on_reply done) { confirm(partition, {}, std::move(done)); }
+  void confirm(scope of, on_reply done);
 
   /// Fails those that wait for too long. To be called several times a second.
   /// Returns whether any barrier is still open.
@@ -38,7 +38,6 @@ private:
     on_reply done;
   };
 
-  void confirm(partition_id partition, event_number event, on_reply done);
   void finish(std::uint64_t number, bool is_confirmed);
 
   actors::cluster_router& routes_;
