@@ -232,11 +232,9 @@ bool limit_checker::is_exempt(const sale& s, const purchase& p) {
 }
 
 std::uint32_t limit_checker::counted(event_number event, const purchase& p) const {
-  auto count = p.seats + p.shared;
-  for (const auto& [area, places] : p.places) {
-    bool is_parking = stock_.placed(event)->blocks.at(area.value - 1).id == parking_area;
-    count -= stock_.was_cancelled(event, area) || is_parking ? places : 0;
-  }
+  auto count = p.count_without([&](block_number area) {
+    return stock_.was_cancelled(event, area) || stock_.placed(event)->blocks.at(area.value - 1).id == parking_area;
+  });
   return count - std::min(count, p.replaced);
 }
 
@@ -271,10 +269,8 @@ bool limit_checker::has_seat(event_number event, const std::string& user) const 
   return s != sales_.end() && !s->second.exempt.contains(user) &&
          std::ranges::any_of(s->second.purchases, [&](const auto& known) {
            const purchase& p = known.second;
-           auto admissions = p.seats + p.shared;
-           for (const auto& [area, places] : p.places)
-             admissions -= stock_.is_extra(event, area) ? places : 0;
-           return p.visit && p.people.size() == 1 && p.people.front() == user && admissions > 0;
+           return p.visit && p.people.size() == 1 && p.people.front() == user &&
+                  p.count_without([&](block_number area) { return stock_.is_extra(event, area); }) > 0;
          });
 }
 

@@ -57,6 +57,14 @@ private:
     std::uint32_t replaced = 0;                   // seats that its booking will return
     std::uint32_t shared = 0;                     // of those, the ones that it then has beside `seats`
     std::map<block_number, std::uint32_t> places; // of `seats`, those in areas
+
+    /// `seats` and `shared`, without the places in the areas that `is_left_out` names.
+    std::uint32_t count_without(auto is_left_out) const {
+      auto count = seats + shared;
+      for (const auto& [area, taken] : places)
+        count -= is_left_out(area) ? taken : 0;
+      return count;
+    }
   };
 
   struct sale {
