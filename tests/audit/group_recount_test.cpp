@@ -120,6 +120,25 @@ TEST_CASE("group recount: a booking whose record has no parts is an admission un
   }
 }
 
+TEST_CASE("group recount: a booking that was cancelled without a refund record has no items", "[audit]") {
+  reservation_moved cancelled;
+  cancelled.user = "ann";
+  cancelled.state = reservation_state::refund_pending;
+  SECTION("its ticket meets no requirement") {
+    feed f{{floor_area}};
+    CHECK(f.accepts(cancelled));
+    CHECK_FALSE(f.accepts(f.hold(1, parking)));
+  }
+  SECTION("its parking requires no ticket") {
+    feed f{{parking}};
+    CHECK(f.accepts(cancelled));
+    auto later = f.hold(1, floor_area);
+    CHECK(f.accepts(later));
+    f.booking = later.reservation;
+    CHECK(f.accepts_refund_of_ticket());
+  }
+}
+
 TEST_CASE("group recount: an override also covers what the buyer is paying for", "[audit]") {
   feed f{{floor_area}};
   auto paid = f.hold(1, parking);

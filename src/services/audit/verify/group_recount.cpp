@@ -75,6 +75,13 @@ group_recount::places& group_recount::change(const std::string& user, const rese
   return bookings_[user][booking];
 }
 
+void group_recount::end_booking(const std::string& user, const reservation_id& booking) {
+  if (auto own = bookings_.find(user); own != bookings_.end() && own->second.contains(booking)) {
+    change(user, booking);
+    own->second.erase(booking);
+  }
+}
+
 void group_recount::excuse_holds(const domain::rule_set& rules, const std::string& user, const places& had) {
   auto lacking_beside = [&rules](const places& booked, places held) {
     for (const auto& [block, count] : booked)
@@ -121,7 +128,7 @@ void group_recount::take(const domain::fact& f) {
           },
           [&](const domain::reservation_moved& m) {
             if (m.state != domain::reservation_state::confirmed)
-              return;
+              return end_booking(m.user, m.reservation);
             leaving_.erase(m.hold);
             add_places(change(m.user, m.reservation) = m.parts.empty() ? held_[m.hold] : places{}, m.parts);
             held_.erase(m.hold);
@@ -151,7 +158,7 @@ void group_recount::take(const domain::fact& f) {
             note_overrides(m.user, m.overrides.which);
           },
           [&](const domain::refund_moved& m) {
-            if (m.is_new)
+            if (m.is_new && bookings_[m.user].contains(m.reservation))
               add_places(change(m.user, m.reservation), m.refund.parts, -1);
             if (m.is_new && m.refund.keeps_dependants)
               excused_.insert(m.user);

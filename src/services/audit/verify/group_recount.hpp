@@ -27,6 +27,8 @@ private:
 
   /// What the buyer has booked, for a change. It remembers what they had before this entry.
   places& change(const std::string& user, const reservation_id& booking);
+  /// Cancellations from before feature level 5 have no record of the refund.
+  void end_booking(const std::string& user, const reservation_id& booking);
   /// A hold that loses its requirement by an override may still be booked.
   void excuse_holds(const domain::rule_set& rules, const std::string& user, const places& had);
   places booked_by(const std::string& user) const;
