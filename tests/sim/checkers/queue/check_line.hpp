@@ -64,6 +64,7 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::places_drawn& f);
   void on(const entry_stamp& at, event_number event, const domain::visits_renewed& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
+  void on(const entry_stamp& at, event_number event, const domain::stock_defined& f);
   void end_entry(const entry_stamp& at, event_number event);
   /// The event has executed this command, which leaves no record.
   void executed(const entry_stamp& at, event_number event, const domain::end_visits& c);

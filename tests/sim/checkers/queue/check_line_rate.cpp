@@ -85,6 +85,12 @@ void line_checker::check_stock_at_level_4(const entry_stamp& at, event_number ev
              std::to_string(without) + " people inside");
 }
 
+/// In one entry, a definition adds a place, somebody is called, its block reports it, and the next definition removes it.
+void line_checker::on(const entry_stamp&, event_number event, const domain::stock_defined&) {
+  if (auto l = lines_.find(event); l != lines_.end() && available(event) > 0)
+    l->second.called_without_stock_at = 0;
+}
+
 /// Nobody is called to a sale that was sold out and still is, with no place free in between.
 void line_checker::check_sold_out(const entry_stamp& at, event_number event, line& l) {
   bool was_sold_out = std::exchange(l.was_sold_out, l.definition->sells() && sold_out(event));
