@@ -100,7 +100,7 @@ void waiting_list_checker::move(const entry_stamp& at, event_number event, entry
   e.moved_at = at.index;
   if (f.is_edit && e.state == waiting && f.wish.area == e.wish.area && f.wish.category == e.wish.category &&
       f.wish.quantity == e.wish.quantity && asked_.listed(event, f.user, f.wish)) {
-    e.wish = f.wish;
+    e.edited.emplace(at.index, std::exchange(e.wish, f.wish));
     return;
   }
   bool is_of_offer = f.state == accepted || f.state == declined || f.state == expired;
@@ -340,8 +340,12 @@ void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to,
                                     const domain::waiting_list_reply& r) {
   const auto& entries = events_[to.event].entries;
   auto number = r.entries.at(0).entry.number;
+  auto had_wish = [&](const entry& e) {
+    auto [first, last] = e.edited.equal_range(at.index); // a later request in the same log entry may have edited it
+    return e.wish == m.wish || std::any_of(first, last, [&m](const auto& before) { return before.second == m.wish; });
+  };
   if (auto e = entries.find(number);
-      e == entries.end() || e->second.user != to.user || (e->second.wish != m.wish && !m.edits))
+      e == entries.end() || e->second.user != to.user || !(m.edits || had_wish(e->second)))
     fail(at, to.event, number, "is not what " + to.user + " asked for");
 }
 
