@@ -209,11 +209,25 @@ TEST_CASE_METHOD(booking, "dispute: a lost one settles a refund that a dashboard
   return_seats({0});
   return_seats({1}); // not sent until the first is answered
   auto in_dashboard = GENERATE(2'000, 5'000);
-  reconcile({.refunds = {{"re_x", 0, in_dashboard, refund_state::succeeded}}, .dispute = dispute_state::lost});
+  auto has_amount = GENERATE(false, true);
+  reconcile({.refunds = {{"re_x", 0, in_dashboard, refund_state::succeeded}},
+             .dispute = dispute_state::lost,
+             .lost_to_disputes = has_amount ? price - in_dashboard : 0});
   CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
-  refuse_refund();
-  CHECK(pay_out() == 0);
+  while (!charges.empty())
+    refuse_refund();
+  CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
   CHECK(open(open_kind::failed) == 0);
+}
+
+TEST_CASE_METHOD(booking, "dispute: a lost one does not settle a later refund of the rest, nor its retry",
+                 "[domain][refund]") {
+  reconcile({.dispute = dispute_state::lost, .lost_to_disputes = 6'000});
+  get<reservation_reply>(alice, refund_reservation{.reservation = first, .key = "sorry", .amount = 5'000});
+  refuse_refund();
+  get<reservation_reply>(alice, resolve_refund{first, 1, true});
+  refuse_refund();
+  CHECK(open(open_kind::failed) == 5'000);
 }
 
 TEST_CASE_METHOD(booking, "dispute: a late copy of a report does not reopen it", "[domain][refund]") {

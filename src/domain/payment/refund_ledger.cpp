@@ -118,14 +118,27 @@ void settle_part_by_dispute(reservation_handle r, std::uint32_t number, std::int
   add_refund(r, std::move(rest), false);
 }
 
+/// The number of the refund that this one has replaced or was split from, through all steps; otherwise its own.
+std::uint32_t first_number(const std::vector<refund_record>& refunds, std::uint32_t number) {
+  for (auto earlier = number - 1; earlier > 0; --earlier)
+    if (refunds[earlier - 1].replaced_by == number || refunds[number - 1].split_from == earlier)
+      number = earlier;
+  return number;
+}
+
+/// Whether the refund was granted after the loss, from what the dispute has left of the payment.
+bool is_of_rest(const reservation& r, const refund_record& refund) {
+  return r.dispute_amount > 0 && refund.failure != disputed_failure &&
+         first_number(r.refunds, refund.number) > r.refunds_at_loss;
+}
+
 /// The bank has repaid the buyer. A refund that was under way can also fail after that.
 void settle_by_lost_dispute(reservation_handle r) {
   if (r->dispute != dispute_state::lost || r.context().now.level < appeals_level)
     return;
   for (std::uint32_t number = 1; number <= r->refunds.size(); ++number) {
     auto& refund = r->refunds[number - 1];
-    bool is_of_rest = r->dispute_amount > 0 && number > r->refunds_at_loss && refund.failure != disputed_failure;
-    if (!refund.is_owed() || is_of_rest)
+    if (!refund.is_owed() || is_of_rest(*r, refund))
       continue;
     auto covered = r->covered_by_dispute(refund.amount);
     auto failure = refund.state == refund_state::uncertain ? dispute_lost_uncertain_failure : dispute_lost_failure;
