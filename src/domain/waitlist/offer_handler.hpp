@@ -1,6 +1,7 @@
 // A session's part in waiting lists. An offer is an ordinary hold that needs no visit; the event hears how it ends.
 #pragma once
 
+#include "domain/queue/client_messages.hpp"
 #include "domain/waitlist/waitlist_messages.hpp"
 
 #include <map>
