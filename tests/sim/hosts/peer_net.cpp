@@ -28,10 +28,12 @@ void peer_net::send(node_id from, node_id to, parcel what) {
     carry(from, to, what, run_.dice.spread(1 * ms, 4 * second));
   auto& latest = latest_[from.value][to.value];
   auto arrival = run_.time.now() + takes;
-  if (run_.stormy && arrival < latest)
+  if (!run_.stormy) // reordering is a fault, and ends with the others
+    arrival = std::max(arrival, latest + 1);
+  if (arrival < latest)
     ++run_.counts[fault::overtaken_message];
   latest = std::max(latest, arrival);
-  carry(from, to, std::move(what), takes);
+  carry(from, to, std::move(what), arrival - run_.time.now());
 }
 
 void peer_net::carry(node_id from, node_id to, parcel what, micros takes) {
