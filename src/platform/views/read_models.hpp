@@ -298,7 +298,7 @@ public:
   /// From a map whose keys are event numbers.
   template <class Map>
   void erase_deleted(Map& by_event) const {
-    std::erase_if(by_event, [this](const auto& entry) { return find(entry.first) == nullptr; });
+    std::erase_if(by_event, [this](const auto& entry) { return this->find(entry.first) == nullptr; });
   }
 
   /// The catalogue's entry for a slug.

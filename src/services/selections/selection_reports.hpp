@@ -1,6 +1,7 @@
 // What staff read about saved selections and grants.
 #pragma once
 
+#include "base/json/document.hpp"
 #include "services/reports/table.hpp"
 #include "services/selections/selection_plan.hpp"
 

@@ -179,16 +179,16 @@ notice_wording wording_in(const domain::placed_event& event, const std::string& 
 std::string notice_wording::slot(const domain::time_slot& slot) const {
   if (slot.dated)
     return text_of(slot);
-  auto times = text_of(domain::time_slot{slot.start, slot.minutes});
-  times.replace(0, times.find(' '), i18n::weekday_name(format.language_tag(), slot.weekday()));
+  auto hours = text_of(domain::time_slot{slot.start, slot.minutes});
+  hours.replace(0, hours.find(' '), i18n::weekday_name(format.language_tag(), slot.weekday()));
   if (!slot.has_date_range())
-    return times;
+    return hours;
   auto range = slot.last_day == 0    ? msg("{times} from {first}")
                : slot.first_day == 0 ? msg("{times} until {last}")
                                      : msg("{times} from {first} until {last}");
   return format(
       range,
-      {{"times", times}, {"first", domain::date_text(slot.first_day)}, {"last", domain::date_text(slot.last_day)}});
+      {{"times", hours}, {"first", domain::date_text(slot.first_day)}, {"last", domain::date_text(slot.last_day)}});
 }
 
 } // namespace sluice::delivery
