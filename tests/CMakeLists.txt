@@ -11,6 +11,7 @@ endif()
 add_library(sluice_test_main STATIC support/main.cpp)
 sluice_compile(sluice_test_main test none)
 target_link_libraries(sluice_test_main PUBLIC Catch2::Catch2)
+target_compile_options(sluice_test_main PUBLIC $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>) # Catch2 uses __COUNTER__
 
 # sluice_fixture(name source option of sluice_library...): a source file as the library sluice_NAME, compiled once for all test programs.
 function(sluice_fixture name source)

@@ -127,9 +127,9 @@ TEST_CASE("languages: a date's own texts replace those of its series, and their 
       "dates":["2030-06-21T20:00",{"startsAt":"2030-06-22T11:00","name":"Matinee","description":"Für Kinder"}],)" +
            languages + "}";
   };
-  auto translated = file(
+  auto in_japanese = file(
       R"("languages":["de","ja"],"translations":{"ja":{"description":"シューマン","names":{"Abend":"夕べ","Matinee":"マチネ"}}})");
-  CHECK_THAT(node.admin("PUT", "/series/run", translated).body, !Contains("translates nothing"));
+  CHECK_THAT(node.admin("PUT", "/series/run", in_japanese).body, !Contains("translates nothing"));
   CHECK(node.get("/api/v1/events/run-2030-06-21").has("/languages/1/descriptionUrl"));
   CHECK_FALSE(node.get("/api/v1/events/run-2030-06-22").has("/languages/1/descriptionUrl"));
   CHECK_THAT(node.admin("POST", "/series/run/plan", file(R"("languages":["de"])")).body, Contains("no longer have ja"));

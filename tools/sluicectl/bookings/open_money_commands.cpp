@@ -6,6 +6,7 @@
 #include "sluicectl/bookings/report_command.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
+#include "sluicectl/feed/feed_commands.hpp"
 
 namespace sluice::ctl {
 

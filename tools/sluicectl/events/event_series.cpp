@@ -1,6 +1,7 @@
 #include "sluicectl/events/event_series.hpp"
 
 #include "base/core/text/percent_encoding.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "formats/event_file/event_file_merge.hpp"
 #include "sluicectl/cli/commands.hpp"

@@ -3,6 +3,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/text_id.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/cli/confirmation.hpp"

@@ -14,6 +14,7 @@
 #include "sluicectl/import/courses/section_times.hpp"
 #include "sluicectl/import/courses/shown_cells.hpp"
 #include "sluicectl/import/headings.hpp"
+#include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>
