@@ -95,7 +95,7 @@ fault_journal::content* map_journal(const std::filesystem::path& file) {
   if (mapped == MAP_FAILED)
     failure = errno;
   ::close(descriptor);
-  if (failure != 0)
+  if (failure != 0 || mapped == MAP_FAILED)
     throw std::system_error{failure, std::generic_category(), "cannot write " + file.string()};
   return static_cast<fault_journal::content*>(mapped);
 }

@@ -29,6 +29,11 @@ FLAGS = ["-std=c++23", f"--gcc-install-dir={GCC_FOLDER}",
          "-DSPDLOG_COMPILED_LIB", "-DSPDLOG_FMT_EXTERNAL", '-DSLUICE_VERSION="0"', '-DSLUICE_SOURCE_TREE="."',
          *(flag.replace("-I", "-isystem", 1) for flag in PANGO_FLAGS), "-isystem", str(WORK), "-idirafter", "tests/support/catch3",
          *(f"-I{folder}" for folder in INCLUDE_PATH)]
+# These also report correct code in older files, so only the run without --all has them, for the changed lines.
+FOR_CHANGED_LINES = [
+    "bugprone-empty-catch", "bugprone-multi-level-implicit-pointer-conversion", "bugprone-pointer-arithmetic-on-polymorphic-object",
+    "bugprone-return-const-ref-from-parameter", "bugprone-suspicious-stringview-data-usage", "bugprone-throwing-static-initialization",
+    "modernize-use-emplace", "performance-avoid-endl", "performance-inefficient-vector-operation", "performance-unnecessary-value-param"]
 # Lines that only wire files together, and hold nothing to check.
 WIRING = re.compile(r"\s*($|//|#include |namespace \S+ \{$|\} // namespace)")
 
@@ -101,12 +106,13 @@ def passes(group: str, files: dict[str, Lines], deep: bool) -> bool:
     unit.write_text("".join(f'#include "{file}" // NOLINT\n' for file in sorted(files)))
     lines = [{"name": file, "lines": ranges or []} for file, ranges in sorted(files.items())]
     command = [CLANG_TIDY, "--quiet", f"--line-filter={json.dumps(lines)}", str(unit)]
+    left_out = [*FOR_CHANGED_LINES]
     if not deep or group.startswith("tests/"):
-        command.append("--checks=-clang-analyzer-*")
+        left_out = ["clang-analyzer-*"]
     elif any("awaitable" in pathlib.Path(file).read_text() for file in files):
         # The analyzer loses sight of what a coroutine keeps while it is suspended.
-        command.append("--checks=-clang-analyzer-core.NullDereference,-clang-analyzer-core.CallAndMessage")
-    command += ["--", *FLAGS]
+        left_out += ["clang-analyzer-core.NullDereference", "clang-analyzer-core.CallAndMessage"]
+    command += [f"--checks={','.join('-' + check for check in left_out)}", "--", *FLAGS]
     mark = PASSED / digest_of(unit, command)
     if mark.exists():
         return True

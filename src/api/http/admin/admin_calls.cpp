@@ -18,7 +18,7 @@ rpc::on_text answer_from_leader(bridge& b, const call_ptr& c) {
       return answer(error{errc::node_not_ready, leaderless});
     answer(json);
   };
-} // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the returned function owns the capture
+}
 
 std::string read_customer_id(json::object_reader& r) {
   const auto* given = r.take("userId", json::document::kind::string, true);
