@@ -214,8 +214,12 @@ TEST_CASE_METHOD(booking, "dispute: a lost one settles a refund that a dashboard
              .dispute = dispute_state::lost,
              .lost_to_disputes = has_amount ? price - in_dashboard : 0});
   CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
-  while (!charges.empty())
+  refuse_refund();
+  if (has_amount && in_dashboard < 5'000) { // a part that was never held back is sent like any earlier refund
+    CHECK(open_charge(charge_step::refund).amount <= 5'000 - in_dashboard);
     refuse_refund();
+  }
+  CHECK(pay_out() == 0);
   CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
   CHECK(open(open_kind::failed) == 0);
 }
