@@ -91,11 +91,11 @@ fault_journal::content* map_journal(const std::filesystem::path& file) {
   constexpr auto size = sizeof(fault_journal::content);
   int descriptor = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   int failure = descriptor < 0 ? errno : ::posix_fallocate(descriptor, 0, size);
-  void* mapped = failure == 0 ? ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0) : nullptr;
-  if (mapped == MAP_FAILED)
-    failure = errno;
+  void* mapped = failure == 0 ? ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0) : MAP_FAILED;
+  if (failure == 0)
+    failure = errno; // only read if mmap has failed
   ::close(descriptor);
-  if (failure != 0 || mapped == MAP_FAILED)
+  if (mapped == MAP_FAILED)
     throw std::system_error{failure, std::generic_category(), "cannot write " + file.string()};
   return static_cast<fault_journal::content*>(mapped);
 }
