@@ -97,10 +97,11 @@ bool waiting_list_checker::has_crowded_client(const entry_stamp& at, event_numbe
 void waiting_list_checker::move(const entry_stamp& at, event_number event, entry& e,
                                 const domain::waiting_entry_moved& f) {
   using enum waiting_state;
-  e.moved_at = at.index;
+  if (std::exchange(e.moved_at, at.index) != at.index)
+    e.replaced.clear();
   if (f.is_edit && e.state == waiting && f.wish.area == e.wish.area && f.wish.category == e.wish.category &&
       f.wish.quantity == e.wish.quantity && asked_.listed(event, f.user, f.wish)) {
-    e.edited.emplace(at.index, std::exchange(e.wish, f.wish));
+    e.replaced.push_back(std::exchange(e.wish, f.wish));
     return;
   }
   bool is_of_offer = f.state == accepted || f.state == declined || f.state == expired;
@@ -340,9 +341,8 @@ void waiting_list_checker::answered(const entry_stamp& at, const entity_ref& to,
                                     const domain::waiting_list_reply& r) {
   const auto& entries = events_[to.event].entries;
   auto number = r.entries.at(0).entry.number;
-  auto had_wish = [&](const entry& e) {
-    auto [first, last] = e.edited.equal_range(at.index); // a later request in the same log entry may have edited it
-    return e.wish == m.wish || std::any_of(first, last, [&m](const auto& before) { return before.second == m.wish; });
+  auto had_wish = [&](const entry& e) { // a later request in the same log entry may have edited it
+    return e.wish == m.wish || (e.moved_at == at.index && std::ranges::contains(e.replaced, m.wish));
   };
   if (auto e = entries.find(number);
       e == entries.end() || e->second.user != to.user || !(m.edits || had_wish(e->second)))

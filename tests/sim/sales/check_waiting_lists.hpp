@@ -50,7 +50,7 @@ private:
     log_index joined_at = 0;
     bool is_crowded = false; // see `has_crowded_client`
     log_index moved_at = 0;
-    std::multimap<log_index, domain::waiting_wish> edited = {}; // the wish before each edit
+    std::vector<domain::waiting_wish> replaced = {}; // by edits in the log entry `moved_at`
     std::optional<hold_id> offer = {};
     std::set<std::string> refused = {}; // pools for whose present stock it has had its turn
     bool was_skipped = false;
