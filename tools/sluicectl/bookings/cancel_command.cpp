@@ -1,9 +1,9 @@
 // event cancel and area cancel.
 #include "sluicectl/bookings/refund_chain.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
+#include "sluicectl/cli/api_fields.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 #include <thread>

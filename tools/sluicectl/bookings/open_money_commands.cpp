@@ -4,9 +4,9 @@
 #include "base/crypto/crypto.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
 #include "sluicectl/bookings/report_command.hpp"
+#include "sluicectl/cli/api_fields.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
 
 namespace sluice::ctl {
 

@@ -1,7 +1,7 @@
 #include "sluicectl/bookings/refund_chain.hpp"
 
+#include "sluicectl/cli/api_fields.hpp"
 #include "sluicectl/cli/fields.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 

@@ -6,10 +6,10 @@
 #include "domain/money.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/refund_chain.hpp"
+#include "sluicectl/cli/api_fields.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/events/event_series.hpp"
-#include "sluicectl/feed/feed_commands.hpp"
 
 #include <algorithm>
 #include <charconv>
