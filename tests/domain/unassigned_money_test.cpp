@@ -1,64 +1,11 @@
 // Refunds that were made at the provider, and disputes that take a part of a payment.
-#include "domain/open_money/open_money.hpp"
-#include "support/paid_sale.hpp"
+#include "support/paid_booking.hpp"
 
 namespace unassigned_money_test {
 
 using namespace sluice;
 using namespace sluice::domain;
-
-namespace {
-
-/// Alice has paid 200.00 for four seats.
-struct booking : test::paid_sale {
-  booking() : paid_sale{"stripe", unassigned_level} { buy(); }
-
-  std::uint32_t revision() { return of("alice").state().reservations.at(first).revision; }
-
-  void reconcile(const payment_report& said) {
-    auto known = static_cast<std::uint32_t>(look().refunds.size());
-    auto seen = now.level >= unassigned_level ? std::optional{revision()} : std::nullopt;
-    get<reservation_reply>(alice, note_provider_change{first, said, known, look().dispute, seen});
-  }
-
-  void refund_in_dashboard(std::int64_t amount) {
-    reconcile({.refunds = {{"re_dashboard" + next_key(), 0, amount, refund_state::succeeded}}});
-  }
-
-  void return_seats(std::vector<seat_index> returned) {
-    get<reservation_reply>(alice, refund_reservation{first, next_key(), {seats(1, std::move(returned))}});
-  }
-
-  refund_reservation assignment(std::uint32_t debt = 0, std::vector<wanted_part> parts = {}) {
-    return {.reservation = first, .key = next_key(), .parts = std::move(parts), .assigns = refund_assignment{debt}};
-  }
-
-  void assign(std::uint32_t debt = 0, std::vector<wanted_part> parts = {}) {
-    get<reservation_reply>(alice, assignment(debt, std::move(parts)));
-  }
-
-  void refuse_refund() { settle("alice", charge_step::refund, charge_outcome::refused, "balance_insufficient"); }
-
-  /// The provider pays all that it is asked for. Returns the sum.
-  std::int64_t pay_out() {
-    std::int64_t sum = 0;
-    for (; !charges.empty(); accept_refund())
-      sum += open_charge(charge_step::refund).amount;
-    return sum;
-  }
-
-  std::int64_t open(open_kind kind) {
-    open_money all;
-    all.add(open_items_of(number, look()));
-    return all[kind].amount;
-  }
-
-  std::string next_key() { return std::to_string(++keys); }
-
-  int keys = 0;
-};
-
-} // namespace
+using booking = test::paid_booking;
 
 TEST_CASE_METHOD(booking, "unassigned: as much of a return waits, until staff say what it was for",
                  "[domain][refund]") {
@@ -232,6 +179,28 @@ TEST_CASE_METHOD(booking, "dispute: a lost one does not settle a later refund of
   get<reservation_reply>(alice, resolve_refund{first, 1, true});
   refuse_refund();
   CHECK(open(open_kind::failed) == 5'000);
+}
+
+TEST_CASE_METHOD(booking, "dispute: a won appeal does not reopen what a dashboard refund has paid",
+                 "[domain][refund]") {
+  return_seats({0});
+  refuse_refund();
+  auto in_dashboard = GENERATE(2'000, 5'000);
+  refund_in_dashboard(in_dashboard);
+  reconcile({.dispute = dispute_state::lost, .lost_to_disputes = 6'000});
+  assign(1);
+  reconcile({.dispute = dispute_state::won});
+  CHECK(open(open_kind::failed) == 5'000 - in_dashboard);
+}
+
+TEST_CASE_METHOD(booking, "dispute: a won appeal owes what was withheld, also while too large a refund is being sent",
+                 "[domain][refund]") {
+  reconcile({.dispute = dispute_state::lost, .lost_to_disputes = 6'000});
+  get<reservation_reply>(alice, cancel_reservation{first, true});
+  refund_in_dashboard(9'000);
+  reconcile({.dispute = dispute_state::won});
+  refuse_refund();
+  CHECK(open(open_kind::failed) == price - 9'000);
 }
 
 TEST_CASE_METHOD(booking, "dispute: a late copy of a report does not reopen it", "[domain][refund]") {

@@ -37,8 +37,8 @@ const char* dispute_note(dispute_state s) {
 /// What a refund did not pay because the dispute was lost. Records from below feature level 7 do not say it: there it is the
 /// value of a refund of 0 that nobody has asked for.
 std::int64_t withheld_from(const reservation& r, const refund_record& refund, std::uint32_t level) {
-  if (refund.withheld > 0)
-    return std::min(refund.withheld, r.left());
+  if (refund.withheld > 0) // a refund that is being sent may still count beside one at the provider that has paid it
+    return std::clamp<std::int64_t>(split_of(r).revenue() + needed_by_running_refund(r), 0, refund.withheld);
   if (refund.amount != 0 || refund.assigned != 0 ||
       std::ranges::find(r.digests, refund.number, &refund_digest::number) != r.digests.end())
     return 0;
@@ -80,7 +80,8 @@ void update_dispute(reservation_handle r, const payment_report& report) {
     if (!has_appeals) { // with them, `advance_refunds` settles all that is owed
       if (reported == dispute_state::lost && refund.is_owed() && refund.failure == disputed_failure)
         move_refund(r, refund.number, refund_state::resolved);
-    } else if (is_money_back && refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure)) {
+    } else if (is_money_back && refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure) &&
+               (refund.replaced_by == 0 || level < unassigned_level)) {
       bool is_uncertain = refund.failure == dispute_lost_uncertain_failure;
       refund.failure = is_uncertain ? uncertain_failure : disputed_failure;
       move_refund(r, refund.number, is_uncertain ? refund_state::uncertain : refund_state::failed);
