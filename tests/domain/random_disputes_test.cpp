@@ -12,12 +12,12 @@ using namespace sluice::domain;
 
 namespace {
 
-/// Returns, refunds in the dashboard, assignments and disputes in any order. It counts only what staff and the provider see.
+/// Refunds that fail or are paid in other ways, assignments and disputes in any order. It counts only what staff and the provider see.
 struct random_story : test::paid_booking {
   explicit random_story(std::uint64_t seed) : d{seed} {}
 
   void step() {
-    switch (d.below(7)) {
+    switch (d.below(9)) {
     case 0:
       return return_next_seats();
     case 1:
@@ -30,6 +30,10 @@ struct random_story : test::paid_booking {
       return assign_to_refund();
     case 5:
       return pay_in_cash();
+    case 6:
+      return name_amount();
+    case 7:
+      return fail_late();
     default:
       return retry(d.below(look().refunds.size() + 1));
     }
@@ -49,6 +53,8 @@ struct random_story : test::paid_booking {
     }
   }
 
+  std::int64_t promised() const { return std::min(returned + named, price); }
+
   std::int64_t balance() const { return price - sent - in_cash - in_dashboard - report.lost_to_disputes; }
 
   void return_next_seats() {
@@ -63,14 +69,37 @@ struct random_story : test::paid_booking {
     story << (cancels ? "cancel; " : "return; ");
   }
 
+  void name_amount() {
+    auto amount = d.one_of<std::int64_t>({900, 4'000});
+    if (!d.chance(40) || !accepts(refund_reservation{.reservation = first, .key = next_key(), .amount = amount}))
+      return;
+    named += amount;
+    story << "name " << amount << "; ";
+  }
+
+  /// The buyer's bank returns a refund that the provider has paid.
+  void fail_late() {
+    if (paid.empty() || !d.chance(40))
+      return;
+    story << "fail " << paid.back().number << "; ";
+    sent -= paid.back().amount;
+    paid.back().state = refund_state::failed;
+    report.refunds.push_back(paid.back());
+    paid.pop_back();
+    reconcile(report);
+  }
+
   void answer(bool is_willing) {
     if (charges.empty())
       return;
-    auto amount = open_charge(charge_step::refund).amount;
-    bool pays = is_willing && report.dispute != dispute_state::open && amount <= balance();
-    story << (pays ? "pay " : "refuse ") << amount << "; ";
-    sent += pays ? amount : 0;
-    pays ? accept_refund() : refuse_refund();
+    auto call = open_charge(charge_step::refund);
+    bool pays = is_willing && report.dispute != dispute_state::open && call.amount <= balance();
+    story << (pays ? "pay " : "refuse ") << call.amount << "; ";
+    if (!pays)
+      return refuse_refund();
+    sent += call.amount;
+    paid.push_back({"re_" + std::to_string(call.details->refund_number), call.details->refund_number, call.amount});
+    accept_refund();
   }
 
   void use_dashboard() {
@@ -138,8 +167,10 @@ struct random_story : test::paid_booking {
   test::dice d;
   std::ostringstream story;
   payment_report report;
+  std::vector<refund_report> paid;      // of those that Sluice has sent
   std::set<std::uint32_t> paid_in_cash; // the refunds' numbers
   std::int64_t returned = 0;            // the seats' price
+  std::int64_t named = 0;               // refunds of an amount, without seats
   std::int64_t sent = 0;                // by Sluice, and paid by the provider
   std::int64_t in_cash = 0;             // by staff
   std::int64_t in_dashboard = 0;        // refunded there
@@ -156,8 +187,8 @@ TEST_CASE("dispute: with refunds in the dashboard, a returned seat is paid once,
       s.step();
     s.finish();
     INFO("seed " << seed << ": " << s.story.str());
-    CHECK(s.sent + s.in_cash + s.assigned <= s.returned);
-    CHECK(s.sent + s.in_cash + s.in_dashboard >= s.returned);
+    CHECK(s.sent + s.in_cash + s.assigned <= s.promised());
+    CHECK(s.sent + s.in_cash + s.in_dashboard >= s.promised());
     CHECK(s.open(open_kind::failed) == 0);
     CHECK(s.head().sales.revenue == s.balance());
   }
