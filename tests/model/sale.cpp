@@ -49,8 +49,11 @@ void sale::take_parking(booking& b) {
   if (b.give_back(matching(b.tickets, "park")).gave.empty())
     return;
   for (auto& h : holds)
-    if (h.replaces == &b)
+    if (h.replaces == &b) {
       h.replaced_extras = matching(h.replaced, "park");
+      bool keeps_parking = h.date == b.date && !h.replaced_extras.empty() && count(h.tickets, "park") > 0;
+      h.loses_extras = h.loses_extras || keeps_parking;
+    }
 }
 
 void sale::spare_used_parking(const std::string& date, const std::string& user) {

@@ -58,6 +58,21 @@ void remove_from_booking(reservation_handle r, const cancelled_area& cancelled) 
   return_items(r, std::move(refund), std::move(parts));
 }
 
+/// A rebooking needs the places that it keeps of the old booking. Without them, its payment would only be refunded.
+void end_holds_without_stock(const area_removals::dependencies& d) {
+  auto has_lost_stock = [&](const replaced_items& items) {
+    const auto* old = items.carried.empty() ? nullptr : d.reservations.find(items.reservation);
+    return old != nullptr && (old->cancelled_by != 0 || !net_parts(items.carried, old->parts).empty());
+  };
+  for (auto next = d.holds.begin(); next != d.holds.end();) {
+    const auto& [id, h] = *next++;
+    if (h.replaces && !d.buyer.pins.contains(id) && has_lost_stock(*h.replaces)) {
+      end_early(d, id, errc::requirement_missing);
+      end_visit_if_done(d.ctx, d.buyer);
+    }
+  }
+}
+
 /// Never with the source `event`, which notices and restores take for a cancellation of the item itself.
 std::vector<cancelled_area> removals_of(const std::vector<line_item>& dependants, const check_loss& loss) {
   auto source = loss.source == refund_source::buyer ? refund_source::buyer : refund_source::admin;
@@ -161,6 +176,8 @@ void area_removals::advance(const dependencies& d) {
         remove_from_booking(d.reservations.open(d.ctx, *id), cancelled);
     next = pending_.erase(next);
   }
+  if (d.ctx.now.level >= group_rules_level)
+    end_holds_without_stock(d);
 }
 
 } // namespace sluice::domain
