@@ -163,7 +163,8 @@ TEST_CASE_METHOD(booking, "dispute: a lost one settles a refund that a dashboard
   CHECK(std::ranges::none_of(look().refunds, &refund_record::is_owed));
   refuse_refund();
   if (has_amount && in_dashboard < 5'000) { // a part that was never held back is sent like any earlier refund
-    CHECK(open_charge(charge_step::refund).amount <= 5'000 - in_dashboard);
+    // The dashboard's amount holds a part back twice: with the report, and with the answer to the first refund.
+    CHECK(open_charge(charge_step::refund).amount == 5'000 - (2 * in_dashboard));
     refuse_refund();
   }
   CHECK(pay_out() == 0);

@@ -83,10 +83,8 @@ void take_unassigned(std::vector<refund_record>& refunds, std::int64_t amount) {
 }
 
 std::int64_t unused_dispute_amount(const std::vector<refund_record>& refunds, std::int64_t lost) {
-  for (const auto& refund : refunds) {
-    bool is_settled = refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure);
-    lost -= refund.withheld + (is_settled && refund.replaced_by == 0 ? refund.amount : 0);
-  }
+  for (const auto& refund : refunds)
+    lost -= refund.withheld + (refund.is_paid_by_dispute() ? refund.amount : 0);
   return std::max<std::int64_t>(lost, 0);
 }
 

@@ -242,10 +242,15 @@ struct refund_record {
   /// It is sent as soon as staff have assigned the money that was refunded at the provider.
   bool is_waiting() const { return state == refund_state::failed && failure == maybe_refunded_failure; }
 
+  /// A lost dispute has returned its amount, and no other refund counts in its place.
+  bool is_paid_by_dispute() const {
+    return state == refund_state::resolved && is_settled_by_dispute(failure) && replaced_by == 0;
+  }
+
   /// Unassigned money may have paid it.
   bool is_assignable() const {
-    bool is_settled = state == refund_state::resolved && (is_paid_by_hand || is_settled_by_dispute(failure));
-    return (is_owed() || is_settled) && replaced_by == 0 && unassigned == 0;
+    bool is_with_staff = replaced_by == 0 && (is_owed() || (state == refund_state::resolved && is_paid_by_hand));
+    return (is_with_staff || is_paid_by_dispute()) && unassigned == 0;
   }
 
   /// The provider has it, will get it, or may have it.

@@ -62,6 +62,12 @@ refund_record owed_after_dispute(const reservation& r, const refund_record& earl
   return refund;
 }
 
+/// After a won appeal. Older feature levels also reopen a refund that has been replaced.
+bool is_owed_again(const refund_record& refund, std::uint32_t level) {
+  return level >= unassigned_level ? refund.is_paid_by_dispute()
+                                   : refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure);
+}
+
 void update_dispute(reservation_handle r, const payment_report& report) {
   auto reported = report.dispute;
   bool has_appeals = r.context().now.level >= appeals_level;
@@ -80,8 +86,7 @@ void update_dispute(reservation_handle r, const payment_report& report) {
     if (!has_appeals) { // with them, `advance_refunds` settles all that is owed
       if (reported == dispute_state::lost && refund.is_owed() && refund.failure == disputed_failure)
         move_refund(r, refund.number, refund_state::resolved);
-    } else if (is_money_back && refund.state == refund_state::resolved && is_settled_by_dispute(refund.failure) &&
-               (refund.replaced_by == 0 || level < unassigned_level)) {
+    } else if (is_money_back && is_owed_again(refund, level)) {
       bool is_uncertain = refund.failure == dispute_lost_uncertain_failure;
       refund.failure = is_uncertain ? uncertain_failure : disputed_failure;
       move_refund(r, refund.number, is_uncertain ? refund_state::uncertain : refund_state::failed);
