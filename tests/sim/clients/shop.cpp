@@ -22,7 +22,7 @@ void shop::check_out(const hold_id& hold, std::int64_t amount, const std::string
 void shop::begin_checkout(const order& o) {
   milliseconds window{dice_.between(2'000, 12'000)};
   if (dice_.below(4) == 0) // pinning the hold is optional
-    return take_payment(o, window);
+    return meets_stop(o) ? book_during_stop(o) : take_payment(o, window);
   send(
       o,
       [this, hold = o.hold, window] {
@@ -59,6 +59,28 @@ void shop::take_payment(const order& o, milliseconds window) {
     other.id = "order-" + std::to_string(++orders_made_);
     book(other, takes + dice_.spread(1, 2'000) * ms);
   }
+}
+
+/// By chance alone, hardly any order arrives during a stop. In an audited run, the auditor decides what is stopped.
+bool shop::meets_stop(const order& o) const {
+  return run_.stormy && !run_.settings.is_audited && run_.level() >= domain::keyed_order_level && !o.items.empty() &&
+         orders_made_ % 4 == 1;
+}
+
+/// Reconciliation stops the sale for a moment. A delayed copy of the order arrives after that.
+void shop::book_during_stop(const order& o) {
+  auto event = entity_ref::of_event(o.hold.event());
+  domain::note_mismatches stop{{1, "in doubt", {o.items.front().block}}};
+  net_.call(
+      event, [stop] { return stop; },
+      [this, o, event](const outcome&) {
+        book(o, 0);
+        run_.time.after(300 * ms, [this, event] {
+          net_.call(
+              event, [] { return domain::note_mismatches{}; }, [](const outcome&) {});
+        });
+        book(o, second);
+      });
 }
 
 void shop::book(const order& o, micros after) {

@@ -29,6 +29,8 @@ private:
 
   void begin_checkout(const order& o);
   void take_payment(const order& o, milliseconds window);
+  bool meets_stop(const order& o) const;
+  void book_during_stop(const order& o);
   void book(const order& o, micros after);
   void release(const order& o, micros after);
   void send(

@@ -29,8 +29,26 @@ void sale_definitions::begin(domain::event_definition& d) {
   }
   if (is_active() && !one_in(3))
     vary(d, 2);
-  if (is_active() && run_.level() >= domain::group_rules_level && links_.coin())
+  if (is_active() && run_.level() >= domain::group_rules_level && links_.coin()) {
     draw_group_rules(d);
+    if (mix(run_.options.seed) % 8 == 0)
+      sell_only_the_room(d);
+  }
+}
+
+/// Then the shared capacity sells the event out, while its buyers still change their places.
+void sale_definitions::sell_only_the_room(domain::event_definition& d) {
+  add_small_area(d);
+  for (auto& area : d.areas)
+    area.groups = {"room"};
+  keep_parking_extra(d);
+  d.off_sale = {{"house", "House seats"}};
+  for (auto& section : d.sections)
+    for (auto& block : section.blocks)
+      for (auto& row : block.rows)
+        for (auto& seat : row.seats)
+          seat.off_sale = 1;
+  d.keep_active_after_booking = true;
 }
 
 void sale_definitions::change(domain::event_definition& d) {

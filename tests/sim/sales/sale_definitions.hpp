@@ -34,6 +34,7 @@ private:
   void draw_catalogue(domain::event_definition& d);
   void draw_billing(domain::event_definition& d);
   void draw_group_rules(domain::event_definition& d);
+  void sell_only_the_room(domain::event_definition& d);
   void keep_parking_extra(domain::event_definition& d);
   void move_event(domain::event_definition& d);
   std::vector<std::string> some_groups(const domain::event_definition& d);

@@ -1,10 +1,27 @@
 #include "sim/sales/sales_buyer.hpp"
 
 #include "sim/clients/session_finder.hpp"
+#include "sim/sales/naive_rules.hpp"
 
 #include "base/core/hash/hash.hpp"
 
 namespace sluice::simulation {
+
+namespace {
+
+/// The same number of places in another area of the shared capacity. Empty unless the parts are one area of it.
+std::vector<domain::wanted_part> elsewhere_in_room(const domain::placed_event& plan,
+                                                   const std::vector<domain::wanted_part>& parts) {
+  std::vector<block_number> room;
+  for (const auto& area : plan.definition.areas)
+    if (!area.cancelled && std::ranges::contains(area.groups, "room"))
+      room.push_back(with_id(plan.blocks, area.id)->number);
+  if (parts.size() != 1 || std::erase(room, parts[0].block) == 0 || room.empty())
+    return {};
+  return {{room.front(), true, {}, parts[0].quantity}};
+}
+
+} // namespace
 
 sales_buyer::sales_buyer(scene& run, checkers& all, network& net, user_client& user)
     : run_{run}, checkers_{all}, net_{net}, user_{user}, dice_{mix(run.options.seed ^ hash_of(user.name()) ^ 0x5A1E2)},
@@ -133,6 +150,10 @@ void sales_buyer::rebook(const domain::placed_event& plan, const reservation_id&
   if (b.event == plan.number) {
     if (has_pins && dice_.coin())
       wish.parts = wishes_.some_of(items_in(b.parts));
+    if (auto others = elsewhere_in_room(plan, wish.replaces->parts); !others.empty()) {
+      wish.parts = std::move(others);
+      wish.best.reset();
+    }
     return hold_replacement(plan.number, wish);
   }
   if (has_pins)
