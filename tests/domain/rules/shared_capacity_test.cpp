@@ -86,15 +86,15 @@ TEST_CASE_METHOD(hall, "extras: a buyer cannot replace her admissions with them"
   CHECK(refused(session_of("ann"), replacing(second, {one(art)})) == errc::requirement_missing);
 }
 
-TEST_CASE_METHOD(hall, "extras: a rebooking that keeps one ends when the extra goes with the last admission",
-                 "[domain][rules]") {
+TEST_CASE_METHOD(hall, "extras: a rebooking ends when the extra that it keeps is returned", "[domain][rules]") {
   file.cancel_until = {};
   apply();
   auto parking = book("ann", holds("ann", {one(art)}));
   auto c = wish("ann", {one(lab), one(art)});
   c.replaces = replaced_items{parking, number, {one(art)}};
   get<hold_reply>(session_of("ann"), c);
-  get<reservation_reply>(session_of("ann"), cancel_reservation{anns, true});
+  bool goes_with_admission = GENERATE(true, false);
+  get<reservation_reply>(session_of("ann"), cancel_reservation{goes_with_admission ? anns : parking, true});
   CHECK(the_area(art).counts().confirmed == 0);
   CHECK(the_area(lab).counts().held == 0);
 }

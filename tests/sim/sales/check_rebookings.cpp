@@ -29,8 +29,8 @@ void rebooking_checker::on(const entry_stamp&, event_number, const domain::items
   const auto* asked = asked_.hold(f.hold);
   if (f.purpose == domain::hold_purpose::booking && asked != nullptr && asked->replaces && asked->replaces->by.empty())
     booked_late_.insert(f.hold);
-  if (f.takes_over)
-    pinning_.insert(f.hold);
+  if (auto held = items_in(f.parts); f.takes_over)
+    pinning_[f.hold] = beyond(held, beyond(held, items_in(f.replaces)));
 }
 
 void rebooking_checker::on(const entry_stamp& at, event_number event, const domain::reservation_moved& f) {
@@ -51,6 +51,7 @@ void rebooking_checker::on(const entry_stamp& at, event_number event, const doma
 }
 
 void rebooking_checker::on(const entry_stamp& at, event_number event, const domain::refund_moved& f) {
+  follow_kept_items(at, f);
   follow_forwarding(at, event, f);
   if (!f.is_new || !f.refund.rebooked_to)
     return;
@@ -123,6 +124,17 @@ bool rebooking_checker::may_fail(const saga& s, const std::string& failure) cons
          lines_.removed(s.old.event) || !money_.can_find_owner(s.old.reservation) ||
          asked_.cancelled_by_operator(s.old.reservation) || (!s.old.by.empty() && is_changed_at_provider) ||
          std::ranges::any_of(s.old.parts, [&](const auto& part) { return has_lost(old, part.block); });
+}
+
+void rebooking_checker::follow_kept_items(const entry_stamp& at, const domain::refund_moved& f) {
+  if (!f.is_new || at.level < domain::group_rules_level ||
+      !(f.refund.is_dependant || asked_.cancelled_by_operator(f.reservation)))
+    return;
+  for (const auto& [hold, kept] : pinning_)
+    if (const auto* asked = asked_.hold(hold); asked != nullptr && asked->replaces &&
+                                               asked->replaces->reservation == f.reservation &&
+                                               beyond(kept, items_in(f.refund.parts)).size() < kept.size())
+      stock_.may_end(hold);
 }
 
 void rebooking_checker::follow_forwarding(const entry_stamp& at, event_number event, const domain::refund_moved& f) {

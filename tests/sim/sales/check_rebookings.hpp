@@ -12,9 +12,9 @@ namespace sluice::simulation {
 
 class rebooking_checker {
 public:
-  rebooking_checker(scene& run, const history& asked, const line_checker& lines, const sale_model& model,
-                    const money_checker& money)
-      : run_{run}, asked_{asked}, lines_{lines}, model_{model}, money_{money} {}
+  rebooking_checker(scene& run, const history& asked, const line_checker& lines, stock_checker& stock,
+                    const sale_model& model, const money_checker& money)
+      : run_{run}, asked_{asked}, lines_{lines}, stock_{stock}, model_{model}, money_{money} {}
 
   void on(const entry_stamp& at, event_number event, const domain::items_held& f);
   void on(const entry_stamp& at, event_number event, const domain::reservation_moved& f);
@@ -53,17 +53,20 @@ private:
 
   void fail(const entry_stamp& at, event_number event, const reservation_id& id, const std::string& what);
 
+  /// A hold may end when the old booking loses an item that the hold was to keep.
+  void follow_kept_items(const entry_stamp& at, const domain::refund_moved& f);
   void follow_forwarding(const entry_stamp& at, event_number event, const domain::refund_moved& f);
   bool may_fail(const saga& s, const std::string& failure) const;
 
   scene& run_;
   const history& asked_;
   const line_checker& lines_;
+  stock_checker& stock_;
   const sale_model& model_;
   const money_checker& money_;
-  std::map<reservation_id, saga> all_;                                        // by the new booking
-  std::multimap<reservation_id, std::vector<domain::wanted_part>> pinned_;    // at any time
-  std::set<hold_id> pinning_;                                                 // within their own session
+  std::map<reservation_id, saga> all_;                                     // by the new booking
+  std::multimap<reservation_id, std::vector<domain::wanted_part>> pinned_; // at any time
+  std::map<hold_id, items> pinning_; // within their own session; with the old items that they keep
   std::map<std::string, std::pair<reservation_id, std::int64_t>> forwarding_; // by refund id: its booking and amount
   std::set<std::string> forwarded_;                                           // the old booking has refunded them
   std::set<hold_id> booked_late_; // a rebooking ends with its hold, so these replace nothing

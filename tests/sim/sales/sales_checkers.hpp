@@ -23,7 +23,7 @@ public:
   sales_checkers(scene& run, const history& asked, const line_checker& lines, stock_checker& stock,
                  const money_checker& money)
       : model{run, asked, lines, stock}, seating{run, asked, lines, stock, model},
-        rebookings{run, asked, lines, model, money}, purchases{run, asked, stock, model, seating, rebookings},
+        rebookings{run, asked, lines, stock, model, money}, purchases{run, asked, stock, model, seating, rebookings},
         lists{run, asked, lines, stock, model, seating}, tickets{run, stock}, messages{run}, changes{run, model,
                                                                                                      seating},
         groups{run, asked, lines, stock, model}, links{run, stock, model}, run_{run}, lines_{lines}, stock_{stock} {}
