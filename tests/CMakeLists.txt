@@ -25,6 +25,10 @@ target_compile_definitions(sluice_source_tree PRIVATE SLUICE_SOURCE_TREE="${PROJ
 sluice_fixture(test_messages support/any_message.cpp SPEED background LINKS sluice_codec)
 sluice_fixture(test_group support/group.cpp SPEED background LINKS sluice_domain sluice_test_main)
 
+# Unoptimised tests also call functions that the libgcc of Debian 12 lacks, so they load the compiler's.
+cmake_path(REPLACE_FILENAME SLUICE_CXX_LIBRARY libgcc_s.so.1 OUTPUT_VARIABLE libgcc)
+file(CREATE_LINK "${libgcc}" "${CMAKE_BINARY_DIR}/lib/sluice/libgcc_s.so.1" SYMBOLIC)
+
 # Of an inline function that both have, the linker keeps the first copy: it should be the library's, not the unoptimised one of a
 # test. Only mold accepts libraries before the objects that need them.
 if(MOLD_PROGRAM)
