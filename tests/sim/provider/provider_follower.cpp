@@ -43,8 +43,9 @@ void provider_follower::tell(const reservation_id& id) {
     domain::note_provider_change change{id, a.report, known, dispute, revision};
     net_.call(
         entity_ref::of_session(id.event(), checkers_.money.find(id)->user), [change] { return change; },
-        [this, id](const outcome&) {
-          if (!followed_.contains(id)) // it was late, and may have recorded an old state
+        [this, id](const outcome& result) {
+          // A report that timed out or was late may record an old state, so the tries begin again.
+          if (result.is_unknown || !followed_.contains(id))
             provider_.on_change(id);
         });
   });
