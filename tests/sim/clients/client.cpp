@@ -1,10 +1,13 @@
 #include "sim/clients/client.hpp"
 
+#include <algorithm>
+
 namespace sluice::simulation {
 
 namespace {
 
 constexpr std::uint32_t tries_max = 4;
+constexpr std::uint32_t backoff_doublings_max = 4;
 
 } // namespace
 
@@ -73,7 +76,8 @@ void network::back(const exchange_pointer& x, const node_answer& a, std::uint32_
       return;
     if (!run_.stormy && a.why == errc::overloaded)
       ++x->shed;
-    again(x, run_.dice.between(20, 300) * ms);
+    // Without a backoff, the retries alone can keep a slow partition's queue full for ever.
+    again(x, run_.dice.between(20, 300) * ms * (1 << std::min(x->shed, backoff_doublings_max)));
     return;
   }
   x->answered = true;
