@@ -7,7 +7,14 @@ namespace sluice::simulation {
 namespace {
 
 constexpr std::uint32_t tries_max = 4;
-constexpr std::uint32_t backoff_doublings_max = 4;
+
+/// Without a backoff, the retries alone can keep a slow partition's queue full for ever. The first ones are quick, since
+/// a simulated queue may have room for one command, and a claim window may last one second.
+int backoff_factor(std::uint32_t refusals) {
+  constexpr std::uint32_t quick_retries = 8;
+  constexpr std::uint32_t doublings_max = 4;
+  return 1 << (std::clamp(refusals, quick_retries, quick_retries + doublings_max) - quick_retries);
+}
 
 } // namespace
 
@@ -76,8 +83,7 @@ void network::back(const exchange_pointer& x, const node_answer& a, std::uint32_
       return;
     if (!run_.stormy && a.why == errc::overloaded)
       ++x->shed;
-    // Without a backoff, the retries alone can keep a slow partition's queue full for ever.
-    again(x, run_.dice.between(20, 300) * ms * (1 << std::min(x->shed, backoff_doublings_max)));
+    again(x, run_.dice.between(20, 300) * ms * backoff_factor(x->shed));
     return;
   }
   x->answered = true;
