@@ -179,7 +179,7 @@ private:
     /// The sale opened or ended in the entry of a new definition. One that asks the blocks first takes effect after that, any
     /// other before; facts do not tell which it was, the next board does.
     bool may_be_cold = false;
-    bool may_have_opened = false;                  // without a raffle, by a definition that the same entry has replaced
+    bool may_have_opened = false;                  // without a raffle, before the same entry replaced the definition
     bool may_be_postponed = false;                 // likewise, so that it opens again with a raffle
     bool is_warm = false;                          // by the last warm-up of its definition
     bool was_selling = false;                      // after the last entry

@@ -64,9 +64,12 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     l.replaced.clear();
   if (l.definition) {
     const auto& before = *l.definition;
-    if (l.raffle == raffle_stage::gathering && l.flags.opened && has_raffle(l) && l.waiting > 0)
+    bool needs_draw = has_raffle(l) && l.waiting > 0;
+    bool is_opened_by_hand = l.raffle == raffle_stage::gathering && l.flags.opened; // in this entry
+    bool is_opened_by_definition = l.defined_at == at.index && !due(before, at.wall).opens_after(at.wall);
+    if (is_opened_by_hand && needs_draw)
       l.closed_raffle = l.phase_id;
-    if (l.defined_at == at.index && !(has_raffle(l) && l.waiting > 0) && !due(before, at.wall).opens_after(at.wall))
+    if ((is_opened_by_hand || is_opened_by_definition) && !needs_draw)
       l.may_have_opened = true;
     if (l.defined_at == at.index && due(before, at.wall).opens_after(at.wall))
       l.may_be_postponed = true;
