@@ -1,7 +1,7 @@
 # The layers, from the bottom up. tools/lint checks that no include points to a later one.
 cmake_minimum_required(VERSION 4.4)
-project(sluice VERSION 1.1.0 LANGUAGES CXX DESCRIPTION "A waiting room, seats and payments in one replicated actor system")
-set(SLUICE_VERSION ${PROJECT_VERSION}) # with -dev between releases
+project(sluice VERSION 2.0.0 LANGUAGES CXX DESCRIPTION "A waiting room, seats and payments in one replicated actor system")
+set(SLUICE_VERSION ${PROJECT_VERSION}-dev) # without -dev in a release
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/tools/cmake")
 include(SluiceOptions)

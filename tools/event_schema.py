@@ -17,8 +17,8 @@ DESCRIPTIONS = {
     "picture": "an image file beside this one, of up to 512 KiB",
     "logo": "an image file beside this one, of up to 64 KiB",
     "messages": "a PO file beside this one",
-    "price": "such as 49.00; a whole number is in minor units",
-    "amount": "for each ticket that is not free, such as 1.50; a whole number is in minor units",
+    "price": "such as 49.00; in JSON, a whole number is in minor units",
+    "amount": "for each ticket that is not free, such as 1.50; in JSON, a whole number is in minor units",
 }
 SHORT_FORMS = {"organiser", "tax", "bookingFee"}  # a name, a rate or an amount instead of the object
 

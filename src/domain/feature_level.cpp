@@ -3,7 +3,7 @@
 namespace sluice::domain {
 
 std::uint32_t feature_level() {
-  return 8;
+  return 9;
 }
 
 } // namespace sluice::domain

@@ -219,6 +219,15 @@ constexpr std::uint32_t discarded_event_level = 8;
 /// A shop's order stays refused, also without `items`.
 constexpr std::uint32_t keyed_order_level = 8;
 
+// Level 9.
+
+/// A sale that an operator has closed stays closed until an operator opens it.
+constexpr std::uint32_t lasting_close_level = 9;
+/// Deleting an event erases its buyers.
+constexpr std::uint32_t erasing_deletion_level = 9;
+/// A new mail webhook sends the notices that no earlier webhook has sent.
+constexpr std::uint32_t mail_backlog_level = 9;
+
 /// The level that a program needs to execute this command.
 template <class Command>
 std::uint32_t level_of(const Command& c) {

@@ -160,4 +160,10 @@ std::optional<std::int64_t> amount_from(std::string_view written, std::string_vi
   return amount;
 }
 
+std::string complaint_about_whole_amount(std::int64_t number, std::string_view currency) {
+  auto major = std::to_string(number) + '.' + std::string(decimals_of(currency).value_or(2), '0');
+  return "needs its decimals: write " + major + " for " + std::to_string(number) + ' ' + std::string{currency} +
+         ", or " + amount_text(number, currency) + " if minor units are meant";
+}
+
 } // namespace sluice::domain

@@ -23,6 +23,9 @@ std::string_view currency_meant(std::string_view text);
 /// "89.00", without the currency's name.
 std::string amount_text(std::int64_t minor_units, std::string_view currency);
 
+/// For a number without decimals, such as 120, that people may mean in major or in minor units.
+std::string complaint_about_whole_amount(std::int64_t number, std::string_view currency);
+
 /// Reads money as people write it, "89.00", "89,00", "1 234,50 EUR" or "€89", in minor units. Empty where the text is
 /// something else, or could mean two amounts ("1.234" EUR).
 std::optional<std::int64_t> amount_from(std::string_view text, std::string_view currency);

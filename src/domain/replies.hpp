@@ -218,10 +218,11 @@ struct joined_reply {
 
 struct consumers_reply {
   std::vector<consumer> consumers; // by name
+  feed_offset notified = {};       // see consumers_state
 
   static constexpr std::uint32_t wire_number = 11;
 
-  static void fields(auto& m, auto& f) { f(1, m.consumers); }
+  static void fields(auto& m, auto& f) { f(1, m.consumers)(2, m.notified); }
 
   friend bool operator==(const consumers_reply&, const consumers_reply&) = default;
 };

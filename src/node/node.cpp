@@ -103,10 +103,11 @@ struct node::components {
       {&models, &calls, &routes, feed_retention, settings.payment.public_url}, job_actors.system(), pools};
   delivery::consumer_watch consumers{{&pools,
                                       {&job_actors.system(), &commands, &feed, &models, who.seal_key,
-                                       outbound_of(settings), &pools.mail, settings.payment.public_url},
+                                       outbound_of(settings, who.is_test), &pools.mail, settings.payment.public_url},
                                       &calls,
                                       &routes,
-                                      &metrics}};
+                                      &metrics,
+                                      !who.clone_of.empty()}};
   indexing::event_feed_source event_feeds{{folder.store(), replicas.log(), routes, replicas.statuses(), calls, pools}};
   indexing::follower indexes{{folder.store(), folder.store(), [this] { replicas.log().drain_feed(); },
                               [this] { return applied_indexes(); }, [this] { return resources.usage().is_cpu_short; }}};
@@ -117,11 +118,26 @@ struct node::components {
   support::customer_service customers{{folder.store(), indexes, models, routes, calls, event_feeds, pools, buyers}};
   login_service logins{settings};
   audit::audit_jobs audits{
-      {folder.store(), models, routes, replicas.statuses(), calls, commands, event_feeds, indexes, payments.accounts(),
-       job_actors.system(), pools, std::chrono::seconds{settings.reconcile_seconds}, feed_retention, leads, secrets,
-       [this](partition_id partition, const auto& records) { indexes.retract(partition, records); }, logins.clients(),
+      {folder.store(),
+       models,
+       routes,
+       replicas.statuses(),
+       calls,
+       commands,
+       event_feeds,
+       indexes,
+       payments.accounts(),
+       job_actors.system(),
+       pools,
+       std::chrono::seconds{settings.reconcile_seconds},
+       feed_retention,
+       leads,
+       secrets,
+       [this](partition_id partition, const auto& records) { indexes.retract(partition, records); },
+       logins.clients(),
        consumers.senders(),
-       control::load_inherited(folder.store(), who.founding_epoch).value_or(control::inherited_founding{}).reached}};
+       control::load_inherited(folder.store(), who.founding_epoch).value_or(control::inherited_founding{}).reached,
+       who.is_test}};
   admission::admission_job queues{{who.name, models, routes, calls, event_feeds, jobs, leads,
                                    [this](event_number event) { return peers.stands_still(event); }, reachable_others,
                                    write_audit,
@@ -218,6 +234,7 @@ void node::components::start() {
   server.attach(routes, models,
                 {.version = version::program_version(),
                  .name = who.name,
+                 .is_test = who.is_test,
                  .webhook_hosts = settings.webhook_hosts,
                  .health = &health,
                  .cluster = &admin,

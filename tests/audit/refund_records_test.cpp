@@ -55,7 +55,8 @@ domain::refund_moved then(domain::refund_moved moved, refund_state state) {
 /// An event with four seats, and its feed on a real store.
 struct stored_event {
   static std::shared_ptr<const domain::placed_event> placed() {
-    auto file = json::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
+    auto file = json::parse_json(
+        R"({"id":"show","name":"Show","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00","currency":"EUR",
         "categories":[{"id":"seat","name":"Seat","price":5000}],"sections":[{"id":"s","name":"S","blocks":[
         {"id":"A","name":"A","category":"seat","rows":1,"seatsPerRow":4}]}]})");
     std::vector<json::document_error> errors;

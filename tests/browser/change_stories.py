@@ -78,7 +78,7 @@ class Changes(PageTest):
 
     def test_another_date_after_a_declined_card(self):
         dates = [{"id": f"run-{day}", "startsAt": f"{NEXT_YEAR}-06-{day}T19:30"} for day in (11, 12)]
-        self.stack.admin("PUT", "/series/run", {**CONCERT, "id": "run", "currency": "EUR", "identity": "anonymous", "dates": dates})
+        self.stack.admin("PUT", "/series/run", {**CONCERT, "id": "run", "currency": "EUR", "timeZone": "UTC", "dates": dates})
         self.addCleanup(self.stack.remove, "run-11")
         self.event = "run-11"
         self.browser.open(f"{self.stack.url}/#/event/run-11")

@@ -51,7 +51,7 @@ class Reports(ConsoleTest):
         self.browser.press("button", "Next")
         self.browser.wait_text("Rows 101–122")
 
-        rows = self.downloaded("reports-en-attendees.csv")
+        rows = self.downloaded("test-reports-en-attendees.csv")
         self.assertEqual((len(rows), rows[0]["Name"]), (122, "김민준"))
 
         self.browser.press("a", "Printable page")
@@ -137,7 +137,7 @@ class Reports(ConsoleTest):
         for _ in range(11):
             self.post("/events/reports-large/reservations", {"items": [{"area": "pit", "quantity": 1000}], "payment": "cash", "ignoreLimits": True})
         self.open("/events/reports-large/reports?report=attendees")
-        self.assertEqual([row["Area ID"] for row in self.downloaded("reports-large-attendees.csv")], ["pit"] * 11_000)
+        self.assertEqual([row["Area ID"] for row in self.downloaded("test-reports-large-attendees.csv")], ["pit"] * 11_000)
 
     def test_a_viewer_gets_only_sales(self):
         self.stack.put_event(**{**CONCERT, "id": "reports-empty"})

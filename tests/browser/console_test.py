@@ -133,11 +133,11 @@ class Events(ConsoleTest):
         self.open("/events/upload")
         self.upload("include: parts/talk.yaml\nid: parts\nname: Parts\n" + ONE_DATE)
         self.browser.wait_text("choose that file too")
-        self.upload(TALK.format(id="parts", price=900), "talk.yaml")
+        self.upload(TALK.format(id="parts", price="9.00"), "talk.yaml")
         self.browser.wait_text("Would be created")
         self.browser.press("button", "Apply…")
         self.confirm()
-        (World.folder / "talk.yaml").write_text(TALK.format(id="parts", price=1200), "utf-8")
+        (World.folder / "talk.yaml").write_text(TALK.format(id="parts", price="12.00"), "utf-8")
         self.choose(World.folder / "talk.yaml", World.folder / "event.yaml")
         self.browser.wait_text("Would change")
         self.stack.admin("PUT", "/events/parts", {**self.stack.admin("GET", "/events/parts"), "limitPerUser": 3})
@@ -148,7 +148,7 @@ class Events(ConsoleTest):
 
     def test_a_series(self):
         self.open("/events/upload")
-        self.upload(TALK.format(id="run", price=900) + f"dates: [{{startsAt: {NEXT_YEAR}-06-21T19:30}}, {{startsAt: {NEXT_YEAR}-06-22T19:30}}]\n")
+        self.upload(TALK.format(id="run", price="9.00") + f"dates: [{{startsAt: {NEXT_YEAR}-06-21T19:30}}, {{startsAt: {NEXT_YEAR}-06-22T19:30}}]\n")
         self.browser.wait_text("all dates together")
         self.look("upload-series")
         self.browser.press("button", "Apply…")

@@ -36,7 +36,7 @@ class SignIn(Case, PageSteps):
 
     def sell(self, event, login=None, **more):
         self.event = event
-        identity = {"identity": "signed", "identityProvider": {"login": login}} if login else {}
+        identity = {"identity": "signed", "identityProvider": {"login": login}} if login else {"identity": "trusted"}
         self.node.put_event({"id": event, "name": "Spring term", "venue": "Campus", "currency": "EUR", "timeZone": "Europe/Berlin",
                              "startsAt": f"{NEXT_YEAR}-04-01T09:00", "limitPerUser": 6, "categories": [{"id": "all", "name": "Courses", "price": 0}],
                              "admission": {"usersPerMinute": 60000, "maxActiveUsers": 100},

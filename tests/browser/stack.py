@@ -42,7 +42,7 @@ class Stack:
 
     def put_event(self, **event):
         definition = {"venue": "Harbour Hall", "currency": "EUR", "timeZone": "Europe/Berlin",
-                      "startsAt": f"{NEXT_YEAR}-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300,
+                      "startsAt": f"{NEXT_YEAR}-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300, "identity": "trusted",
                       "admission": {"usersPerMinute": 60000, "maxActiveUsers": 1000}, **event}
         self.node.put_event(definition)
 

@@ -26,8 +26,9 @@ std::string text_of(const std::string& file) {
 
 template <class Owner>
 std::string manual_row(const setting<Owner>& s, const std::string& prefix) {
-  return "| `" + prefix + std::string{s.name} + "` | " + s.range() + " | " + s.text(s.usual()) + " | " +
-         std::string{s.help} + " |\n";
+  auto usual = s.name == "identity" ? "anonymous" : s.text(s.usual()); // a file's default is not that of records
+  return "| `" + prefix + std::string{s.name} + "` | " + s.range() + " | " + usual + " | " + std::string{s.help} +
+         " |\n";
 }
 
 template <class Owner>

@@ -15,7 +15,7 @@ using Catch::EndsWith;
 
 namespace {
 
-const std::string talk = "id: talk\nname: Talk #2\nvenue: Library\ncurrency: EUR\n"
+const std::string talk = "id: talk\nname: Talk #2\nvenue: Library\ncurrency: EUR\ntimeZone: UTC\n"
                          "categories: [{id: all, name: All, price: 49.00}]\n"
                          "areas: [{id: room, name: Room, category: all, capacity: 40}]\n";
 const std::string one_date = "startsAt: 2099-06-21T19:30\n";

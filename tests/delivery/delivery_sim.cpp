@@ -120,7 +120,7 @@ private:
         end.line.is_turn_end = true;
         records[open.mapped()].turn_ends = std::min(records[open.mapped()].turn_ends, at);
       }
-      bool is_turn = kind_ != weather::flood && takes_notices(terms_) && dice_.permille(400);
+      bool is_turn = kind_ != weather::flood && terms_.takes_notices() && dice_.permille(400);
       auto& r = add_record(buyer, at, is_turn ? "ticket.called" : "reservation.confirmed");
       r.line.user = "buyer-" + std::to_string(buyer);
       r.line.json = "{}";

@@ -144,6 +144,20 @@ TEST_CASE("consumers: a fact that a webhook refuses is tried for three days, eve
   CHECK(standing_of(r.it(), true) == "ACTIVE"); // one bad fact stops no others
 }
 
+TEST_CASE("consumers: how far a deleted webhook has sent notices is remembered", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = GENERATE(mail_backlog_level - 1, mail_backlog_level);
+  auto terms = r.it().terms;
+  terms.types = {"notice"};
+  const feed_offset sent{{{1}, upto(7)}};
+  REQUIRE(r.run(add_consumer{"notices", terms, sent, "second"}) == errc::ok);
+  REQUIRE(r.run(control_consumer{"c", consumer_action::rewind, "third", {{{1}, upto(9)}}, {}}) == errc::ok);
+  for (const char* name : {"notices", "c"})
+    REQUIRE(r.run(control_consumer{name, consumer_action::remove, name, {}, {}}) == errc::ok);
+  CHECK(std::get<consumers_reply>(r.machine.ask(r.now, ask_consumers{})).notified ==
+        (r.now.level >= mail_backlog_level ? sent : feed_offset{}));
+}
+
 TEST_CASE("consumers: a receiver that is away is left in peace", "[domain][consumers]") {
   readers r{true};
   r.report({failed("1")});

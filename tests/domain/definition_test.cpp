@@ -75,18 +75,6 @@ TEST_CASE("definition: a sale that one script could take is doubted", "[domain][
   CHECK(doubts_about(d, {}).empty());
 }
 
-TEST_CASE("definition: trusting any caller is doubted", "[domain][definition]") {
-  auto d = test::group::two_blocks_and_a_floor();
-  d.starts_at = wall_time_from_ms(1'000);
-  d.fair_share = true;
-  REQUIRE(doubts_about(d, {}).size() == 1);
-  CHECK(doubts_about(d, {})[0].pointer == "/identity");
-  for (auto mode : {identity_mode::keyed, identity_mode::anonymous}) {
-    d.identity = mode;
-    CHECK(doubts_about(d, {}).empty());
-  }
-}
-
 TEST_CASE("definition: sites whose pages may call are named as browsers name them", "[domain]") {
   auto d = test::group::two_blocks_and_a_floor();
   d.origins = {"https://shop.example", "http://127.0.0.1:3000"};

@@ -114,6 +114,7 @@ e2e_test(nemesis_test TIMEOUT 420 KIND load CHECKS long NAME nemesis_relays OPTI
 e2e_test(readme_test TIMEOUT 600 CHECKS basic full)
 e2e_test(manual_test TIMEOUT 600)
 e2e_test(upgrade_test TIMEOUT 240 KIND load)
+e2e_test(live_cluster_test TIMEOUT 180)
 e2e_test(backup_test TIMEOUT 300 KIND cluster)
 e2e_test(recover_test TIMEOUT 300 KIND cluster)
 e2e_test(setup_test TIMEOUT 600 KIND cluster)

@@ -66,8 +66,10 @@ TEST_CASE("event_file: one mistake gives one message, with the key that was mean
       all += e.pointer + " " + e.detail + "\n";
     return all;
   };
-  const std::string rest = R"("startsAt": "2030-01-01T20:00", "areas": [{"id": "f", "category": "a", "capacity": 1}]})";
-  CHECK(told(R"({"id": "x", "name": "X", "timezone": "UTC", "categories": [{"id": "a", "price": 1}], )" + rest) ==
+  const std::string stock =
+      R"("startsAt": "2030-01-01T20:00", "areas": [{"id": "f", "category": "a", "capacity": 1}]})";
+  const std::string rest = R"("timeZone": "UTC", )" + stock;
+  CHECK(told(R"({"id": "x", "name": "X", "timezone": "UTC", "categories": [{"id": "a", "price": 1}], )" + stock) ==
         "/timezone is not known here; did you mean timeZone?\n");
   CHECK(told(R"({"id": "x", "name": "X", "categories": [{"id": "a", "Price": 100}], )" + rest) ==
         "/categories/0/Price is not known here; did you mean price?\n");
@@ -88,8 +90,9 @@ TEST_CASE("event_file: prices may be money, but a program's 49.9 is refused", "[
   auto price = [](const std::string& written) -> std::optional<std::int64_t> {
     std::vector<document_error> errors;
     auto d = read_event_file(
-        *parse_json(R"({"id": "x", "name": "X", "startsAt": "2030-01-01T20:00", "categories": [{"id": "a", "price": )" +
-                    written + R"(}], "areas": [{"id": "f", "category": "a", "capacity": 1}]})"),
+        *parse_json(
+            R"({"id": "x", "name": "X", "timeZone": "UTC", "startsAt": "2030-01-01T20:00", "categories": [{"id": "a", "price": )" +
+            written + R"(}], "areas": [{"id": "f", "category": "a", "capacity": 1}]})"),
         errors);
     return errors.empty() ? std::optional{d.categories.at(0).price} : std::nullopt;
   };

@@ -73,37 +73,24 @@ TEST_CASE("access check: what each kind of request gets", "[gate]") {
       {"a blocked program", {}, {reply::blocked}, {step::relay}},
       {"a published pass", {.kind = page}, {reply::overshared}, {step::refuse_overshared}},
       {"a mistyped event", {.kind = page}, {reply::no_event}, {step::refuse_no_event}},
-      {"a program's GET", {}, queued, {step::join, step::claim, step::accepted}},
-      {"a call-back", {.is_safe = false}, queued, {step::join, step::claim, step::too_early}},
-      {"a call-back with 202",
-       {.is_safe = false, .accepts_unsafe = true},
-       queued,
-       {step::join, step::claim, step::accepted}},
+      {"a download", {}, {reply::no_place}, {step::deferred}},
+      {"a call-back", {.is_safe = false}, {reply::no_place}, {step::deferred}},
+      {"a client that can return", {.can_return = true}, queued, {step::join, step::claim, step::too_early}},
       {"an early retry", {.has_place = true}, {reply::waiting, reply::waiting}, {step::claim, step::too_early}},
       {"a postponed sale", {.has_place = true}, {reply::no_place, reply::postponed}, {step::claim, step::too_early}},
       {"a token whose visit ended",
        {.has_place = true},
        {reply::no_place, reply::no_place, reply::waiting, reply::admitted},
        {step::claim, step::join, step::claim, step::forward}},
-      {"a monitor", {}, {reply::no_place, reply::withheld}, {step::join, step::deferred}},
-      {"a closed sale", {}, {reply::no_place, reply::refused}, {step::join, step::relay}},
+      {"a monitor", {.can_return = true}, {reply::no_place, reply::withheld}, {step::join, step::deferred}},
+      {"a closed sale", {.can_return = true}, {reply::no_place, reply::refused}, {step::join, step::relay}},
       {"too large to hold, with room", {.cannot_be_held = true}, {reply::admitted}, {step::forward}},
       {"too large to hold", {.cannot_be_held = true}, {reply::no_place}, {step::refuse_hold}},
-      {"a feed reader with 429",
-       {.kind = page, .accepts_safe = false, .names_browser = false},
-       {reply::no_place},
-       {step::refuse_unattended}},
+      {"a feed reader", {.kind = page, .names_browser = false}, {reply::no_place}, {step::refuse_unattended}},
       {"a crawler", {.kind = page}, {reply::unattended}, {step::refuse_unattended}},
-      {"an icon", {.is_background = true}, {reply::unattended}, {step::deferred}},
       {"an API client with a robot's name",
-       {},
+       {.can_return = true},
        {reply::unattended, reply::waiting, reply::waiting},
-       {step::join, step::claim, step::accepted}},
-      {"a download with 429", {.accepts_safe = false}, {reply::no_place}, {step::deferred}},
-      {"a call-back with 429", {.is_safe = false, .accepts_safe = false}, {reply::no_place}, {step::deferred}},
-      {"a client that can return, with 429",
-       {.accepts_safe = false, .can_return = true},
-       queued,
        {step::join, step::claim, step::too_early}},
       {"a visitor during a restart", {.was_admitted = true}, {reply::unreachable}, {step::forward_admitted}},
       {"a visitor whose visit has ended",
@@ -130,8 +117,6 @@ TEST_CASE("access check: whatever the nodes answer, nothing slips through and no
                           one_in(2),
                           one_in(2),
                           one_in(8),
-                          one_in(2),
-                          one_in(4),
                           one_in(2),
                           one_in(2),
                           one_in(4)};
@@ -163,8 +148,6 @@ TEST_CASE("access check: whatever the nodes answer, nothing slips through and no
       REQUIRE(response->result_int() >= 400);
     if (outcome == step::to_waiting_page)
       REQUIRE(request.is_safe);
-    if (outcome == step::accepted)
-      REQUIRE((joins == 1 && (request.is_safe ? request.accepts_safe : request.accepts_unsafe)));
   }
   CHECK(outcomes.size() == static_cast<std::size_t>(step::refuse_unavailable) - static_cast<std::size_t>(step::claim));
 }

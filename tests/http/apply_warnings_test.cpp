@@ -15,7 +15,8 @@ struct running_show {
   running_show() { node.put_event("show"); }
 
   static std::string file(const std::string& admission = {}, const std::string& starts_at = "2031-05-01T20:00") {
-    return R"({"id":"show","name":"The Show","timeZone":"Europe/Berlin","startsAt":")" + starts_at + R"(",
+    return R"({"id":"show","name":"The Show","timeZone":"Europe/Berlin","identity":"trusted","startsAt":")" +
+           starts_at + R"(",
       "categories":[{"id":"seat","price":5000}],"admission":{"usersPerMinute":600000)" +
            admission + R"(},
       "sections":[{"id":"s","name":"Section","blocks":[

@@ -15,7 +15,7 @@ struct fair {
 
   /// `more`: the members of a second area.
   static std::string file(const std::string& more) {
-    return R"({"id":"fair","name":"Fair","startsAt":"2031-05-01T20:00Z","categories":[{"id":"all","price":0}],)"
+    return R"({"id":"fair","name":"Fair","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00Z","categories":[{"id":"all","price":0}],)"
            R"("areas":[{"id":"a","category":"all","capacity":1})" +
            (more.empty() ? "" : R"(,{"category":"all",)" + more + "}") + "]}";
   }

@@ -18,11 +18,12 @@ constexpr const char* translated =
   "sv":{"messages":"msgid \"Join the line\"\nmsgstr \"<i>Köa\"\n"}})";
 
 http_response put(test_node& node, const std::string& members) {
-  return node.send("PUT", "/admin/v1/events/show",
-                   R"({"id":"show","name":"Show","startsAt":"2030-06-21T20:00","categories":[{"id":"a","price":100}],)"
-                   R"("sections":[{"id":"s","blocks":[{"id":"A","category":"a","rows":2,"seatsPerRow":9}]}],)" +
-                       members + "}",
-                   test_node::admin_key);
+  return node.send(
+      "PUT", "/admin/v1/events/show",
+      R"({"id":"show","name":"Show","timeZone":"UTC","identity":"trusted","startsAt":"2030-06-21T20:00","categories":[{"id":"a","price":100}],)"
+      R"("sections":[{"id":"s","blocks":[{"id":"A","category":"a","rows":2,"seatsPerRow":9}]}],)" +
+          members + "}",
+      test_node::admin_key);
 }
 
 std::string in_queue(const char* key) {
@@ -124,7 +125,7 @@ TEST_CASE("languages: a date's own texts replace those of its series, and their 
   test_node node;
   auto file = [](const std::string& languages) {
     return R"({"id":"run","name":"Abend","description":"Schumann","categories":[{"id":"a","price":0}],"areas":[{"id":"a","category":"a","capacity":1}],
-      "dates":["2030-06-21T20:00",{"startsAt":"2030-06-22T11:00","name":"Matinee","description":"Für Kinder"}],)" +
+      "timeZone":"UTC","dates":["2030-06-21T20:00",{"startsAt":"2030-06-22T11:00","name":"Matinee","description":"Für Kinder"}],)" +
            languages + "}";
   };
   auto in_japanese = file(

@@ -21,14 +21,15 @@ struct small_theatre {
   small_theatre() { put(); }
 
   void put(const std::string& more_rows = {}, const std::string& query = {}) {
-    node.admin("PUT", "/events/show" + query,
-               R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
+    node.admin(
+        "PUT", "/events/show" + query,
+        R"({"id":"show","name":"Show","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00","currency":"EUR",
       "categories":[{"id":"seat","name":"Seat","price":5000}],"admission":{"usersPerMinute":600000},
       "offSale":[{"id":"house","name":"House seats","seats":["A-1-3","A-1-4"]}],
       "areas":[{"id":"floor","name":"Floor","category":"seat","capacity":0}],
       "sections":[{"id":"s","name":"Stalls","blocks":[{"id":"A","name":"Block A","category":"seat","rows":[
         {"id":"1","seats":"1-4","aisleAfter":[2],"wheelchair":[1],"companion":[2]},{"id":"2","seats":"1-2"})" +
-                   more_rows + "]}]}]}");
+            more_rows + "]}]}]}");
   }
 
   http_response post(const std::string& action, const std::string& body) {

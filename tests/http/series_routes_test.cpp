@@ -13,7 +13,7 @@ namespace {
 
 struct theatre {
   static std::string file(const std::string& dates, int seats = 4) {
-    return R"({"id":"hamlet","name":"Hamlet","timeZone":"Europe/Berlin","sale":{"closesAt":"startsAt"},
+    return R"({"id":"hamlet","name":"Hamlet","timeZone":"Europe/Berlin","identity":"trusted",
       "admission":{"usersPerMinute":600000},"categories":[{"id":"seat","price":5000}],"dates":[)" +
            dates + R"(],"sections":[{"id":"s","blocks":[{"id":"A","category":"seat","rows":1,"seatsPerRow":)" +
            std::to_string(seats) + "}]}]}";

@@ -97,10 +97,11 @@ TEST_CASE_METHOD(evening, "door: a void, foreign or invented ticket is refused w
 TEST_CASE_METHOD(evening, "door: a short code for another date of the series says which", "[http][tickets]") {
   auto series = std::string{with_tickets} + R"(,"series":{"id":"run","name":"Run"})";
   node.put_event("show", {}, series);
-  node.admin("PUT", "/events/next",
-             R"({"id":"next","name":"Show","venue":"Hall","startsAt":"2031-05-02T20:00",
+  node.admin(
+      "PUT", "/events/next",
+      R"({"id":"next","name":"Show","venue":"Hall","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-02T20:00",
     "categories":[{"id":"c","name":"C","price":0}],"areas":[{"id":"a","name":"A","category":"c","capacity":1}],)" +
-                 series + "}");
+          series + "}");
   auto refused = scan(booked.text("/tickets/0/shortCode"), "s", "next");
   CHECK(refused.problem() == "409 WRONG_EVENT");
   CHECK(refused.text("/event/id") == "show");
@@ -159,7 +160,10 @@ TEST_CASE_METHOD(evening, "contact: a waiting list needs an address, too", "[htt
 
 TEST_CASE("contact: a client's free bookings are muted after 60 addresses, and still succeed", "[http][tickets]") {
   test_node node;
-  node.admin("PUT", "/events/talk", R"({"id":"talk","name":"Talk","venue":"Hall","startsAt":"2031-05-01T20:00",
+  node.add_mail_server();
+  node.admin(
+      "PUT", "/events/talk",
+      R"({"id":"talk","name":"Talk","venue":"Hall","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00",
     "tickets":true,"contact":"optional","limitPerUser":60,"categories":[{"id":"free","name":"Free","price":0}],
     "areas":[{"id":"room","name":"Room","category":"free","capacity":500}],
     "admission":{"usersPerMinute":600000,"maxActiveUsers":1000}})");

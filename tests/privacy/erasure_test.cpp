@@ -351,10 +351,11 @@ TEST_CASE("retention: it runs from the start or the last sale, and again for tho
   g.joins("carol");
   CHECK(due_of(g) == g.now.wall + 24h);
 
+  g.now.level = erasing_deletion_level;
   g.get<done>(the_event, control_event{event_action::remove, {}, true, "root"});
   auto summaries = g.notes;
   std::erase_if(summaries, [](const note& n) { return !std::holds_alternative<event_summary>(n.body); });
-  CHECK(std::get<event_summary>(summaries.back().body).retention_due == g.now.wall + 24h);
+  CHECK(std::get<event_summary>(summaries.back().body).retention_due == wall_time{}); // at once
 }
 
 TEST_CASE("erasure: the catalogue keeps the name only until the erasure is applied", "[domain][erasure]") {

@@ -72,8 +72,8 @@ TEST_CASE("restore: one repair waits for the list, and settles a seat that was c
   CHECK(w.cluster.charges.empty());
 }
 
-TEST_CASE("restore: only a provider that answers, and has no list, lets the sale go on", "[reconciliation]") {
-  sale_world w;
+TEST_CASE("restore: without a payment list, the sale waits for an operator", "[reconciliation]") {
+  sale_world w{{}, freeze_level};
   w.provider.lag = 30s;
   auto is = GENERATE(list_page::outcome::not_offered, list_page::outcome::failed);
   w.provider.list_habit = [is](const list_query& q) {
@@ -84,8 +84,10 @@ TEST_CASE("restore: only a provider that answers, and has no list, lets the sale
   CHECK(w.is_secured == has_no_list);
   w.pass(1min);
   CHECK(w.is_secured);
+  CHECK(w.found().stopped.size() == 3);
+  CHECK(w.listed() == ids{has_no_list ? "restored" : "unchecked"});
+  w.reconcile(true);
   CHECK(w.found().stopped.empty() == has_no_list);
-  CHECK(w.has_logged(has_no_list ? "sale.not-compared" : "answered 401"));
 }
 
 TEST_CASE("restore: an external event stays stopped until an operator accepts its orders", "[reconciliation]") {

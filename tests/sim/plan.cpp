@@ -165,6 +165,8 @@ void draw_packing(plan& p, const run_options& options) {
     p.level_7_from = dice.between(p.level_6_from, std::max(p.level_6_from, p.storm));
   if (dice.below(6) == 0)
     p.level_8_from = dice.between(p.level_7_from, std::max(p.level_7_from, p.storm));
+  if (dice.below(6) == 0)
+    p.level_9_from = dice.between(p.level_8_from, std::max(p.level_8_from, p.storm));
 }
 
 void allow_for_disasters(plan& p, const run_options& options) {

@@ -137,6 +137,7 @@ struct plan {
   micros level_6_from = 0; // not before level_5_from
   micros level_7_from = 0; // not before level_6_from
   micros level_8_from = 0; // not before level_7_from
+  micros level_9_from = 0; // not before level_8_from
   bool is_audited = false; // warm-ups, mismatches, lost sales and a webhook
 
   std::uint64_t digest_every = 1; // indexes

@@ -71,6 +71,7 @@ public:
                   : now < settings.level_6_from ? 5
                   : now < settings.level_7_from ? 6
                   : now < settings.level_8_from ? 7
+                  : now < settings.level_9_from ? 8
                                                 : domain::feature_level();
     return std::min(active, options.level_max);
   }

@@ -13,6 +13,7 @@ struct fake_health final : rpc::health {
   diagnosis::findings problems;
   std::string leaderless; // not empty: every partition is leaderless
   bool removed = false;
+  domain::cluster_setup cluster;
 
   std::vector<std::string> not_ready() const override { return reasons; }
 
@@ -31,6 +32,8 @@ struct fake_health final : rpc::health {
   bool is_leaderless(event_number) const override { return !leaderless.empty(); }
 
   bool is_removed() const override { return removed; }
+
+  domain::cluster_setup setup() const override { return cluster; }
 
   std::string metrics(bool with_revenue, const sluice::metrics::event_filter&) const override {
     return with_revenue ? "up 1\nrevenue 0\n" : "up 1\n";
@@ -212,6 +215,7 @@ struct fake_services {
   http::node_services for_routes() {
     http::node_services services;
     services.name = "test";
+    services.is_test = true;
     services.health = &health;
     services.cluster = &cluster;
     services.reports = &documents;

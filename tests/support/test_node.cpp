@@ -380,7 +380,16 @@ void test_node::put_event(const std::string& id, const std::string& admission, c
             "sections":[{"id":"s","name":"Section","blocks":[
               {"id":"A","name":"Block A","category":"seat","rows":2,"seatsPerRow":10}]}],
             "admission":{)" +
-            settings + "}" + (more.empty() ? "" : "," + more) + "}");
+            settings + "}" + (more.contains(R"("identity":)") ? "" : R"(,"identity":"trusted")") +
+            (more.empty() ? "" : "," + more) + "}");
+}
+
+void test_node::add_mail_server() {
+  domain::consumer_terms terms;
+  terms.url = "smtp://mail.example";
+  terms.sender = "tickets@example.org";
+  terms.types = {"notice"};
+  machines().execute(entity_ref::of_consumers(), codec::encode(domain::add_consumer{"mail", terms, {}, "mail"}));
 }
 
 http_response test_node::admin(std::string_view method, const std::string& path, const std::string& body) {

@@ -114,6 +114,8 @@ public:
   /// Creates or changes an event with one block A of seats A-1-1 to A-2-10. `admission` and `more` are JSON members,
   /// of its admission settings and of the event.
   void put_event(const std::string& id, const std::string& admission = {}, const std::string& more = {});
+  /// Adds a mail webhook for all events. Nothing sends its mail.
+  void add_mail_server();
   /// A request below /admin/v1 that must succeed.
   http_response admin(std::string_view method, const std::string& path, const std::string& body = {});
   /// AVAILABLE, HELD and so on, for a seat of block A.

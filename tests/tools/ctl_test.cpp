@@ -65,7 +65,7 @@ name: Demo
 startsAt: 2030-01-02T20:00
 timeZone: Europe/Berlin
 categories:
-  - {id: a, price: 1000}
+  - {id: a, price: 10.00}
   - {id: b, name: "Second: best", price: 0}
 sections:
   - id: s
@@ -205,9 +205,12 @@ TEST_CASE("ctl: every mistake in an event file has its line, and stops all files
            {"name: Demo", "name: true", "e.yaml:2 /name must be a string: put it in quotes"},
            {"2030-01-02T20:00", "soon", "e.yaml:3 /startsAt must be a time such as"},
            {"Europe/Berlin", "Mars/Olympus", "e.yaml:4 /timeZone is not a known IANA time zone"},
-           {"price: 1000", "price: 10.5",
-            "e.yaml:6 /categories/0/price must be an amount: write 8900 (minor units) or"},
-           {"price: 1000", "price: -1", "e.yaml:6 /categories/0/price must not be below 0"},
+           {"price: 10.00", "price: 10.5", "e.yaml:6 /categories/0/price must be an amount: write 89.00 for"},
+           {"price: 10.00", "price: 120",
+            "e.yaml:6 /categories/0/price needs its decimals: write 120.00 for 120 EUR, or 1.20 if"},
+           {"price: 10.00", "price: '120'", "e.yaml:6 /categories/0/price needs its decimals"},
+           {"timeZone: Europe/Berlin\n", "", "e.yaml:1 /timeZone is required"},
+           {"price: 10.00", "price: -1", "e.yaml:6 /categories/0/price must not be below 0"},
            {"- {id: b,", "- {id: a, price: 0}\n  - {id: b,", "e.yaml:7 /categories/1/id "},
            {"seatsPerRow: 3", "seats: 3",
             "e.yaml:11 /sections/0/blocks/0/seatsPerRow is required when rows is a number"},
@@ -230,7 +233,7 @@ TEST_CASE("ctl: every mistake in an event file has its line, and stops all files
 
 TEST_CASE("ctl: several files are one thing: all of their mistakes, or all of them", "[tools][ctl]") {
   test::temp_folder folder;
-  auto bad = write(folder, "bad.yaml", replaced("price: 1000", "price: -1"));
+  auto bad = write(folder, "bad.yaml", replaced("price: 10.00", "price: -1"));
   auto broken = write(folder, "broken.yaml", "id: [\n");
   auto good = write(folder, "good.yaml", sound);
   auto told = mistakes_in({bad, broken, good, (folder.path() / "absent.yaml").string()});
@@ -260,7 +263,7 @@ TEST_CASE("ctl: a spoilt line of an event file gives one message, at that line",
                                  "  opensAt: 2029-01-01T20:00",
                                  "categories:",
                                  "- id: a",
-                                 "  price: 100",
+                                 "  price: 1.00",
                                  "sections:",
                                  "- id: s",
                                  "  blocks:",
@@ -273,7 +276,7 @@ TEST_CASE("ctl: a spoilt line of an event file gives one message, at that line",
                                  "limits:",
                                  "- call: join",
                                  "  most: 9",
-                                 "venue: Hall"};
+                                 "timeZone: UTC"};
   auto [line, spoilt] =
       GENERATE(Catch::Generators::table<int, std::string>({{2, "name:"},
                                                            {3, "startsAt: ''"},

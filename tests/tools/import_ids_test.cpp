@@ -109,7 +109,8 @@ TEST_CASE("import ids: an event imported by version 0.2 keeps its ids", "[tools]
 id: show
 name: show
 startsAt: 2031-05-01T20:00
-categories: [{id: category, name: Standard, price: 1000}]
+timeZone: UTC
+categories: [{id: category, name: Standard, price: 10.00}]
 sections:
   - id: zone-1
     name: 나

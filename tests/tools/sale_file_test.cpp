@@ -196,7 +196,7 @@ TEST_CASE_METHOD(event_files, "sale settings: a mistake has its line, cause and 
       {"eligible: members", "eligible: membres", "e.yaml:13 /ticketTypes/2/eligible/0", "did you mean members?"},
       {"{stalls: 15.00", "{stals: 15.00", "e.yaml:12 /ticketTypes/1/prices/stals", "did you mean stalls?"},
       {"stalls: 15.00", "stalls: 15,00", "e.yaml:12 /ticketTypes/1/prices/stalls", "put it in quotes"},
-      {"quota: 50", "price: 100", "e.yaml:12 /ticketTypes/1/prices", "cannot be combined"},
+      {"quota: 50", "price: 1.00", "e.yaml:12 /ticketTypes/1/prices", "cannot be combined"},
       {", Circle: 9.00", "", "e.yaml:16 /categories/1/ticketTypes", "add a price"},
       {"groups: [labs]", "groups: [seminars]", "e.yaml:25 /areas/0/groups/0", "add it there"},
       {"credits: 3", "credits: 1.125", "e.yaml:25 /areas/0/credits", "two decimals"},
@@ -228,11 +228,8 @@ TEST_CASE_METHOD(event_files, "sale settings: probable mistakes are warnings", "
     return lines(domain::doubts_about(definition(plain + "fairShare: true\n" + more), wall_time{}));
   };
   CHECK(warnings("").empty());
-  CHECK_THAT(warnings("tickets: true"), Contains("the sale goes on after the start"));
-  CHECK(warnings("tickets: true\nsale: {closesAt: startsAt}").empty());
   CHECK_THAT(warnings("ticketTypes: [{id: child, price: 15.00}]"),
-             Contains("/categories/0/price is not the price of any"));
-  CHECK_THAT(warnings("ticketTypes: [{id: adult}, {id: child, price: 15}]"), Contains("is 0.15 EUR"));
+             Contains("/categories/0/price of 'stalls' is not the price of any"));
   CHECK_THAT(warnings("buyerGroups: [{id: g}]"), Contains("gets no members"));
   CHECK_THAT(warnings("groups: [{id: g}]"), Contains("has no areas"));
   CHECK_THAT(warnings("creditsPerUser: 3"), Contains("no area has `credits`"));

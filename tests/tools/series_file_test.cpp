@@ -15,10 +15,10 @@ namespace {
 const std::string hall = R"(id: hall
 name: Hall
 startsAt: 2029-01-01T19:00
-currency: EUR
+timeZone: UTC
 categories:
-  - {id: Front-row, name: Front row, price: 3000}
-  - {id: back, price: 2000}
+  - {id: Front-row, name: Front row, price: 30.00}
+  - {id: back, price: 20.00}
 sections:
   - id: s
     blocks:
@@ -35,7 +35,7 @@ offSale: [{id: house, seats: [{category: Front row}]}]
 dates:
   - 2030-03-30T20:00
   - {startsAt: 2030-03-31T15:00, name: Matinee, categories: [{name: Front row, price: 25.00}], offSale: []}
-  - {startsAt: 2030-03-31T20:00, sale: {closesAt: null}}
+  - {startsAt: 2030-03-31T20:00, sale: {closesAt: never}}
   - {startsAt: 2030-04-01T00:30, id: late}
 )";
 
@@ -69,11 +69,8 @@ TEST_CASE_METHOD(series_files, "series: warnings are about single dates", "[tool
   auto mistyped = read(with(hamlet, "name: Front row, price", "name: Frontrow, price"));
   CHECK_THAT(lines(domain::doubts_about(mistyped[1].definition, wall_time{})), Contains("('Frontrow') has no seats"));
   auto dates = read(with(hamlet, "03-31T15:00", "03-31T02:30"));
-  CHECK_THAT(lines(dates[1].doubts),
-             Contains("the clocks skip") && !Contains("minor units")); // each file has one notation
-  CHECK_THAT(lines(domain::doubts_about(dates[0].definition, wall_time{})), !Contains("after the start"));
-  CHECK_THAT(lines(domain::doubts_about(dates[2].definition, wall_time{})),
-             Contains("the sale goes on after the start"));
+  CHECK_THAT(lines(dates[1].doubts), Contains("the clocks skip"));
+  CHECK(dates[0].doubts.empty());
 }
 
 TEST_CASE_METHOD(series_files, "series: a mistake is reported once, where it is written", "[tools][series]") {
@@ -88,21 +85,22 @@ TEST_CASE_METHOD(series_files, "series: a mistake is reported once, where it is 
       {"hall.yaml", "hal.yaml", "e.yaml:3 /include", "cannot read"},
       {"hall.yaml", "seats.csv", "e.yaml:3 /include", "import-seats"},
       {"hall.yaml", "e.yaml", "e.yaml:3 /include", "move these"},
-      {"dates:", "currency: KRW\ndates:", "e.yaml:7 /currency", "--currency"},
   };
   for (const auto& [from, to, where, fix] : cases) {
     auto told = mistakes(with(hamlet, from, to));
     CHECK_THAT(told, StartsWith(where) && Contains(fix));
     CHECK(std::ranges::count(told, '\n') == 1);
   }
+  write("hall.yaml", hall + "currency: EUR\n");
+  CHECK_THAT(mistakes(with(hamlet, "dates:", "currency: USD\ndates:")), StartsWith("e.yaml:7 /currency") && Contains("--currency"));
   write("hall.yaml", with(hall, "category: back", "category: bakc"));
   CHECK(mistakes(hamlet) ==
         "hall.yaml:12 /sections/0/blocks/1/category names no category of this event; did you mean back?\n");
 }
 
 TEST_CASE_METHOD(series_files, "include: a file completes an import, and keeps its own identity", "[tools][series]") {
-  write("hall.yaml", with(hall, ", price: 2000", ""));
-  std::string show = "include: [hall.yaml]\nid: show\nname: Show\ncategories: [{id: back, price: 900}]\n"
+  write("hall.yaml", with(hall, ", price: 20.00", ""));
+  std::string show = "include: [hall.yaml]\nid: show\nname: Show\ncategories: [{id: back, price: 9.00}]\n"
                      "sections: [{id: s, blocks: [{id: A, rows: [{id: R, wheelchair: [1]}]}]}]\n";
   CHECK_THAT(mistakes(show), Contains("/startsAt is required"));
   auto d = definition(show + "startsAt: 2030-04-12T20:00\n");
@@ -121,27 +119,24 @@ TEST_CASE_METHOD(series_files, "include: an import with the event's own id gets 
 }
 
 TEST_CASE_METHOD(series_files, "include: an import resets no setting of another included file", "[tools][series]") {
-  write("sale.yaml", "timeZone: Asia/Seoul\nidentity: anonymous\nadmission: {usersPerMinute: 7}\n");
+  write("sale.yaml", "timeZone: Asia/Seoul\nidentity: keyed\nadmission: {usersPerMinute: 7}\n");
   std::string show = "include: [sale.yaml, hall.yaml]\nid: show\nname: Show\nstartsAt: 2030-04-12T20:00\n";
   auto imported = definition(hall + "admission: {maxActiveUsers: 5}\ncontact: required\nnotices: off\n");
-  auto included = [&](const std::set<std::string>& explicit_settings) {
-    auto text = ctl::write_yaml(imported, {}, {}, explicit_settings);
-    CHECK(definition(text) == imported);
-    write("hall.yaml", text);
+  auto included = [&](const std::set<std::string>& omitted) {
+    CHECK(definition(ctl::write_yaml(imported)) == imported);
+    write("hall.yaml", ctl::write_yaml(imported, {}, {}, omitted));
     return definition(show);
   };
-  auto d = included({});
+  auto d = included({"timeZone"});
   CHECK(d.time_zone == "Asia/Seoul");
-  CHECK(d.identity != imported.identity);
+  CHECK(d.identity == domain::identity_mode::keyed);
+  CHECK(d.sale_closes_at == d.starts_at);
   CHECK(d.admission == definition(hall + "admission: {maxActiveUsers: 5, usersPerMinute: 7}\n").admission);
-  CHECK(included({"timeZone"}).time_zone == "UTC");
+  CHECK(included({}).time_zone == "UTC");
 
   write("sale.yaml", "currency: KRW\n");
   CHECK(included({}).currency == "EUR"); // prices keep their currency
   CHECK_THAT(read(show).at(0).doubts.at(0).detail, Catch::Contains("replaces KRW"));
-  for (auto& category : imported.categories)
-    category.price = 0;
-  CHECK(included({}).currency == "KRW");
 }
 
 } // namespace series_file_test

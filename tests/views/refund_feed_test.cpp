@@ -24,10 +24,11 @@ using texts = std::vector<std::string>;
 constexpr reservation_id booked{{1, 2, 3}};
 
 domain::placed_event event_with_notices(const std::string& languages) {
-  auto file = json::parse_json(R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR",
+  auto file = json::parse_json(
+      R"({"id":"show","name":"Show","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00","currency":"EUR",
       "categories":[{"id":"seat","name":"Seat","price":5000}],"sections":[{"id":"s","name":"S","blocks":[
       {"id":"A","name":"Stalls","category":"seat","rows":1,"seatsPerRow":4}]}],"notices":")" +
-                               languages + "\"}");
+      languages + "\"}");
   REQUIRE(file);
   std::vector<json::document_error> errors;
   auto definition = event_file::read_event_file(*file, errors);

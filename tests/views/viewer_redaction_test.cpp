@@ -19,9 +19,10 @@ std::string audit_with(const std::string& what, const std::string& subject, cons
 }
 
 domain::event_definition event_with_codes(const std::string& codes) {
-  auto file = json::parse_json(R"({"id":"a","name":"A","startsAt":"2031-05-01T20:00","gate":"renewed",)"
-                               R"("lanes":[{"id":"club","weight":2,"codes":")" +
-                               codes + R"("}]})");
+  auto file =
+      json::parse_json(R"({"id":"a","name":"A","timeZone":"UTC","startsAt":"2031-05-01T20:00","gate":"renewed",)"
+                       R"("lanes":[{"id":"club","weight":2,"codes":")" +
+                       codes + R"("}]})");
   REQUIRE(file);
   std::vector<json::document_error> errors;
   auto definition = event_file::read_event_file(*file, errors);

@@ -24,7 +24,7 @@ function chooseSale(random) {
     maxVisitSeconds: oneOf(0, 1800),
   };
   const stock = { currency: 'EUR', categories: [{ id: 'all', price: 100 }], areas: [{ id: 'floor', category: 'all', capacity: 100_000 }] };
-  const event = { id: 'show', name: 'Show', startsAt: '2031-05-01T20:00Z', admission, ...oneOf(stock, stock, { gate: 'renewed' }, { gate: 'fixed' }) };
+  const event = { id: 'show', name: 'Show', startsAt: '2031-05-01T20:00', timeZone: 'UTC', identity: 'trusted', admission, ...oneOf(stock, stock, { gate: 'renewed' }, { gate: 'fixed' }) };
   return { event, ahead: usersPerMinute * (isLarge ? 25 : oneOf(3, 8, 8, 15, 15, 40, 40, 150)), behind: isLarge ? 5_000 : 2 };
 }
 

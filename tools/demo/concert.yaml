@@ -11,10 +11,10 @@ currency: EUR
 history: week # for sluicectl replay --state
 
 categories:
-  - {id: front, name: Front stalls, price: 8900}      # minor units: 89.00 EUR
-  - {id: stalls, name: Stalls, price: 6400}
-  - {id: balcony, name: Balcony, price: 4200}
-  - {id: standing, name: Standing, price: 3500}
+  - {id: front, name: Front stalls, price: 89.00}
+  - {id: stalls, name: Stalls, price: 64.00}
+  - {id: balcony, name: Balcony, price: 42.00}
+  - {id: standing, name: Standing, price: 35.00}
 
 sections:
   - id: stalls
@@ -67,5 +67,4 @@ holdTtlSeconds: 300
 limitPerUser: 8
 receipts: true # anybody can check the order of the line
 organiser: {name: River Hall, colour: "#1a5fb4"}
-identity: anonymous # browsers join by themselves; "keyed": your servers join for buyers, with a key
 fairShare: true # one address gets only a small share at full speed

@@ -11,8 +11,8 @@ currency: EUR
 payment: sandbox-stripe
 
 categories:
-  - {id: day, name: Day ticket, price: 5900}
-  - {id: terrace, name: Terrace, price: 9500}
+  - {id: day, name: Day ticket, price: 59.00}
+  - {id: terrace, name: Terrace, price: 95.00}
 
 sections:
   - id: terrace
@@ -30,5 +30,4 @@ admission:
 
 holdTtlSeconds: 300
 limitPerUser: 6
-identity: anonymous
 fairShare: true # one address gets only a small share at full speed

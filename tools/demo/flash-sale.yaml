@@ -7,6 +7,7 @@ description: |
   A hoodie, a sneaker and a cap in this spring's colours. One of each per customer.
 organiser: {name: Greenhouse Goods, colour: "#23614a"}
 startsAt: 2030-03-15T10:00
+sale: {closesAt: never}
 timeZone: Europe/Berlin
 currency: EUR
 

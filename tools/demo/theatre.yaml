@@ -9,7 +9,6 @@ description: |
 venue: Opera House
 include: imported/opera-house.yaml # the seats and their prices, imported from plan.json
 timeZone: Europe/Berlin
-sale: {closesAt: startsAt}
 cancelUntil: 48h
 
 ticketTypes:
@@ -35,7 +34,6 @@ tax: 7
 tickets: true
 contact: required
 notices: en
-identity: anonymous
 fairShare: true # one address gets only a small share at full speed
 limitPerUser: 6
 admission: {usersPerMinute: 600, maxActiveUsers: 200, admitByStock: true} # for each date

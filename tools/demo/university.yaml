@@ -11,7 +11,6 @@ wording: courses # the pages speak of courses and registration
 include: imported/courses.yaml # the sections, imported from courses.csv
 startsAt: 2030-09-02T09:00     # until then, students can drop and swap courses
 timeZone: Asia/Seoul
-sale: {closesAt: startsAt}
 
 limitPerUser: 6 # courses
 creditsPerUser: 18

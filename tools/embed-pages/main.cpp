@@ -124,7 +124,8 @@ void write_file(std::ostream& out, const std::filesystem::path& path) {
   if (type == types.end() || bytes.empty())
     throw std::runtime_error{path.string() + " is empty, unreadable or of an unknown type"};
   auto html = path.extension() == ".html" ? std::string_view{bytes} : std::string_view{};
-  auto fixed = std::string_view{bytes}.substr(0, html.find(sluice::http::fallback_start));
+  auto fixed = std::string_view{bytes}.substr(
+      0, std::min(html.find(sluice::http::fallback_start), html.rfind(sluice::http::body_end)));
   auto allowed = std::string{html} + content_of(path.string() + inserted_extension);
   out << "    {" << path.filename() << ", " << literal(bytes) << ", \"" << type->second << "\", \"" << digest_of(bytes)
       << "\", \"" << hash_sources(allowed, "script") << "\", \"" << hash_sources(allowed, "style") << "\", "

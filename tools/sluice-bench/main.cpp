@@ -6,10 +6,12 @@
 
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 
 int main(int argc, char** argv) {
   using namespace sluice::bench;
+  ::setenv("SLUICE_TEST", "1", 1); // for the nodes that it starts, which may be of a version without --test
   CLI::App app{"sluice-bench: a load client for Sluice. Each scenario has its own --help."};
   app.require_subcommand(1);
   app.footer("The quickest look:  sluice-bench compare --start");

@@ -22,8 +22,6 @@ struct settings {
   std::string ends;             // --end-visit
   std::string rules_file;       // empty: none
   rule_set rules;               // from those, at the start
-  bool accepts_safe = true;     // a safe request that gets a place, and is not forwarded, is answered 202
-  bool accepts_unsafe = false;  // likewise an unsafe one
   web_address site;             // of what no rule covers
   std::vector<net::address_range> trusted_proxies;
   std::chrono::seconds site_patience{60}; // until a site begins to answer

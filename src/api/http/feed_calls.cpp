@@ -1,6 +1,8 @@
 #include "api/http/feed_calls.hpp"
 
 #include "base/json/times.hpp"
+#include "domain/going_live/requirements.hpp"
+#include "services/delivery/direct_mail.hpp"
 
 #include <algorithm>
 #include <set>
@@ -15,6 +17,28 @@ rpc::requester::on_reply or_refuse(bridge& b, const call_ptr& c,
     const auto* told = std::get_if<domain::consumers_reply>(&reply);
     told != nullptr ? go_on(told->consumers) : go_on({});
   };
+}
+
+void with_consumer_terms(bridge& b, const call_ptr& c, std::function<void(std::vector<domain::consumer_terms>)> go_on) {
+  if (b.services().models.catalogue()->feature_level < domain::consumers_level)
+    return go_on({});
+  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{},
+                     or_refuse(b, c, [go_on = std::move(go_on)](const auto& all) { go_on(domain::terms_of(all)); }));
+}
+
+void with_mail(bridge& b, const call_ptr& c, std::function<void()> go_on) {
+  with_consumer_terms(b, c, [&b, c, go_on = std::move(go_on)](const auto& all) {
+    if (domain::can_notify(all, c->plan->definition().id))
+      return go_on();
+    b.fail(c, errc::action_not_allowed,
+           "nothing was sent, since the event has no mail server" + std::string{domain::mail_server_advice});
+  });
+}
+
+bool lacks_mail(bridge& b, const std::string& event) {
+  const auto* mail = b.services().node.mail;
+  auto all = mail != nullptr ? mail->known_terms() : std::nullopt;
+  return all && !domain::can_notify(*all, event);
 }
 
 bool has_feed(bridge& b, const call_ptr& c) {

@@ -26,6 +26,13 @@ std::function<void(result<T>)> or_fail(bridge& b, const call_ptr& c, std::functi
 rpc::requester::on_reply or_refuse(bridge& b, const call_ptr& c,
                                    std::function<void(const std::vector<domain::consumer>&)> go_on);
 
+/// Goes on with the present terms of all consumers, or fails the call.
+void with_consumer_terms(bridge& b, const call_ptr& c, std::function<void(std::vector<domain::consumer_terms>)> go_on);
+/// Goes on if a webhook takes the notices of the call's event, or fails the call.
+void with_mail(bridge& b, const call_ptr& c, std::function<void()> go_on);
+/// Whether none did a second ago.
+bool lacks_mail(bridge& b, const std::string& event);
+
 /// Whether the cluster has the feature level for all this. False: the call was answered.
 bool has_feed(bridge& b, const call_ptr& c);
 std::string cluster_of(bridge& b);

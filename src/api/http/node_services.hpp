@@ -43,6 +43,7 @@ namespace sluice::http {
 struct node_services {
   std::string version;
   std::string name;
+  bool is_test = false;                   // otherwise the cluster is live
   std::vector<std::string> webhook_hosts; // that may have loopback or private addresses
   const rpc::health* health = nullptr;
   rpc::cluster_admin* cluster = nullptr;

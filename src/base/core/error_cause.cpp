@@ -20,6 +20,8 @@ constexpr auto cause_codes = std::to_array<cause_text>({
     {error_cause::seats_owned, "SEATS_OWNED"},
     {error_cause::payment_account, "PAYMENT_ACCOUNT"},
     {error_cause::file_missing, "FILE_MISSING"},
+    {error_cause::needs_confirmation, "NEEDS_CONFIRMATION"},
+    {error_cause::not_for_live, "NOT_FOR_LIVE"},
 });
 
 constexpr auto released_wordings = std::to_array<cause_text>({

@@ -16,6 +16,8 @@ enum class error_cause : std::uint8_t {
   seats_owned = 5, // only force lets the change affect held or sold seats
   payment_account = 6,
   file_missing = 7,
+  needs_confirmation = 8, // an event file risks money, access or seats
+  not_for_live = 9,       // only a test cluster accepts it
 };
 
 /// A newer node's cause must not make its reply invalid.

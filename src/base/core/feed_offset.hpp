@@ -42,4 +42,11 @@ inline feed_position position_in(const feed_offset& offset, partition_id partiti
   return known == offset.end() ? feed_position{} : known->second;
 }
 
+/// Moves each position of `offset` forward to that of `other`, where that is later.
+inline void advance(feed_offset& offset, const feed_offset& other) {
+  for (const auto& [partition, position] : other)
+    if (position_in(offset, partition).is_before(position))
+      offset[partition] = position;
+}
+
 } // namespace sluice

@@ -23,6 +23,7 @@ struct document {
 
   document::kind is = kind::null;
   bool boolean = false;
+  bool is_yaml = false; // of a scalar
   std::int64_t integer = 0;
   std::string text;                   // string; of a real, its digits
   std::vector<document> items;        // array

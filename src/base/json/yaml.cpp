@@ -156,6 +156,7 @@ public:
     } else {
       d = plain(text);
     }
+    d.is_yaml = true;
     add(mark, anchor, std::move(d));
   }
 

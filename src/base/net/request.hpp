@@ -64,9 +64,10 @@ struct request {
   std::string user_agent;
   bool has_idempotency_key = false;
   bool has_content_encoding = false;
-  bool secure = false; // came over TLS
-  bool local = false;  // came from a loopback address
-  client_address peer; // whoever is at the other end of the connection
+  bool secure = false;          // came over TLS
+  bool local = false;           // came from a loopback address
+  bool forwarded_plain = false; // a proxy says that its client used no TLS
+  client_address peer;          // whoever is at the other end of the connection
 
   std::string body;
 

@@ -1,5 +1,7 @@
 #include "base/net/request_parser.hpp"
 
+#include "base/core/text/ascii.hpp"
+
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/error.hpp>
@@ -13,6 +15,14 @@ namespace {
 
 void assign(std::string& to, beast::string_view from) {
   to.assign(from.data(), from.size());
+}
+
+/// Whether any hop of a Forwarded or X-Forwarded-Proto field used plain HTTP. `name` precedes the scheme.
+bool names_plain_http(beast::string_view field, std::string_view name) {
+  auto text = ascii_lower_case(std::string_view{field.data(), field.size()});
+  std::erase_if(text, [](char c) { return c == '"' || c == ' '; });
+  std::ranges::replace(text, ';', ',');
+  return (',' + text + ',').contains(',' + std::string{name} + "http,");
 }
 
 /// Clients behind proxies may write the whole address (RFC 9112, 3.2.2). Whose it is does not matter here.
@@ -123,6 +133,9 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
     request_.cookie += request_.cookie.empty() ? "" : "; ";
     request_.cookie.append(value.data(), value.size());
     return;
+  case field::forwarded:
+    request_.forwarded_plain |= names_plain_http(value, "proto=");
+    return;
   case field::if_none_match:
     return assign(request_.if_none_match, value);
   case field::prefer:
@@ -155,6 +168,10 @@ void request_parser::on_field_impl(beast::http::field name, beast::string_view n
   if (beast::iequals(name_text, "X-Forwarded-For")) { // several are one list
     request_.forwarded_for += request_.forwarded_for.empty() ? "" : ",";
     request_.forwarded_for.append(value.data(), value.size());
+    return;
+  }
+  if (beast::iequals(name_text, "X-Forwarded-Proto")) {
+    request_.forwarded_plain |= names_plain_http(value, "");
     return;
   }
   if (beast::iequals(name_text, "X-Challenge"))

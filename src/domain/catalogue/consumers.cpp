@@ -210,7 +210,7 @@ void consumers::apply(const moment& at, const consumers_message& m, effects& out
 
 reply consumers::ask(const entry_time& now, const consumers_query& q) const {
   const auto& asked = std::get<ask_consumers>(q);
-  consumers_reply found;
+  consumers_reply found{{}, state_.notified};
   for (const auto& [name, c] : state_.all)
     if (asked.name.empty() || asked.name == name) {
       auto& shown = found.consumers.emplace_back(asked.with_all_letters ? c : with_due_letters(c, now.wall));
@@ -260,6 +260,8 @@ reply consumers::on(const moment& at, consumer& of, const control_consumer& c, e
     std::erase_if(of.letters, [&](const letter& l) { return facts.contains(l.last.fact); });
     return done{};
   case consumer_action::remove:
+    if (at.now.level >= mail_backlog_level && of.terms.takes_notices())
+      advance(state_.notified, of.offset);
     state_.all.erase(c.name);
     return done{};
   case consumer_action::pause:

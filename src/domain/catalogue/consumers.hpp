@@ -15,9 +15,10 @@ struct consumers_state {
   std::map<std::string, consumer> all; // by name
   std::uint64_t generations = 0;       // one count for all: a name that is used again repeats no generation
   request_memory requests;             // of operators
+  feed_offset notified;                // how far deleted webhooks had sent notices; since `mail_backlog_level`
 
   static void fields(auto& m, auto& f) {
-    f.values(1, m.all, &consumer::name)(2, m.generations).unless(request_memory{}, 3, m.requests);
+    f.values(1, m.all, &consumer::name)(2, m.generations).unless(request_memory{}, 3, m.requests)(4, m.notified);
   }
 };
 

@@ -12,6 +12,7 @@
 #include <iterator>
 #include <map>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -47,6 +48,11 @@ struct consumer_terms {
 
   bool is_mail() const { return !sender.empty(); }
 
+  /// Whether it is a mail webhook, or a webhook that has the type `notice` among its filters.
+  bool takes_notices() const { return is_mail() || (is_webhook() && std::ranges::contains(types, "notice")); }
+
+  bool covers(std::string_view event) const { return events.empty() || std::ranges::contains(events, event); }
+
   std::uint32_t level() const {
     if (!created_by.empty())
       return login_level;
@@ -62,6 +68,11 @@ struct consumer_terms {
 
   friend bool operator==(const consumer_terms&, const consumer_terms&) = default;
 };
+
+/// Whether one of them takes the notices for the event's buyers.
+inline bool can_notify(const std::vector<consumer_terms>& all, std::string_view event) {
+  return std::ranges::any_of(all, [event](const auto& terms) { return terms.takes_notices() && terms.covers(event); });
+}
 
 struct consumer_member {
   log_time lease_ends{};
@@ -169,6 +180,12 @@ struct consumer {
 
   friend bool operator==(const consumer&, const consumer&) = default;
 };
+
+inline std::vector<consumer_terms> terms_of(const std::vector<consumer>& all) {
+  std::vector<consumer_terms> terms(all.size());
+  std::ranges::transform(all, terms.begin(), &consumer::terms);
+  return terms;
+}
 
 /// Command of an operator.
 struct add_consumer {

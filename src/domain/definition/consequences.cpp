@@ -149,7 +149,8 @@ private:
   void note(consequence_kind kind, const area_edit& edit, const char* member, const std::string& text) {
     const auto& id = edit.before.id;
     auto people = sale_.audience != nullptr ? std::optional<std::uint64_t>{holders_[id].size()} : std::nullopt;
-    all_.push_back({kind, edit.pointer + member, area_title(edit.before) + " " + text, id, people, waiting_for(id)});
+    all_.push_back({kind, edit.pointer + member, area_title(edit.before) + " " + text, id, people, waiting_for(id),
+                    kind == cancelled});
   }
 
   std::uint64_t waiting_for(const std::string& id) const {

@@ -24,6 +24,7 @@ struct consequence {
   std::string area = {};
   std::optional<std::uint64_t> people = std::nullopt; // with a booking or an offer; empty: not counted
   std::uint64_t waiting = 0;                          // on its waiting list
+  bool needs_confirmation = false;
 };
 
 /// Who is concerned by edited areas.

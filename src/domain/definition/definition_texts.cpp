@@ -99,24 +99,20 @@ std::vector<definition_error> check_texts(const event_definition& d) {
 
 std::vector<definition_error> doubts_about(const event_definition& d, wall_time now) {
   std::vector<definition_error> doubts;
-  if (d.identity == identity_mode::trusted)
-    doubts.push_back(
-        {"/identity",
-         "is \"trusted\": whoever can send requests here and knows a buyer's userId (an e-mail address, say) gets that buyer's queue entry and bookings, and can cancel them. Use \"keyed\" if your servers join for buyers, \"anonymous\" if browsers join by themselves; keep it only if nobody but your servers can reach this node, directly or through a proxy"});
   bool is_only_gate = d.gate != gate_mode::off && !d.sells(); // its start means nothing
-  if (d.starts_at <= now && !is_only_gate)
+  bool has_closed = d.sale_closes_at && *d.sale_closes_at <= now;
+  if (d.starts_at <= now && !is_only_gate && !has_closed)
     doubts.push_back({"/startsAt", "is in the past: tickets are sold for an event that has begun"});
   constexpr std::chrono::hours long_ago{180 * 24};
   if (d.phases.empty() && d.sale_opens_at && *d.sale_opens_at + long_ago < now)
     doubts.push_back(
-        {"/sale/opensAt", "was more than half a year ago, so the sale is open at once: is the year right?"});
-  if (d.sale_opens_at && *d.sale_opens_at > d.starts_at && !is_only_gate)
-    doubts.push_back({"/sale/opensAt", "is after the event begins"});
+        risk("/sale/opensAt",
+             "was more than half a year ago, so the sale is open at once: correct the year, or leave it out"));
   bool has_schedule = (d.sale_opens_at && *d.sale_opens_at > now) || (d.sale_closes_at && *d.sale_closes_at > now);
   if (d.gate != gate_mode::off && d.admission.mode == admission_mode::off && has_schedule)
-    doubts.push_back(
-        {"/admission/mode",
-         "is off, so the gate also lets everybody in before opensAt and after closesAt. To keep the site closed then, use auto, with a high usersPerMinute and maxActiveUsers"});
+    doubts.push_back(risk(
+        "/admission/mode",
+        "is off, so the gate also lets everybody in before opensAt and after closesAt. To keep the site closed then, use auto, with a high usersPerMinute and maxActiveUsers"));
   if (d.admission.slowest_per_minute > d.admission.users_per_minute)
     doubts.push_back({"/admission/slowestPerMinute", "is above usersPerMinute: the rate never changes"});
   if (d.admission.visit_seconds() < d.admission.active_ttl_seconds)
@@ -129,11 +125,11 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
   std::string opens = d.phases.empty() ? "sale.opensAt" : "opensAt";
   for (const auto& phase : phases_of(d)) {
     if (phase.pre_queue_seconds > 0 && !phase.opens_at)
-      doubts.push_back({pointer_in_phase(d, phase, "preQueueSeconds"),
-                        "needs " + opens + ": the sale is open at once, and nobody has to wait for it"});
+      doubts.push_back(risk(pointer_in_phase(d, phase, "preQueueSeconds"),
+                            "needs " + opens + ": the sale is open at once, and nobody has to wait for it"));
     if (phase.raffle && (!phase.opens_at || phase.pre_queue_seconds == 0))
-      doubts.push_back({pointer_in_phase(d, phase, "raffle"),
-                        "needs " + opens + " and preQueueSeconds: nobody can enter it before the sale opens"});
+      doubts.push_back(risk(pointer_in_phase(d, phase, "raffle"),
+                            "needs " + opens + " and preQueueSeconds: nobody can enter it before the sale opens"));
   }
   bool can_come_together = d.identity == identity_mode::keyed || d.identity == identity_mode::trusted;
   if (d.party_size > 1 && !can_come_together)
@@ -141,29 +137,22 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
                                         "\": take \"keyed\", where your servers say who comes together"});
   if (!d.raffle_value.empty() && !d.has_raffle())
     doubts.push_back({"/raffleValue", "does nothing without raffle: true"});
-  if (d.sale_closes_at && *d.sale_closes_at <= now)
-    doubts.push_back({"/sale/closesAt", "is in the past: nothing is sold"});
+  if (has_closed)
+    doubts.push_back(
+        {"/sale/closesAt",
+         d.sale_closes_at == d.starts_at
+             ? "is at startsAt, which has passed, so nothing is sold: to sell after the start, write a later time, or never"
+             : "is in the past: nothing is sold"});
   if (auto doubt = doubt_about_cancel_deadline(d, now); !doubt.empty())
     doubts.push_back({"/cancelUntil", std::move(doubt)});
   if (auto ends = retention_ends(d); ends && *ends <= now)
-    doubts.push_back({"/retention", "has passed, counted from startsAt: buyers are erased for good once it has also "
-                                    "passed since the last sale"});
-  for (std::size_t i = 0; i < d.categories.size() && doubts.size() < text_errors_max; ++i) {
-    auto price = d.categories[i].price;
-    auto units = units_of(d.currency);
-    if (price > 0 && price < units)
-      doubts.push_back({pointer_to("/categories", i) + "/price",
-                        "is " + amount_text(price, d.currency) + " " + d.currency + "; if " + std::to_string(price) +
-                            " " + d.currency + " is meant, write " + std::to_string(price * units) + " or \"" +
-                            amount_text(price * units, d.currency) + "\""});
-  }
+    doubts.push_back(risk("/retention",
+                          "has passed, counted from startsAt: buyers are erased for good once it has also "
+                          "passed since the last sale"));
   if (d.tax.rate > 0 && d.tax.rate < 1'000)
-    doubts.push_back({"/tax", "is " + tax_rate_text(d.tax.rate) + " percent; if " + tax_rate_text(d.tax.rate * 100) +
-                                  " percent is meant, write " + tax_rate_text(d.tax.rate * 100)});
-  if (auto units = units_of(d.currency); d.fee.amount > 0 && d.fee.amount * 10 < units)
-    doubts.push_back({"/bookingFee", "is " + amount_text(d.fee.amount, d.currency) + " " + d.currency +
-                                         ", since whole numbers are minor units; write " +
-                                         amount_text(d.fee.amount * units, d.currency) + " if that is meant"});
+    doubts.push_back(risk("/tax", "is " + tax_rate_text(d.tax.rate) + " percent; if " +
+                                      tax_rate_text(d.tax.rate * 100) + " percent is meant, write " +
+                                      tax_rate_text(d.tax.rate * 100)));
   add_doubts_about_sale_settings(d, doubts);
   if (auto warning = script_warning(d); !warning.empty())
     doubts.push_back({"/fairShare", "is off, so " + warning});
@@ -174,10 +163,15 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
                                                   wall_time now, std::uint32_t level) {
   std::vector<definition_error> doubts;
   if (before.name != after.name && before.starts_at != after.starts_at)
-    doubts.push_back(
-        {"/id", "is that of \"" + before.name +
-                    "\" already, which has another name and another date: this changes that event. Another event needs "
-                    "an id of its own"});
+    doubts.push_back(risk(
+        "/id", "is that of \"" + before.name +
+                   "\" already, which has another name and another date: this changes that event. Another event needs "
+                   "an id of its own"));
+  if (!before.sale_closes_at && after.sale_closes_at == after.starts_at && after.starts_at <= now &&
+      after.series.id.empty())
+    doubts.push_back(risk(
+        "/sale/closesAt",
+        "is at startsAt, which has passed, so this file ends the sale: to go on selling, write `closesAt: never`"));
   if (!before.series.id.empty() && after.series.id != before.series.id)
     doubts.push_back({"/id", "is a date of the series \"" + before.series.id +
                                  "\", which it leaves with this file. To keep it there, apply the series' file"});
@@ -189,8 +183,8 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
           {"/languages", "no longer have " + language.tag +
                              ": whoever has booked in it gets mail and documents in the default language"});
   if (after.history < before.history)
-    doubts.push_back({"/history", "was `" + std::string{history_words[static_cast<std::size_t>(before.history)]} +
-                                      "`: what the nodes have kept beyond the new setting is deleted for good"});
+    doubts.push_back(risk("/history", "was `" + std::string{history_words[static_cast<std::size_t>(before.history)]} +
+                                          "`: what the nodes have kept beyond the new setting is deleted for good"));
   if (after.cancel_until.at && after.cancel_until == before.cancel_until && after.starts_at != before.starts_at)
     doubts.push_back({"/cancelUntil", "is a fixed time and does not move with startsAt. Change it too, or write a "
                                       "duration such as 48h"});

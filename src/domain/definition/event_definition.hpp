@@ -437,7 +437,7 @@ struct event_definition {
   std::uint32_t limit_per_user = 8;
   std::uint32_t payment_window_seconds = 120;
   bool keep_active_after_booking = false;
-  identity_mode identity = identity_mode::trusted;
+  identity_mode identity = identity_mode::trusted; // of records; an event file's default is `anonymous`
   std::uint32_t pre_queue_seconds = 0;
   bool receipts = false;
   bool raffle = false;
@@ -673,6 +673,15 @@ struct definition_error {
 
   friend bool operator==(const definition_error&, const definition_error&) = default;
 };
+
+/// A doubt about money, access or seats: the file is refused until it is corrected or confirmed.
+inline definition_error risk(std::string pointer, std::string detail) {
+  return {std::move(pointer), std::move(detail), error_cause::needs_confirmation};
+}
+
+inline bool is_risk(const definition_error& doubt) {
+  return doubt.cause == error_cause::needs_confirmation;
+}
 
 /// What people call it: its name, or its id where it has none.
 inline const std::string& label_of(const section_definition& s) {

@@ -34,14 +34,15 @@ void warn_of_extras(const event_definition& d, std::vector<definition_error>& wa
     auto has_any_price = [&](const auto& type) { return type.price && price_of(type, category); };
     if (extra_group_of(d, area) == nullptr) {
       if (looks_like_one(area))
-        warnings.push_back({pointer_to("/areas", i), "('" + area.id +
-                                                         "') looks like an extra, but counts as a seat and admits its "
-                                                         "holder: put it into a group with `extra: true`"});
+        warnings.push_back(
+            risk(pointer_to("/areas", i), "('" + area.id +
+                                              "') looks like an extra, but counts as a seat and admits its "
+                                              "holder: put it into a group with `extra: true`"));
     } else if (!category.lists_ticket_types && std::ranges::any_of(d.ticket_types, has_any_price)) {
       warnings.push_back(
-          {pointer_to("/areas", i), "('" + area.id +
-                                        "') is an extra, but is also sold at the prices of the ticket types: give "
-                                        "its category `ticketTypes: []`"});
+          risk(pointer_to("/areas", i), "('" + area.id +
+                                            "') is an extra, but is also sold at the prices of the ticket types: give "
+                                            "its category `ticketTypes: []`"));
     }
   }
 }
@@ -62,14 +63,18 @@ void warn_of_restrictions(const event_definition& d, std::vector<definition_erro
     const auto& group = d.groups[i];
     const auto& areas = members[group.id];
     auto restricted = std::ranges::find_if(areas, [](const auto* area) { return !area->eligible.empty(); });
-    if (group.limit_per_user != 1 || !group.eligible.empty() || group.capacity || restricted == areas.end())
+    // The codes of a cross-listed class share a capacity, and may differ in who can take them, but none is for everybody.
+    if (group.capacity && group.limit_per_user == 1 && group.eligible.empty())
+      restricted = std::ranges::find_if_not(areas, is_open);
+    if (group.limit_per_user != 1 || !group.eligible.empty() || restricted == areas.end())
       continue;
     if (auto open = std::ranges::find_if(areas, is_open); open != areas.end())
-      warnings.push_back({pointer_to("/groups", i),
-                          "('" + group.id + "') has '" + (*open)->id + "', which is open to everybody, although '" +
-                              (*restricted)->id + "' is restricted to " + (*restricted)->eligible.front() +
-                              ": to restrict all its areas, give the group `eligible`"});
-    else
+      warnings.push_back(risk(pointer_to("/groups", i),
+                              "('" + group.id + "') has '" + (*open)->id + "', which is open to everybody, although '" +
+                                  (*restricted)->id + "' is restricted" +
+                                  ((*restricted)->eligible.empty() ? "" : " to " + (*restricted)->eligible.front()) +
+                                  ": to restrict all its areas, give the group `eligible`"));
+    else if (!group.capacity)
       alike.push_back(i);
   }
   if (!alike.empty())

@@ -1,9 +1,9 @@
 // Warnings about the settings of sale_settings.hpp: what is valid but probably not meant.
+#include "base/core/text/near_word.hpp"
 #include "domain/definition/group_warnings.hpp"
 #include "domain/definition/json_pointer.hpp"
 #include "domain/definition/lookups.hpp"
 #include "domain/definition/sale_checks.hpp"
-#include "domain/money.hpp"
 
 #include <set>
 
@@ -13,21 +13,15 @@ namespace {
 
 constexpr std::size_t sale_warnings_max = 50;
 
-void add_doubt(std::vector<definition_error>& doubts, std::string pointer, std::string detail) {
-  if (doubts.size() < sale_warnings_max)
-    doubts.push_back({std::move(pointer), std::move(detail)});
-  else if (doubts.size() == sale_warnings_max)
-    doubts.push_back({std::move(pointer), std::move(detail) + ". Any further warnings like these are left out"});
+void add_doubt(std::vector<definition_error>& doubts, definition_error doubt) {
+  if (doubts.size() == sale_warnings_max && !is_risk(doubt))
+    doubt.detail += ". Any further warnings like these are left out";
+  if (doubts.size() <= sale_warnings_max || is_risk(doubt))
+    doubts.push_back(std::move(doubt));
 }
 
-void doubt_sale_end(const event_definition& d, std::vector<definition_error>& doubts) {
-  // Other events, such as a shop's sale or an exhibition, often sell after their start.
-  bool is_performance = !d.series.id.empty() || d.tickets;
-  if (is_performance && d.sells() && (!d.sale_closes_at || *d.sale_closes_at > d.starts_at))
-    add_doubt(
-        doubts, "/sale/closesAt",
-        std::string{d.sale_closes_at ? "is after startsAt" : "is not set"} +
-            ", so the sale goes on after the start: write `closesAt: startsAt`, or a duration before it such as 30m");
+void add_doubt(std::vector<definition_error>& doubts, std::string pointer, std::string detail) {
+  add_doubt(doubts, {std::move(pointer), std::move(detail)});
 }
 
 /// An override with a mistyped id adds a category, and leaves the price that it was meant to change.
@@ -40,26 +34,25 @@ void doubt_unused_categories(const event_definition& d, std::vector<definition_e
       for (const auto& row : block.rows)
         for (const auto& seat : row.seats)
           used.insert(seat.category);
-  for (std::size_t i = 0; i < d.categories.size(); ++i)
-    if (!used.contains(i))
-      add_doubt(doubts, pointer_to("/categories", i),
-                "('" + d.categories[i].id +
-                    "') has no seats or areas: to change another category's price, correct the id");
+  std::vector<std::string_view> used_ids;
+  for (auto i : used)
+    used_ids.push_back(d.categories.at(i).id);
+  for (std::size_t i = 0; i < d.categories.size(); ++i) {
+    if (used.contains(i))
+      continue;
+    auto text = "('" + d.categories[i].id + "') has no seats or areas: ";
+    if (auto meant = word_meant(d.categories[i].id, used_ids); !meant.empty())
+      add_doubt(doubts, risk(pointer_to("/categories", i),
+                             text + "to change the price of '" + std::string{meant} + "', correct the id"));
+    else
+      add_doubt(doubts, pointer_to("/categories", i), text + "to change another category's price, correct the id");
+  }
 }
 
 void doubt_ticket_types(const event_definition& d, std::vector<definition_error>& doubts) {
-  auto doubt_price = [&](std::string pointer, std::int64_t price) {
-    if (auto units = units_of(d.currency); price > 0 && price < units)
-      add_doubt(doubts, std::move(pointer),
-                "is " + amount_text(price, d.currency) + " " + d.currency + "; if " + std::to_string(price) + " " +
-                    d.currency + " is meant, write " + amount_text(price * units, d.currency));
-  };
   for (std::size_t i = 0; i < d.ticket_types.size(); ++i) {
     const auto& type = d.ticket_types[i];
     auto here = pointer_to("/ticketTypes", i);
-    doubt_price(here + "/price", type.price.value_or(0));
-    for (const auto& entry : type.prices)
-      doubt_price(here + "/prices/" + entry.category, entry.price);
     if (std::ranges::none_of(d.categories, [&](const auto& c) { return price_of(type, c).has_value(); }))
       add_doubt(doubts, here, "is sold in no category: add it to a category's `ticketTypes`");
   }
@@ -68,9 +61,13 @@ void doubt_ticket_types(const event_definition& d, std::vector<definition_error>
     auto is_sold = [&](const auto& type) { return price_of(type, category).has_value(); };
     auto has_its_price = [&](const auto& type) { return price_of(type, category) == category.price; };
     if (std::ranges::any_of(d.ticket_types, is_sold) && std::ranges::none_of(d.ticket_types, has_its_price))
-      add_doubt(doubts, pointer_to("/categories", i) + "/price",
-                "is not the price of any ticket type, so nobody pays it: add a first type without a price, such as "
-                "{id: adult, name: Adult}");
+      add_doubt(
+          doubts,
+          risk(
+              pointer_to("/categories", i) + "/price",
+              "of '" + category.id +
+                  "' is not the price of any ticket type, so nobody pays it: add a first type without a price, such as "
+                  "{id: adult, name: Adult}"));
   }
 }
 
@@ -84,12 +81,16 @@ void doubt_rules(const event_definition& d, std::vector<definition_error>& doubt
   std::set<std::string_view> used;
   for (const auto& area : d.areas)
     used.insert(area.groups.begin(), area.groups.end());
-  for (std::size_t i = 0; i < d.groups.size(); ++i)
-    if (!used.contains(d.groups[i].id))
-      add_doubt(doubts, pointer_to("/groups", i),
-                std::string{d.groups[i].eligible.empty() ? "has no areas"
-                                                         : "has no areas, so its `eligible` restricts nobody"} +
-                    ": add `groups: [" + d.groups[i].id + "]` to them");
+  for (std::size_t i = 0; i < d.groups.size(); ++i) {
+    const auto& group = d.groups[i];
+    if (used.contains(group.id))
+      continue;
+    auto fix = ": add `groups: [" + group.id + "]` to them";
+    if (group.eligible.empty())
+      add_doubt(doubts, pointer_to("/groups", i), "has no areas" + fix);
+    else
+      add_doubt(doubts, risk(pointer_to("/groups", i), "has no areas, so its `eligible` restricts nobody" + fix));
+  }
   if (d.credits_per_user == 0)
     return;
   if (std::ranges::all_of(d.areas, [](const auto& area) { return area.credits == 0; }))
@@ -184,8 +185,9 @@ private:
       return std::ranges::none_of(area->groups, [&](const auto& id) { return groups_before_.find(id)->is_extra; });
     };
     if (group.is_extra && std::ranges::any_of(members_[group.id], admitted))
-      add_doubt(doubts_, here + "/extra",
-                "makes an extra of an area with sold places: their tickets will no longer admit anybody");
+      add_doubt(doubts_,
+                risk(here + "/extra",
+                     "makes an extra of an area with sold places: their tickets will no longer admit anybody"));
     const area_group_definition none;
     const auto& before = was != nullptr ? *was : none;
     if (is_narrowed(before.eligible, group.eligible))
@@ -208,7 +210,6 @@ private:
 } // namespace
 
 void add_doubts_about_sale_settings(const event_definition& definition, std::vector<definition_error>& doubts) {
-  doubt_sale_end(definition, doubts);
   if (definition.contact != contact_policy::off && definition.notices == notice_languages::off)
     add_doubt(doubts, "/contact",
               "asks for an e-mail address, but no mail is sent with `notices: off`: set a language");
@@ -217,7 +218,7 @@ void add_doubts_about_sale_settings(const event_definition& definition, std::vec
   doubt_ticket_types(definition, doubts);
   doubt_rules(definition, doubts);
   for (auto& warning : warnings_about_groups(definition))
-    add_doubt(doubts, std::move(warning.pointer), std::move(warning.detail));
+    add_doubt(doubts, std::move(warning));
 }
 
 std::vector<definition_error> doubts_about_rule_change(const event_definition& before, const event_definition& after,

@@ -336,6 +336,7 @@ std::string event::why_not_remove(bool force) const {
 
 void event::remove(event_context& ctx, const std::string& by) {
   auto& out = ctx.out();
+  auto erasure_due = ctx.is_active(erasing_deletion_level) ? wall_time{} : retention_due();
   out.emplace_back(
       note{entity_ref::of_catalogue(), event_summary{number_,
                                                      definition().id,
@@ -346,7 +347,7 @@ void event::remove(event_context& ctx, const std::string& by) {
                                                      true,
                                                      by,
                                                      {},
-                                                     retention_due(),
+                                                     erasure_due,
                                                      ctx.is_active(issuer_level) ? issuer_of(definition()) : ""}});
   ranking_.retract(ctx, sales_);
   ctx.record(event_changed{"removed", 0, 0, by});

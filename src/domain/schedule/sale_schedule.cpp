@@ -81,8 +81,8 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
       return "the event is cancelled and cannot be opened again; create a new event";
     if (due->has_closed_by(now))
       return "the sale window is over; move sale.closesAt first";
-    // Reopening a sale between two phases must not skip the pre-queue of the next.
-    if (!state_.closed_by_hand || d.phases.empty() || !due->opens_after(now))
+    // Reopening a sale before its time, or between two phases, must not skip the wait and the pre-queue.
+    if (!state_.closed_by_hand || (d.phases.empty() && !ctx.is_active(lasting_close_level)) || !due->opens_after(now))
       state_.opened_by_hand = true;
     state_.closed_by_hand = state_.paused = state_.draining = false;
     break;
@@ -108,7 +108,8 @@ std::string sale_schedule::control(const event_context& ctx, const control_event
     if (d.phases.empty() && !has_opened(d, now, factors.awaits_warm_up) && current == event_phase::prequeue)
       return "the sale has not opened yet; drain rejects new joins, and sale.opensAt sets when it opens";
     state_.closed_by_hand = true;
-    if (ctx.is_active(schedule_level) && d.phases.empty() && due->opens_after(now))
+    if (ctx.is_active(schedule_level) && !ctx.is_active(lasting_close_level) && d.phases.empty() &&
+        due->opens_after(now))
       clear_overrides(); // closed until the schedule opens it
     break;
   case event_action::say:
@@ -126,8 +127,10 @@ void sale_schedule::follow_definition(const event_context& ctx, const event_defi
     return;
   // No status shows a pause between phases, so no dry run could warn that it ends.
   bool stays_paused = state_.paused && !ctx.definition().phases.empty();
+  bool stays_closed = state_.closed_by_hand && ctx.is_active(lasting_close_level);
   clear_overrides();
   state_.paused = stays_paused;
+  state_.closed_by_hand = stays_closed;
 }
 
 void sale_schedule::clear_overrides() {

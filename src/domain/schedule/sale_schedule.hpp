@@ -59,7 +59,7 @@ public:
 
   /// Executes any action but `draw` and `remove`. Returns why it is not allowed; empty: it is done.
   std::string control(const event_context& ctx, const control_event& c, const phase_factors& factors);
-  /// A definition that moves the opening into the future ends all overrides.
+  /// A definition that moves the opening into the future ends all overrides but a close.
   void follow_definition(const event_context& ctx, const event_definition& before);
 
   void describe(board_update& board) const {

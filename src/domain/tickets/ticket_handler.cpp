@@ -34,7 +34,8 @@ bool asks_for_reissue(const send_tickets& c, const reservation& r) {
 }
 
 /// `record` lacks the ticket's type.
-void conclude_scan(const session_context& ctx, std::optional<scan_reply> scan, ticket_scanned record) {
+void conclude_scan(const session_context& ctx, const reservation& r, std::optional<scan_reply> scan,
+                   ticket_scanned record) {
   if (!scan)
     return ctx.refuse(errc::ticket_unknown, "the booking has no such ticket");
   if (scan->why == errc::ok && !scan->repeated) {
@@ -43,6 +44,7 @@ void conclude_scan(const session_context& ctx, std::optional<scan_reply> scan, t
       ctx.tell_event(check_ins_changed{record.undone ? -1 : 1});
     ctx.record(std::move(record));
   }
+  scan->is_test = r.pay.account.mode == account_mode::test;
   ctx.respond(std::move(*scan));
 }
 
@@ -54,7 +56,7 @@ void ticket_handler::on(const check_in_ticket& c) {
   auto by = clipped(c.by, reason_max);
   auto pinned = ctx_.now.level >= pin_level ? pinned_items(buyer_, c.reservation) : std::nullopt;
   if (auto r = reservations_.open_or_refuse(ctx_, c.reservation))
-    conclude_scan(ctx_,
+    conclude_scan(ctx_, *r,
                   admit_ticket(*r, c.ticket, {c.scan_id, by, ctx_.now.wall, c.is_redemption}, ctx_.now.level,
                                pinned.value_or(std::vector<wanted_part>{})),
                   {c.reservation, ctx_.user, c.ticket, {}, c.scan_id, by, false, c.is_redemption});
@@ -68,7 +70,7 @@ void ticket_handler::on(const undo_check_in& c) {
     return;
   bool is_redemption = std::ranges::any_of(
       tickets_of(*r), [&c](const issued_ticket& t) { return t.key == c.ticket && t.used && t.used->is_redemption; });
-  conclude_scan(ctx_, undo_scan(*r, c.ticket, c.scan_id),
+  conclude_scan(ctx_, *r, undo_scan(*r, c.ticket, c.scan_id),
                 {c.reservation, ctx_.user, c.ticket, {}, c.scan_id, clipped(c.by, reason_max), true, is_redemption});
 }
 

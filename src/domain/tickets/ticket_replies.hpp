@@ -15,10 +15,11 @@ struct scan_reply {
   errc why = errc::ok;
   bool repeated = false; // an earlier copy of the command had the effect
   issued_ticket ticket = {};
+  bool is_test = false; // it was paid for with a test account
 
   static constexpr std::uint32_t wire_number = 161;
 
-  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.repeated)(3, m.ticket); }
+  static void fields(auto& m, auto& f) { f(1, m.why)(2, m.repeated)(3, m.ticket)(4, m.is_test); }
 
   friend bool operator==(const scan_reply&, const scan_reply&) = default;
 };

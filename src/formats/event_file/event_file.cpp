@@ -148,8 +148,10 @@ public:
     if (!meant.empty() && !is_other_code)
       d_.currency = meant;
     r.read("timeZone", d_.time_zone);
-    const auto* written_zone = file.find("timeZone");
-    has_zone_ = written_zone != nullptr && written_zone->is != kind::null;
+    if (const auto* written = file.find("timeZone"); written == nullptr || written->is == kind::null)
+      r.fail("timeZone",
+             "is required, since the file's times are local: write a zone such as Europe/Berlin or Asia/Seoul, or UTC",
+             errc::missing_field);
     is_gate_ = file.find("gate") != nullptr; // nothing need be sold
     auto zone = json::time_zone_named(d_.time_zone);
     if (zone.empty())
@@ -175,11 +177,12 @@ public:
     read_hall_settings(r, d_, errors_);
     d_.shapes = read_shapes(r, errors_);
     read_sale_lists(r, d_, prices_, from_, errors_, doubts_);
-    prices_.add_doubts(doubts_);
     read_settings(r);
     if (phases != nullptr)
       read_phases(*phases, d_, sale_time_, errors_);
+    end_sale_at_start(file);
     resolve_references(d_);
+    limit_extras(d_, from_);
     d_.credit_decimals = domain::credit_decimals_max;
     domain::reduce_credit_decimals(d_);
     read_languages(r, d_, errors_, doubts_);
@@ -213,11 +216,33 @@ private:
   std::optional<wall_time> sale_time(json::object_reader& r, std::string_view name) {
     const auto* value = r.take(name);
     auto relative = value != nullptr ? domain::relative_cancel_policy(value->text) : std::nullopt;
-    if (!relative || relative->never)
-      return time(r, name, false, ", or startsAt, or a duration before the start such as 30m");
+    bool is_end = name == "closesAt";
+    if (!relative || (relative->never && !is_end))
+      return time(r, name, false,
+                  is_end ? ", or startsAt, or a duration before the start such as 30m, or never"
+                         : ", or startsAt, or a duration before the start such as 30m");
     if (relative->seconds_before > domain::cancel_policy::seconds_before_max)
       r.fail(name, "must be at most 366 days before the start; write a time instead");
     return relative->deadline(d_.starts_at);
+  }
+
+  /// Unless the file says when the sale ends. A node's file has no `closesAt` for `never` before version 2.0.
+  void end_sale_at_start(const json::document& file) {
+    const auto* last = file.find("sale");
+    if (!d_.phases.empty())
+      last = &last->find("phases")->items.back();
+    const auto* written = last != nullptr ? last->find("closesAt") : nullptr;
+    if ((written != nullptr && !written->is_empty()) || d_.gate != domain::gate_mode::off || from_ == file_of::node)
+      return;
+    d_.sale_closes_at = d_.starts_at;
+    if (!d_.phases.empty())
+      d_.phases.back().closes_at = d_.starts_at;
+    if (errors_.empty() && (d_.phases.empty() ? d_.sale_opens_at : d_.phases.back().opens_at) >= d_.starts_at)
+      errors_.push_back(
+          {errc::missing_field,
+           (d_.phases.empty() ? "/sale" : "/sale/phases/" + std::to_string(d_.phases.size() - 1)) + "/closesAt",
+           "is required, since the sale would close at startsAt, before it has opened: write a time, or never",
+           last->line});
   }
 
   /// Fields that are resolved before a file is read as one event.
@@ -232,8 +257,6 @@ private:
     if (t.is_skipped)
       doubt(std::move(pointer),
             "is a time that the clocks skip that night: " + json::local_text(t.at, d_.time_zone) + " is taken instead");
-    else if (t.is_local && !has_zone_)
-      doubt(std::move(pointer), "is taken as UTC, since the file has no timeZone");
     else if (!t.is_local && has_stale_offset(text, t.at))
       doubt(std::move(pointer), "has a UTC offset that " + d_.time_zone + " does not have on that day, so it is " +
                                     json::local_text(t.at, d_.time_zone) +
@@ -624,9 +647,12 @@ private:
       }
       d_.admission = domain::patched(d_.admission, patch);
     }
+    d_.identity = domain::identity_mode::anonymous;
     for (const auto& row : domain::event_table)
       if (auto value = read_setting(r, row))
         row.set(d_, *value);
+    if (!r.has("identity") && !d_.identity_key.empty())
+      r.fail("identityKey", "is only used with `identity: signed`; add that, or anybody can join without a token");
     // An address is asked for in order to send the booking to it.
     if (!r.has("notices") && d_.contact != domain::contact_policy::off)
       d_.notices = domain::notice_languages::english;
@@ -637,13 +663,12 @@ private:
   file_of from_;
   const time_reader sale_time_ = [this](json::object_reader& r, std::string_view name) { return sale_time(r, name); };
   bool is_gate_ = false;
-  bool has_zone_ = true;
   bool has_categories_ = false;
   bool misses_category_ = false; // the block at hand, which was said
   std::size_t seats_ = 0;
   bool is_too_large_ = false;
   event_definition d_;
-  price_reader prices_{d_.currency};
+  price_reader prices_{d_.currency, doubts_};
   std::unordered_map<std::string, std::uint32_t> category_of_;
 };
 

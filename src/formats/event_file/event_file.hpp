@@ -10,7 +10,7 @@
 
 namespace sluice::event_file {
 
-/// Who made a file: people, or a node that tells what it has, in whose names there may be letters that are refused today.
+/// Who made a file: people, or a node that tells what it has. That may be of an earlier version, with letters and defaults that differ today.
 enum class file_of : std::uint8_t { people, node };
 
 /// Reads a whole definition, checks included. `errors` holds every mistake found, with line where the document has lines;
@@ -28,8 +28,8 @@ domain::admission_patch read_admission_patch(const json::document& body, std::ve
 enum class access_codes : std::uint8_t { shown, hidden };
 
 enum class file_style : std::uint8_t {
-  canonical, // times in UTC, and every seat written out
-  editable, // as a person would write it: local times, ranges of seats, and no seat id or category that follows from its place
+  canonical, // times in UTC, prices in minor units, and every seat written out
+  editable,  // as a person would write it: local times, decimal prices, ranges of seats, and no default values
 };
 
 /// The file as JSON. Reading it back gives an equal definition. With hidden codes,

@@ -150,7 +150,7 @@ void write_seller(json::json_writer& w, const domain::organiser_details& o) {
   write_texts(w, "legal", o.legal);
 }
 
-void write_billing(json::json_writer& w, const domain::event_definition& d) {
+void write_billing(json::json_writer& w, const domain::event_definition& d, const price_writer& write_price) {
   if (const auto& o = d.organiser; o != domain::organiser_look{} || d.seller != domain::organiser_details{}) {
     w.key("organiser").begin_object();
     for (auto [name, value] : {std::pair{"name", &o.name}, {"logo", &o.logo}, {"colour", &o.colour}})
@@ -163,7 +163,7 @@ void write_billing(json::json_writer& w, const domain::event_definition& d) {
     write_tax(w, d.tax, d.tax_name);
   if (d.fee == domain::booking_fee{})
     return;
-  w.key("bookingFee").begin_object().field("amount", d.fee.amount);
+  write_price(w.key("bookingFee").begin_object(), "amount", d.fee.amount);
   if (!d.fee.name.empty())
     w.field("name", d.fee.name);
   write_tax(w, d.fee.tax);

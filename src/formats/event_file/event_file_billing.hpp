@@ -2,6 +2,7 @@
 #pragma once
 
 #include "formats/event_file/event_file_fields.hpp"
+#include "formats/event_file/event_file_sale_writer.hpp"
 
 namespace sluice::event_file {
 
@@ -12,7 +13,7 @@ void read_billing(json::object_reader& r, const json::document& file, domain::ev
 std::optional<domain::tax_rule> read_tax(json::object_reader& r, std::vector<json::document_error>& errors,
                                          std::string* name = nullptr);
 
-void write_billing(json::json_writer& w, const domain::event_definition& d);
+void write_billing(json::json_writer& w, const domain::event_definition& d, const price_writer& write_price);
 void write_tax(json::json_writer& w, const std::optional<domain::tax_rule>& tax, const std::string& name = {});
 /// The fields of `organiser` that are text.
 void write_seller(json::json_writer& w, const domain::organiser_details& seller);

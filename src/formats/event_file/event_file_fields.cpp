@@ -79,7 +79,8 @@ bool read_access_codes(json::object_reader& r, std::vector<std::string>& codes, 
   return are_hidden;
 }
 
-void stop_at_comma(json::object_reader& r, const json::document& d, std::string_view name, const std::string& example) {
+bool stop_at_comma(json::object_reader& r, const json::document& d, std::string_view name, const std::string& example) {
+  bool is_cut = false;
   for (const auto& field : d.fields)
     if (field.value.is == json::document::kind::null && !field.name.empty() && field.name[0] >= '0' &&
         field.name[0] <= '9') {
@@ -90,7 +91,9 @@ void stop_at_comma(json::object_reader& r, const json::document& d, std::string_
       r.fail(name, std::string{is_quoted ? "is in a word processor's quotes, which do not count here: take plain ones, "
                                          : "has a comma, which ends it here: put it in quotes, "} +
                        example);
+      is_cut = true;
     }
+  return is_cut;
 }
 
 std::optional<std::pair<std::int32_t, std::int32_t>> point_in(const json::document& d) {
@@ -110,6 +113,8 @@ std::int64_t price_reader::read(json::object_reader& r, const json::document& ob
     r.fail(name, "is required", errc::missing_field);
     return 0;
   }
+  if (stop_at_comma(r, object, name, units == 1 ? "\"30,000\", or write 30000" : "\"89,00\", or write 89.00"))
+    return 0;
   std::optional<std::int64_t> amount;
   bool is_digits = d->is == value_kind::string && d->text.size() < 16 &&
                    d->text.find_first_not_of("0123456789") == std::string::npos;
@@ -118,39 +123,33 @@ std::int64_t price_reader::read(json::object_reader& r, const json::document& ob
     amount = is_digits ? std::strtoll(d->text.c_str(), nullptr, 10) : d->integer; // quotes make no difference
   else if (d->is == value_kind::string || (d->is == value_kind::real && has_all_decimals(d->text)))
     amount = domain::amount_from(d->text, currency_);
-  if (is_whole && *amount >= units)
-    whole_prices_.emplace_back(r.pointer_to(name), *amount);
-  else if (!is_whole)
-    has_money_ = true;
+  if (is_whole && d->is_yaml && units > 1 && *amount > 0)
+    r.fail(name, domain::complaint_about_whole_amount(*amount, currency_));
+  else if (is_whole && *amount > 0 && *amount * (name == "amount" || name == "bookingFee" ? 10 : 1) < units)
+    doubts_.push_back({r.pointer_to(name), "is " + domain::amount_text(*amount, currency_) + " " + currency_ +
+                                               ", since whole numbers are minor units in JSON; if " +
+                                               std::to_string(*amount) + " " + currency_ + " is meant, write " +
+                                               std::to_string(*amount * units) + " or \"" +
+                                               domain::amount_text(*amount * units, currency_) + "\""});
   auto grouped =
       !amount && d->is == value_kind::real && units == 1 ? domain::amount_from(d->text, currency_) : std::nullopt;
   if (grouped)
     r.fail(name, "is a decimal number, but " + currency_ + " has no decimals: if " + std::to_string(*grouped) + " " +
                      currency_ + " is meant, write " + std::to_string(*grouped));
   else if (!amount)
-    r.fail(name, "must be an amount: write " + example());
+    r.fail(name, "must be an amount: write " + example(d->is_yaml));
   else if (*amount < 0)
     r.fail(name, "must not be below 0");
-  stop_at_comma(r, object, name, units == 1 ? "\"30,000\", or write 30000" : "\"89,00\", or write 8900 (minor units)");
   return std::max<std::int64_t>(amount.value_or(0), 0);
 }
 
-void price_reader::add_doubts(std::vector<domain::definition_error>& doubts) const {
-  if (!has_money_)
-    return;
-  for (const auto& [pointer, amount] : whole_prices_)
-    doubts.push_back({pointer, "is " + domain::amount_text(amount, currency_) + " " + currency_ +
-                                   ", as whole numbers are minor units, while other prices are written as money; if " +
-                                   std::to_string(amount) + " " + currency_ + " is meant, write \"" +
-                                   std::to_string(amount) + " " + currency_ + "\""});
-}
-
-/// 8900 (minor units) or "89.00 EUR" for 89.00 EUR
-std::string price_reader::example() const {
+std::string price_reader::example(bool is_yaml) const {
   if (domain::units_of(currency_) == 1)
     return "a whole number of " + currency_ + " without separators, such as 30000";
   auto units = 89 * domain::units_of(currency_);
   auto money = domain::amount_text(units, currency_) + " " + currency_;
+  if (is_yaml)
+    return domain::amount_text(units, currency_) + " for " + money;
   return std::to_string(units) + " (minor units) or \"" + money + "\" for " + money;
 }
 

@@ -26,29 +26,27 @@ std::string read_id_and_name(json::object_reader& r, std::string& id, std::strin
 bool read_access_codes(json::object_reader& r, std::vector<std::string>& codes, bool may_be_hidden,
                        std::vector<domain::definition_error>& doubts);
 
-/// In {price: 89,00} the comma ends the value: what follows is read as a key without one.
-void stop_at_comma(json::object_reader& r, const json::document& d, std::string_view name, const std::string& example);
+/// In {price: 89,00} the comma ends the value: what follows is read as a key without one. True if it has reported that.
+bool stop_at_comma(json::object_reader& r, const json::document& d, std::string_view name, const std::string& example);
 
 constexpr std::string_view point_form = "must be [x, y], whole numbers up to 1000000";
 std::optional<std::pair<std::int32_t, std::int32_t>> point_in(const json::document& d);
 
-/// Reads all prices of one file, so that it can warn if they mix minor units and money.
+/// Reads the prices of one file.
 class price_reader {
 public:
-  explicit price_reader(const std::string& currency) : currency_{currency} {}
+  price_reader(const std::string& currency, std::vector<domain::definition_error>& doubts)
+      : currency_{currency}, doubts_{doubts} {}
 
-  /// Minor units as a whole number, or an amount of money: 8900, 89.00, "89,00 EUR". `object` is the one that `r` reads.
+  /// An amount of money, as 89.00 or "89,00 EUR"; in JSON also minor units, as 8900. `object` is the one that `r` reads.
   std::int64_t read(json::object_reader& r, const json::document& object, std::string_view name);
 
-  void add_doubts(std::vector<domain::definition_error>& doubts) const;
-
 private:
-  std::string example() const;
+  std::string example(bool is_yaml) const;
   bool has_all_decimals(std::string_view number) const;
 
   const std::string& currency_;
-  std::vector<std::pair<std::string, std::int64_t>> whole_prices_; // by pointer
-  bool has_money_ = false;                                         // a price with decimals, say
+  std::vector<domain::definition_error>& doubts_;
 };
 
 } // namespace sluice::event_file

@@ -21,7 +21,7 @@ void shift_lines(json::document& d, int offset) {
     shift_lines(field.value, offset);
 }
 
-/// Prices are in minor units, so another currency would silently change all of them.
+/// Another currency would silently change the worth of all prices.
 void merge_in_one_currency(json::document& base, const json::document& overrides,
                            std::vector<json::document_error>& errors) {
   const auto* categories = base.find("categories");
@@ -39,33 +39,6 @@ void merge_in_one_currency(json::document& base, const json::document& overrides
          "differs from " + before + ", in which an included file has prices: import it again with --currency",
          currency->line});
   merge_event_file(base, overrides);
-}
-
-bool holds_amounts(const auto& field) {
-  return field.name == "price" || field.name == "prices" || field.name == "amount" ||
-         (field.name == "bookingFee" && field.value.fields.empty());
-}
-
-/// Whether any price is written as money (49.00) rather than in minor units (4900).
-bool writes_money(const json::document& d, bool is_price = false) {
-  if (is_price && d.text.find_first_not_of("0123456789") != std::string::npos)
-    return true;
-  return std::ranges::any_of(d.items, [](const auto& item) { return writes_money(item); }) ||
-         std::ranges::any_of(d.fields, [is_price](const auto& field) {
-           return writes_money(field.value, is_price || holds_amounts(field));
-         });
-}
-
-/// A file that mixes both notations gets a warning, but two files may each have their own.
-void rewrite_as_money(json::document& d, const std::string& currency, bool is_price = false) {
-  if (is_price && d.is == json::document::kind::integer && d.integer > 0) {
-    d.is = json::document::kind::string;
-    d.text = domain::amount_text(d.integer, currency) + " " + currency;
-  }
-  for (auto& item : d.items)
-    rewrite_as_money(item, currency);
-  for (auto& field : d.fields)
-    rewrite_as_money(field.value, currency, is_price || holds_amounts(field));
 }
 
 /// Why the file of this name cannot be included. Empty if nothing speaks against it.
@@ -115,9 +88,6 @@ std::vector<included_file> resolve_includes(json::document& event, const std::st
     included.push_back({file, lines});
     lines += parsed->lines;
     take_in_attachments(part, file, files, errors);
-    if (std::string currency{domain::currency_meant(part.text_of("currency"))};
-        !currency.empty() && writes_money(event) && !writes_money(part))
-      rewrite_as_money(part, currency);
     if (auto id = part.text_of("id"); !id.empty() && id == event.text_of("id") && event.find("dates") == nullptr)
       warnings.push_back(
           {"/id",

@@ -59,21 +59,36 @@ domain::area_shares read_shares(json::object_reader& area, const time_reader& re
   return shares;
 }
 
-void write_sale_times(json::json_writer& w, const domain::event_definition& d, const time_writer& text_of) {
+void write_sale(json::json_writer& w, const domain::event_definition& d, const time_writer& text_of, file_style style) {
+  bool is_short = style == file_style::editable;
+  auto default_end = d.gate == domain::gate_mode::off ? std::optional{d.starts_at} : std::nullopt;
+  bool omits_end = d.sale_closes_at == default_end && (is_short || !default_end);
+  auto write_end = [&] {
+    if (!omits_end)
+      w.field("closesAt", d.sale_closes_at ? text_of(*d.sale_closes_at) : "never");
+  };
+  if (d.phases.empty() && !d.sale_opens_at && omits_end)
+    return;
+  w.key("sale").begin_object();
   if (d.phases.empty()) {
     write_time(w, "opensAt", d.sale_opens_at, text_of);
-    return write_time(w, "closesAt", d.sale_closes_at, text_of);
+    write_end();
+    w.end_object();
+    return;
   }
   w.key("phases").begin_array();
   for (const auto& phase : d.phases) {
     w.begin_object().field("id", phase.id).field("name", phase.name);
     write_time(w, "opensAt", phase.opens_at, text_of);
-    write_time(w, "closesAt", phase.closes_at, text_of);
-    w.field("preQueueSeconds", phase.pre_queue_seconds).field("raffle", phase.raffle);
+    &phase == &d.phases.back() ? write_end() : write_time(w, "closesAt", phase.closes_at, text_of);
+    if (!is_short || phase.pre_queue_seconds != d.pre_queue_seconds)
+      w.field("preQueueSeconds", phase.pre_queue_seconds);
+    if (!is_short || phase.raffle != d.raffle)
+      w.field("raffle", phase.raffle);
     write_texts(w, "eligible", phase.eligible);
     w.end_object();
   }
-  w.end_array();
+  w.end_array().end_object();
 }
 
 void write_shares(json::json_writer& w, const domain::area_shares& shares, const time_writer& text_of,

@@ -23,8 +23,7 @@ domain::area_shares read_shares(json::object_reader& area, const time_reader& re
                                 std::vector<json::document_error>& errors);
 
 // Each writes fields of an object that is open.
-/// The content of `sale`.
-void write_sale_times(json::json_writer& w, const domain::event_definition& d, const time_writer& text_of);
+void write_sale(json::json_writer& w, const domain::event_definition& d, const time_writer& text_of, file_style style);
 /// `count` names the field of the places.
 void write_shares(json::json_writer& w, const domain::area_shares& shares, const time_writer& text_of,
                   std::string_view count = "places");

@@ -3,10 +3,12 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "domain/definition/json_pointer.hpp"
+#include "domain/definition/lookups.hpp"
 #include "domain/definition/slot_text.hpp"
 #include "formats/event_file/made_id.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <span>
 
@@ -15,6 +17,8 @@ namespace sluice::event_file {
 namespace {
 
 constexpr std::int64_t count_max = 10'000'000;
+/// An area's `limitPerUser: none`, until `limit_extras` has seen it.
+constexpr std::uint32_t explicitly_unlimited = std::numeric_limits<std::uint32_t>::max();
 
 /// Elsewhere 0 stops a sale, so it must not silently mean "no limit" here.
 void read_user_limit(json::object_reader& r, std::uint32_t& limit) {
@@ -156,7 +160,10 @@ void read_category_rules(json::object_reader& r, domain::category_definition& ca
 }
 
 void read_area_rules(json::object_reader& r, domain::area_definition& area) {
-  read_user_limit(r, area.limit_per_user);
+  if (const auto* limit = r.take("limitPerUser"); limit != nullptr && limit->text == "none")
+    area.limit_per_user = explicitly_unlimited;
+  else
+    read_user_limit(r, area.limit_per_user);
   area.groups = read_words(r, "groups");
   area.eligible = read_words(r, "eligible");
   read_flag(r, "waitingList", area.waiting_list);
@@ -200,6 +207,24 @@ void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_
                  read_flag(entry, "extra", group.is_extra);
                });
   read_series_link(r, d.series, errors);
+}
+
+bool inherits_limit(const domain::event_definition& d, const domain::area_definition& area) {
+  auto is_limited = [&d](const std::string& id) {
+    const auto* group = domain::find_by_id(d.groups, id);
+    return group != nullptr && group->limit_per_user != 0;
+  };
+  return domain::extra_group_of(d, area) != nullptr && area.category < d.categories.size() &&
+         d.categories[area.category].limit_per_user == 0 && std::ranges::none_of(area.groups, is_limited);
+}
+
+void limit_extras(domain::event_definition& d, file_of from) {
+  bool has_extras = std::ranges::any_of(d.groups, &domain::area_group_definition::is_extra);
+  for (auto& area : d.areas)
+    if (area.limit_per_user == explicitly_unlimited)
+      area.limit_per_user = 0;
+    else if (area.limit_per_user == 0 && from == file_of::people && has_extras && inherits_limit(d, area))
+      area.limit_per_user = d.limit_per_user;
 }
 
 void resolve_references(domain::event_definition& d) {

@@ -27,6 +27,11 @@ void read_area_rules(json::object_reader& r, domain::area_definition& area);
 void read_sale_lists(json::object_reader& r, domain::event_definition& d, price_reader& prices, file_of from,
                      std::vector<json::document_error>& errors, std::vector<domain::definition_error>& doubts);
 
+/// Whether the area is an extra that neither its category nor a group limits. It has the event's limit, unless it sets its own.
+bool inherits_limit(const domain::event_definition& d, const domain::area_definition& area);
+/// Gives them that limit, once references are resolved.
+void limit_extras(domain::event_definition& d, file_of from);
+
 /// Turns references by name into ids, once everything is read.
 void resolve_references(domain::event_definition& d);
 

@@ -1,5 +1,6 @@
 #include "formats/event_file/event_file_sale_writer.hpp"
 
+#include "domain/money.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_shapes.hpp"
@@ -8,8 +9,8 @@ namespace sluice::event_file {
 
 namespace {
 
-void write_buyer_rules(json::json_writer& w, const auto& item) {
-  if (item.limit_per_user != 0)
+void write_buyer_rules(json::json_writer& w, const auto& item, bool omits_limit = false) {
+  if (item.limit_per_user != 0 && !omits_limit)
     w.field("limitPerUser", item.limit_per_user);
   write_texts(w, "eligible", item.eligible);
   if (item.waiting_list)
@@ -30,13 +31,14 @@ void write_entries(json::json_writer& w, std::string_view name, const std::vecto
   w.end_array();
 }
 
-void write_ticket_type(json::json_writer& w, const domain::ticket_type_definition& type) {
+void write_ticket_type(json::json_writer& w, const domain::ticket_type_definition& type,
+                       const price_writer& write_price) {
   if (type.price)
-    w.field("price", *type.price);
+    write_price(w, "price", *type.price);
   if (!type.prices.empty()) {
     w.key("prices").begin_object();
     for (const auto& entry : type.prices)
-      w.field(entry.category, entry.price);
+      write_price(w, entry.category, entry.price);
     w.end_object();
   }
   if (type.quota)
@@ -70,6 +72,11 @@ void write_texts(json::json_writer& w, std::string_view name, std::span<const st
   w.end_array();
 }
 
+void price_writer::operator()(json::json_writer& w, std::string_view name, std::int64_t amount) const {
+  w.key(name).raw(style == file_style::editable && amount != 0 ? domain::amount_text(amount, currency)
+                                                               : std::to_string(amount));
+}
+
 void write_credits(json::json_writer& w, std::string_view name, std::uint32_t credits, std::uint32_t decimals) {
   if (credits != 0)
     w.key(name).raw(domain::credits_text(credits, decimals));
@@ -83,8 +90,9 @@ void write_category_rules(json::json_writer& w, const domain::category_definitio
   write_tax(w, category.tax);
 }
 
-void write_area_rules(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area) {
-  write_buyer_rules(w, area);
+void write_area_rules(json::json_writer& w, const domain::event_definition& d, const domain::area_definition& area,
+                      bool omits_limit) {
+  write_buyer_rules(w, area, omits_limit);
   write_texts(w, "groups", area.groups);
   write_credits(w, "credits", area.credits, d.credit_decimals);
   if (area.cancelled)
@@ -119,7 +127,8 @@ void write_series_link(json::json_writer& w, const domain::event_definition& d) 
     w.key("series").begin_object().field("id", d.series.id).field("name", d.series.name).end_object();
 }
 
-void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes) {
+void write_sale_lists(json::json_writer& w, const domain::event_definition& d, access_codes codes,
+                      const price_writer& write_price) {
   write_series_link(w, d);
   write_entries(w, "buyerGroups", d.buyer_groups, [&](const domain::buyer_group_definition& group) {
     if (group.codes == hidden_codes || (codes == access_codes::hidden && !group.codes.empty()))
@@ -137,7 +146,7 @@ void write_sale_lists(json::json_writer& w, const domain::event_definition& d, a
     }
     write_credits(w, "creditsPerUser", group.credits_per_user, d.credit_decimals);
   });
-  write_entries(w, "ticketTypes", d.ticket_types, [&w](const auto& type) { write_ticket_type(w, type); });
+  write_entries(w, "ticketTypes", d.ticket_types, [&](const auto& type) { write_ticket_type(w, type, write_price); });
   write_area_groups(w, d);
   write_off_sale(w, d);
   if (d.focal_point)

@@ -6,6 +6,7 @@
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_languages.hpp"
 #include "formats/event_file/event_file_phases.hpp"
+#include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "formats/event_file/event_file_seat_writer.hpp"
 
@@ -17,10 +18,21 @@ namespace {
 
 using domain::event_definition;
 
+/// What the reader gives a file that has the same `contact`, and no other setting.
+event_definition default_settings(const event_definition& d) {
+  event_definition usual;
+  usual.identity = domain::identity_mode::anonymous;
+  if (d.contact != domain::contact_policy::off)
+    usual.notices = domain::notice_languages::english;
+  return usual;
+}
+
+/// Leaves out the values that `omitted` has.
 template <class Owner>
-void write_settings(json::json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table) {
+void write_settings(json::json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table,
+                    const Owner* omitted = nullptr) {
   for (const auto& row : table) {
-    if (row.omits_usual && row.get(o) == row.usual())
+    if ((row.omits_usual && row.get(o) == row.usual()) || (omitted != nullptr && row.get(o) == row.get(*omitted)))
       continue;
     if (row.is_flag())
       w.field(row.name, row.get(o) != 0);
@@ -39,13 +51,13 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
   auto time_text = [&](wall_time t) {
     return style == file_style::editable ? json::editable_text(t, d.time_zone) : json::to_text(t);
   };
+  price_writer write_price{d.currency, style};
+  bool is_short = style == file_style::editable;
+  auto usual = default_settings(d);
   w.begin_object();
   w.field("id", d.id).field("name", d.name).field("venue", d.venue);
   w.field("startsAt", time_text(d.starts_at)).field("timeZone", d.time_zone);
-  if (d.sale_opens_at || d.sale_closes_at || !d.phases.empty()) {
-    write_sale_times(w.key("sale").begin_object(), d, time_text);
-    w.end_object();
-  }
+  write_sale(w, d, time_text, style);
   if (const auto& policy = d.cancel_until; !policy.is_default()) // an older sluicectl rejects a field it does not know
     w.field("cancelUntil", policy.at ? time_text(*policy.at) : domain::relative_text(policy));
   if (d.retention_seconds > 0)
@@ -57,27 +69,36 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
   w.field("currency", d.currency);
   w.key("categories").begin_array();
   for (const auto& c : d.categories) {
-    w.begin_object().field("id", c.id).field("name", c.name).field("price", c.price);
+    write_price(w.begin_object().field("id", c.id).field("name", c.name), "price", c.price);
     write_category_rules(w, c);
     w.end_object();
   }
   w.end_array();
   write_sections(w, d, style);
+  bool has_extras = std::ranges::any_of(d.groups, &domain::area_group_definition::is_extra);
   w.key("areas").begin_array();
   for (const auto& area : d.areas) {
     w.begin_object().field("id", area.id).field("name", area.name);
     w.field("category", d.categories.at(area.category).id).field("capacity", area.capacity);
     write_area_slots(w, area);
-    write_area_rules(w, d, area);
+    bool inherits = has_extras && inherits_limit(d, area);
+    if (inherits && area.limit_per_user == 0)
+      w.field("limitPerUser", "none");
+    write_area_rules(w, d, area, inherits && is_short && area.limit_per_user == d.limit_per_user);
     write_shares(w, area.reserved, time_text);
     w.end_object();
   }
   w.end_array();
-  write_sale_lists(w, d, codes);
-  w.key("admission").begin_object();
-  write_settings<domain::admission_settings>(w, d.admission, domain::admission_table);
-  w.end_object();
-  write_settings<event_definition>(w, d, domain::event_table);
+  write_sale_lists(w, d, codes, write_price);
+  if (!is_short || d.admission != usual.admission) {
+    w.key("admission").begin_object();
+    write_settings<domain::admission_settings>(w, d.admission, domain::admission_table,
+                                               is_short ? &usual.admission : nullptr);
+    w.end_object();
+  }
+  if (!d.identity_key.empty()) // a key needs an explicit identity
+    usual.identity = d.identity == usual.identity ? domain::identity_mode::signed_ : usual.identity;
+  write_settings<event_definition>(w, d, domain::event_table, is_short ? &usual : nullptr);
   if (!d.identity_key.empty())
     w.field("identityKey", d.identity_key);
   if (const auto& p = d.provider; p.is_set()) {
@@ -131,7 +152,7 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
     }
     w.end_array();
   }
-  write_billing(w, d);
+  write_billing(w, d, write_price);
   write_assets(w, d);
   write_languages(w, d);
   w.end_object();

@@ -83,6 +83,8 @@ public:
   std::string print() {
     add_seller();
     paragraph(title_, {.size = 18, .is_bold = true}, 8);
+    if (booked_.booking.account.mode == domain::account_mode::test)
+      paragraph(words_(msg("Test booking")), {.size = 14, .is_bold = true}, 8);
     add_details();
     add_items();
     add_taxes();

@@ -82,6 +82,8 @@ std::vector<printed_ticket> printed_tickets(const document_words& words, const d
     auto tariff = tariff_of(words, booked.booking, items, ticket);
     if (domain::why_wrong_entrance(words.event(), ticket.key.block, {}))
       tariff = joined_texts({tariff, words(msg("Not an admission ticket"))}, " · ");
+    if (booked.booking.account.mode == domain::account_mode::test)
+      tariff = joined_texts({words(msg("Test booking")), tariff}, " · ");
     printed.push_back({words.place(ticket.key.block, ticket.key.seat), std::move(tariff),
                        qr_text(public_url, signer.code_of(ref)), signer.short_code_of(ref)});
   }

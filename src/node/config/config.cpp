@@ -80,8 +80,6 @@ struct gate_options {
   std::string background;
   std::string ends;
   std::string rules_file;
-  unsigned queued_status = 429;
-  unsigned queued_get_status = 202;
   std::string nodes = "127.0.0.1:8080";
   unsigned site_seconds = 60;
   std::string site_ca_file;
@@ -111,8 +109,6 @@ gate::settings read_gate(const gate_options& o, const config& c) {
   g.ends = o.ends;
   g.rules_file = o.rules_file;
   g.forwards_sluice_cookies = o.forwards_sluice_cookies;
-  g.accepts_safe = o.queued_get_status == 202;
-  g.accepts_unsafe = o.queued_status == 202;
   auto rules = gate::load_rules(g, why);
   if (!rules)
     throw CLI::ValidationError{why};
@@ -179,8 +175,8 @@ void add_payment_options(CLI::App& app, written_payments& to, std::vector<std::s
   app.add_option("--payment-ca-file", to.defaults["ca-file"],
                  "CA certificates (PEM) to verify --payment-provider with (default: the system trust store)");
   app.add_option("--payment-mode", to.defaults["mode"],
-                 "Whether --payment-provider charges real money: test or live. The pages show a test notice only for "
-                 "test, or for sandbox-provider");
+                 "Whether --payment-provider charges real money: test or live. A live cluster sells only through live "
+                 "accounts");
   app.add_option("--payment-list-lag", to.defaults["list-lag"],
                  "How long a payment may take to appear in the list of --payment-provider (default: 30s)");
   app.add_option("--payment-account", account_flags,
@@ -252,6 +248,11 @@ config parse_options(std::span<const char* const> words, const std::string& chec
   file->collect(login_section(), logins);
   app.config_formatter(file);
   app.add_option("--data", c.data, "Data directory of the node")->capture_default_str();
+  app.add_flag(
+         "--test", c.is_test,
+         "Bootstrap a test cluster, which takes no real money and needs no backup, TLS or mail server (default: a "
+         "live cluster); cannot be changed later")
+      ->envname("SLUICE_TEST");
   app.add_option("--listen", c.listen, "Address and port to serve HTTP on")->capture_default_str();
   auto* certificate = app.add_option("--tls-cert", c.tls_certificate,
                                      "Serve HTTPS with this certificate chain (PEM); reloaded on SIGHUP");
@@ -313,18 +314,6 @@ config parse_options(std::span<const char* const> words, const std::string& chec
   app.add_option(
       "--rules", gate.rules_file,
       "Gate only: file with more rules and with exempt, end-visit and background lines; reloaded when it changes");
-  app.add_option(
-         "--queued-get-status", gate.queued_get_status,
-         "Gate only: status for a program's first GET, HEAD or OPTIONS that has to wait: 202 or 429. Most programs "
-         "take 202 for the site's response")
-      ->capture_default_str()
-      ->check(CLI::IsMember({202u, 429u}));
-  app.add_option(
-         "--queued-status", gate.queued_status,
-         "Gate only: status for a POST, PUT, PATCH or DELETE that gets a place in the queue and is not forwarded: "
-         "429 or 202")
-      ->capture_default_str()
-      ->check(CLI::IsMember({429u, 202u}));
   app.add_flag("--forward-sluice-cookies", gate.forwards_sluice_cookies,
                "Gate only: send Sluice's own cookies to the site too. Most caches behind the gate then store nothing");
   app.add_option("--nodes", gate.nodes, "Gate only: HTTP addresses of Sluice nodes (comma-separated)")
@@ -461,6 +450,13 @@ config parse_options(std::span<const char* const> words, const std::string& chec
 }
 
 } // namespace
+
+domain::node_setup setup_of(const config& settings) {
+  return {.name = settings.name,
+          .lacks_backup = !settings.bridge && settings.backup_destination.location.empty() && !settings.declines_backup,
+          .is_unprotected = settings.tls_certificate.empty() && settings.limits.trusted_proxies.empty(),
+          .listens_locally = link::endpoint_from(settings.listen).address().is_loopback()};
+}
 
 std::vector<account_source> payment_accounts(const config& settings) {
   std::vector<account_source> all{settings.payment.default_account};

@@ -3,11 +3,13 @@
 
 #include "api/gate/settings.hpp"
 #include "base/net/limits.hpp"
+#include "domain/going_live/requirements.hpp"
 #include "node/config/config_accounts.hpp"
 #include "services/abuse/challenge_provider.hpp"
 #include "services/alerts/alert_settings.hpp"
 #include "services/backup/destination_settings.hpp"
 #include "services/control/cluster_options.hpp"
+#include "services/control/identity.hpp"
 #include "services/delivery/receiver_address.hpp"
 #include "services/login/provider_settings.hpp"
 
@@ -47,13 +49,14 @@ struct config : control::cluster_options {
   std::string restore_in_file;  // `restore` of the configuration file, which never restores
   std::string restore_identity; // age's private key, for an encrypted backup
   bool exit_after_restore = false;
-  bool restores_clone = false;
+  control::restore_purpose restore_purpose = {};
   bool exit_after_join = false;
   settings_in_use shared;
   std::chrono::seconds backup_every{0}; // 0: no scheduled backups
   std::size_t backups_kept = 0;
   std::vector<std::string> backup_recipients;      // age's public keys; empty: no encryption
   backup::destination_settings backup_destination; // without a location: no continuous backup
+  bool declines_backup = false;                    // the destination is `none`
   std::chrono::seconds backup_retention{0};
   backup::destination_settings restore_source; // of --restore, --verify-backup or --recover-backup
   std::optional<wall_time> restore_until;
@@ -84,9 +87,12 @@ struct config : control::cluster_options {
 };
 
 /// How webhooks, mail and downloads of key sets leave the node.
-inline delivery::outbound_settings outbound_of(const config& c) {
-  return {c.webhook_hosts, c.payment.proxy, c.payment.proxy_login, c.webhook_direct};
+inline delivery::outbound_settings outbound_of(const config& c, bool is_test = false) {
+  return {c.webhook_hosts, c.payment.proxy, c.payment.proxy_login, c.webhook_direct, is_test};
 }
+
+/// What a live cluster's requirements ask about this node.
+domain::node_setup setup_of(const config& settings);
 
 /// All payment accounts, the default one first.
 std::vector<account_source> payment_accounts(const config& settings);

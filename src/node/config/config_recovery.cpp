@@ -34,7 +34,8 @@ bool is_within(const std::filesystem::path& inner, const std::filesystem::path& 
 void recovery_options::add_backup_options(CLI::App& app) {
   app.add_option("--backup-destination", destination_,
                  "Back up continuously to this directory, or to an S3-compatible bucket such as "
-                 "https://s3.eu-west-1.amazonaws.com/BUCKET; needs --backup-recipient");
+                 "https://s3.eu-west-1.amazonaws.com/BUCKET; needs --backup-recipient. With none, a live cluster sells "
+                 "without a backup");
   add_duration(app, "--backup-retention", retention_seconds_, "7d",
                "How far back --backup-destination can be restored");
   app.add_option("--backup-login-file", login_file_, "File that contains ACCESS_KEY:SECRET for the bucket");
@@ -62,11 +63,18 @@ void recovery_options::add_restore_options(CLI::App& app) {
                "Only fill the data directory from the backup, then exit; the next ordinary start runs the new cluster")
       ->needs(restore)
       ->configurable(false);
-  app.add_flag(
-         "--clone", to_.restores_clone,
-         "Restore a test system: it gets new keys and secrets, sends no webhooks or mail, and refuses live payment accounts")
-      ->needs(restore)
-      ->configurable(false);
+  auto add_purpose = [&](const char* name, control::restore_purpose purpose, const char* help) {
+    return app
+        .add_flag_callback(
+            name, [this, purpose] { to_.restore_purpose = purpose; }, help)
+        ->needs(restore)
+        ->configurable(false);
+  };
+  auto* clone = add_purpose("--clone", control::restore_purpose::clone,
+                            "Restore a test cluster, with new keys and secrets, and without the original's webhooks");
+  add_purpose("--take-over", control::restore_purpose::take_over,
+              "Restore a live cluster in place of the original, which must be gone for good")
+      ->excludes(clone);
   app.add_option("--verify-backup", verified_,
                  "Rehearse a restore from this backup destination in a temporary directory, then exit")
       ->excludes(restore)
@@ -144,7 +152,8 @@ void recovery_options::read_backups() const {
       throw option_error{"--backup-recipient", "must be a public key of age, as printed by: age-keygen -y FILE. Keep "
                                                "the private key away from the nodes"};
   }
-  if (destination_.empty())
+  to_.declines_backup = trimmed(destination_) == "none";
+  if (destination_.empty() || to_.declines_backup)
     return;
   const char* option = "--backup-destination";
   to_.backup_destination = destination_at(option, trimmed(destination_));

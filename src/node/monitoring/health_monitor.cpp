@@ -102,6 +102,8 @@ void log_findings(const diagnosis::finding_tracker::changes& changes) {
 health_monitor::health_monitor(const parts& p)
     : parts_{p}, shared_settings_{shared_settings(p.settings)}, queues_{p.settings.queue_stall}, tracker_{p.who.name} {
   p.jobs.every(milliseconds{500}, "findings", [this](auto now) { track(now); });
+  if (!p.who.is_test)
+    p.jobs.every(std::chrono::seconds{2}, "live requirements", [this](auto) { find_live_faults(); });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
 
@@ -236,7 +238,46 @@ diagnosis::observation health_monitor::observe() const {
   for (const auto& event : parts_.models.active()) // an event with a finding is never idle
     if (auto plan = event->summary())
       o.sales.push_back(observe_sale(*event, plan->definition()));
+  std::lock_guard lock{lock_};
+  o.live_faults = live_faults_;
   return o;
+}
+
+domain::cluster_setup health_monitor::setup() const {
+  domain::cluster_setup s{.has_public_url = !parts_.settings.payment.public_url.empty(), .nodes = {own_setup_}};
+  for (const auto& account : payment_accounts(parts_.settings))
+    s.accounts.push_back({account.settings.name, account.settings.mode, account.settings.redirects()});
+  for (const auto& [id, status] : parts_.peers.observer().fresh_statuses())
+    if (id != parts_.who.self)
+      s.nodes.push_back({parts_.peers.observer().name_of(id), status->lacks_backup(), status->is_unprotected(),
+                         status->listens_locally()});
+  return s;
+}
+
+/// An event has them if it comes from an earlier version, or if the configuration has changed since it was applied.
+void health_monitor::find_live_faults() {
+  auto consumers = parts_.consumers.known_terms();
+  if (!consumers)
+    return;
+  auto cluster = setup();
+  cluster.consumers = std::move(*consumers);
+  for (auto& node : cluster.nodes)
+    node.lacks_backup = false; // that is BACKUP_NOT_CONTINUOUS
+  auto shared = domain::live_faults(cluster);
+  auto is_closed = [](const views::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
+  diagnosis::live_faults found;
+  for (const auto& event : parts_.models.all()) {
+    auto plan = event->summary();
+    if (!plan || is_rehearsal(event->number()) || event->with_board(is_closed))
+      continue;
+    auto faults = domain::live_faults(cluster, plan->definition());
+    faults.append_range(shared);
+    for (const auto& fault : faults)
+      found[fault.pointer.empty() ? fault.detail : fault.pointer.substr(1) + ' ' + fault.detail].push_back(
+          plan->definition().id);
+  }
+  std::lock_guard lock{lock_};
+  live_faults_.swap(found);
 }
 
 // ---- findings -------------------------------------------------------------------------------------------------------
@@ -348,6 +389,9 @@ proto::NodeStatus health_monitor::status() const {
   status.set_disk_free(usage.disk.free);
   status.set_disk_used(usage.disk.used);
   status.set_reports_health(true);
+  status.set_lacks_backup(own_setup_.lacks_backup);
+  status.set_is_unprotected(own_setup_.is_unprotected);
+  status.set_listens_locally(own_setup_.listens_locally);
   parts_.payments.report(status);
   parts_.alerts.report(status);
   parts_.shared.report(status);

@@ -68,6 +68,8 @@ public:
 
   bool is_removed() const override { return parts_.peers.is_removed(); }
 
+  domain::cluster_setup setup() const override;
+
   std::string metrics(bool with_revenue, const sluice::metrics::event_filter& events) const override;
 
   diagnosis::readiness_observation observe_readiness() const;
@@ -88,6 +90,7 @@ private:
   /// Without the durations of stalls, which `progress_` and `queues_` add.
   diagnosis::observation observe() const;
   void track(actors::job_scheduler::time_point now);
+  void find_live_faults();
   void track_obstacles(milliseconds elapsed);
   diagnosis::findings present_findings(rpc::audience readers) const;
   diagnosis::findings lasting_findings() const;
@@ -95,6 +98,7 @@ private:
 
   parts parts_;
   const std::map<std::string, std::string> shared_settings_;
+  const domain::node_setup own_setup_ = setup_of(parts_.settings);
   std::atomic<bool> has_served_{false};
   std::atomic<bool> is_stopping_{false};
   std::atomic<bool> is_cut_off_from_provider_{false};
@@ -109,6 +113,7 @@ private:
   mutable std::set<std::string> time_zones_; // of all events
   mutable std::weak_ptr<const domain::catalogue_update> zones_listed_from_;
   std::vector<std::uint32_t> behind_broken_links_; // partitions
+  diagnosis::live_faults live_faults_;
   diagnosis::progress_watch progress_;
   diagnosis::queue_watch queues_;
   diagnosis::finding_tracker tracker_;

@@ -24,6 +24,14 @@ constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_com
 constexpr std::string_view backup_fact =
     "backup-destination"; // for a recovery, which does not read the node's own file
 
+void check_test_accounts(const config& settings) {
+  for (const auto& account : payment_accounts(settings))
+    if (const auto& a = account.settings; a.mode == domain::account_mode::live)
+      throw control::start_failure{
+          "this is a test cluster, but " + (a.name.empty() ? "payment-mode" : "[payment." + a.name + "]") +
+          " is live. Use a test account, or start a live cluster: in an empty data folder, without --test and SLUICE_TEST"};
+}
+
 /// A clone that reached its original's provider would cancel and refund real payments. `source` is where its backup was.
 void check_clone(const config& settings, const std::string& source) {
   for (const auto& account : payment_accounts(settings))
@@ -80,7 +88,7 @@ void data_folder::recover() {
 }
 
 backup::restore_options data_folder::restore_options() const {
-  return {settings_.restore_source, settings_.restore_identity, settings_.restore_until, settings_.restores_clone};
+  return {settings_.restore_source, settings_.restore_identity, settings_.restore_until, settings_.restore_purpose};
 }
 
 void data_folder::check_access() const {
@@ -153,7 +161,7 @@ std::string data_folder::restore_continuous() {
   logging::warn(
       "node.restored from={} data={} reached={} entries={} repeated-erasures={}: this is a new cluster, with a new admin key",
       settings_.restore, settings_.data.string(), reached, outcome.entries, outcome.repeated_erasures);
-  if (settings_.restores_clone)
+  if (settings_.restore_purpose == control::restore_purpose::clone)
     return "cloned as of " + reached + ": start the node with payment accounts for tests";
   return "restored up to " + reached +
          (outcome.is_complete
@@ -166,9 +174,9 @@ std::string data_folder::restore_snapshot() {
     throw std::runtime_error{"--until needs the destination of a continuous backup, which " + settings_.restore +
                              " is not"};
   control::restore_backup(*store_, settings_.restore, settings_.name, settings_.restore_identity,
-                          settings_.restores_clone);
+                          settings_.restore_purpose);
   control::write_seal_key(settings_.data, control::new_seal_key()); // shows sluicectl that the folder is a node's
-  if (settings_.restores_clone)
+  if (settings_.restore_purpose == control::restore_purpose::clone)
     return "cloned: start the node with payment accounts for tests";
   logging::warn(
       "node.restored from={} data={}: this is a new cluster, with a new admin key and new tokens. Stop the old cluster. "
@@ -183,6 +191,8 @@ control::identity data_folder::claim(control::cluster& peers, const std::string&
     throw control::restart_needed{};
   if (!who.clone_of.empty())
     check_clone(settings_, who.clone_of);
+  if (who.is_test)
+    check_test_accounts(settings_);
   if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
     store_->put_fact(uncompared_fact, "1");
     clear_derived_data(*store_);

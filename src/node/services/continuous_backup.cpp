@@ -61,14 +61,9 @@ backup::takeover takeover_of(const control::inherited_founding& founding, std::u
   return planned;
 }
 
-bool is_live(const account_source& account) {
-  return account.settings.mode == domain::account_mode::live;
-}
-
 } // namespace
 
-continuous_backup::continuous_backup(const parts& p)
-    : parts_{p}, started_{wall_now()}, has_live_account_{std::ranges::any_of(payment_accounts(p.settings), is_live)} {
+continuous_backup::continuous_backup(const parts& p) : parts_{p}, started_{wall_now()} {
   if (is_enabled())
     p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
@@ -206,7 +201,7 @@ backup::copier_status continuous_backup::status() const {
 
 diagnosis::continuous_backup_observation continuous_backup::observe() const {
   if (!is_enabled())
-    return {.is_needed = has_live_account_ && !parts_.settings.bridge};
+    return {.is_needed = !parts_.who.is_test && setup_of(parts_.settings).lacks_backup};
   auto s = status();
   auto unverified = s.copied_until ? parts_.settings.backup_recipients : std::vector<std::string>{};
   if (s.verification)

@@ -56,7 +56,6 @@ private:
 
   parts parts_;
   const wall_time started_;
-  const bool has_live_account_;
   std::optional<backup::encrypted_destination> destination_;
   std::optional<backup::copier> copier_;
   bool has_finished_ = false; // on `queue_` only

@@ -323,6 +323,12 @@ findings diagnose(const observation& o) {
     check_consumer(o.consumer_warnings[i], out);
     out.back().detail = i < o.consumer_details.size() ? o.consumer_details[i] : "";
   }
+  if (!o.live_faults.empty()) { // only operators may learn what is open to abuse
+    auto& f = add(out, code::sale_unsafe, "a sale does not meet the requirements of a live cluster",
+                  "see: sluicectl cluster status");
+    for (const auto& [fault, events] : o.live_faults)
+      f.detail.append(f.detail.empty() ? "" : ". ").append(named("event", events)).append(": ").append(fault);
+  }
   append(out, diagnose_logins(o));
   append(out, diagnose_erasures(o.overdue_erasures));
   append(out, diagnose_continuous_backup(o));

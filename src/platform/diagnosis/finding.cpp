@@ -76,6 +76,7 @@ constexpr std::array code_table{
     entry(code::payments_unresolved, "PAYMENTS_UNRESOLVED", severity::critical, scope::sale),
     entry(code::sale_inconsistent, "SALE_INCONSISTENT", severity::critical, scope::sale),
     entry(code::sale_restored, "SALE_RESTORED", severity::warning, scope::sale),
+    entry(code::sale_unsafe, "SALE_UNSAFE", severity::warning, scope::sale),
     entry(code::warm_up_failed, "WARM_UP_FAILED", severity::warning, scope::sale),
     entry(code::consumer_failing, "CONSUMER_FAILING", severity::warning, scope::sale),
     entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it

@@ -80,6 +80,7 @@ enum class code : std::uint8_t {
   payments_unresolved,
   sale_inconsistent,
   sale_restored,
+  sale_unsafe,
   warm_up_failed,
   consumer_failing,
   queue_stalled,

@@ -64,7 +64,7 @@ struct backup_observation {
 };
 
 struct continuous_backup_observation {
-  bool is_needed = false;    // there is none, although the node has a live payment account
+  bool is_needed = false;    // there is none, although the cluster is live
   std::string destination{}; // empty: none
   milliseconds lag{0};
   std::optional<wall_time> copied_until{}; // empty: nothing since the node started
@@ -247,6 +247,9 @@ struct login_observation {
   std::string staff_at_risk{}; // the entries that feature level 7 may lock out
 };
 
+/// By what a live cluster would refuse, with its fix: the ids of the events that have this fault, and are not closed.
+using live_faults = std::map<std::string, std::vector<std::string>>;
+
 struct observation {
   readiness_observation readiness{};
   node_observation node{};
@@ -257,6 +260,7 @@ struct observation {
   std::vector<failing_destination> alert_destinations{};
   std::vector<overdue_erasure> overdue_erasures{}; // oldest first
   std::vector<login_observation> logins{};
+  diagnosis::live_faults live_faults{};
 };
 
 } // namespace sluice::diagnosis

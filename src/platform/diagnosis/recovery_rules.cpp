@@ -45,8 +45,8 @@ findings diagnose_continuous_backup(const observation& o) {
         "mount the backup's disk, or set backup-destination to another disk or a bucket")
         .detail = "node " + o.readiness.node;
   if (b.is_needed)
-    add(out, code::backup_not_continuous, "a node with a live payment account has no continuous backup",
-        "set backup-destination on every member")
+    add(out, code::backup_not_continuous, "a member of this live cluster has no continuous backup",
+        "set backup-destination on every member, or set it to none")
         .detail = "node " + o.readiness.node;
   return out;
 }

@@ -4,6 +4,7 @@
 #include "base/core/event_filter.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
+#include "domain/going_live/requirements.hpp"
 #include "platform/diagnosis/finding.hpp"
 
 #include <cstdint>
@@ -32,6 +33,8 @@ public:
   virtual bool is_leaderless(event_number event) const = 0;
   /// Whether the cluster has removed this node.
   virtual bool is_removed() const = 0;
+  /// What decides whether the cluster is fit to sell for real, without its consumers.
+  virtual domain::cluster_setup setup() const = 0;
   /// The metrics of the node and of those events, in Prometheus' text format.
   virtual std::string metrics(bool with_revenue, const sluice::metrics::event_filter& events) const = 0;
 };

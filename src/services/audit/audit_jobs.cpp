@@ -71,7 +71,7 @@ result<std::string> audit_jobs::search_or_replay(const indexing::event_feed& fee
     auto indexed = feed; // a report of all events would read the partition's feed once for each
     indexed.indexes = &parts_.indexes;
     return report_page(archive{parts_.store, indexed}, plan->placed(), request,
-                       events_that_need_payments(parts_.models, wall_now()));
+                       events_that_need_payments(parts_.models, wall_now()), parts_.is_test);
   }
   if (request.task == rpc::sale_task::cancellation_refund)
     return std::to_string(cancellation_refund(archive{parts_.store, feed}));

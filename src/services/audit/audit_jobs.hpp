@@ -33,6 +33,7 @@ public:
     std::vector<login::oidc_client*> logins;
     delivery::webhook_dispatcher& mail;
     wall_time backup_end; // see reconciliation::observation
+    bool is_test = false;
   };
 
   explicit audit_jobs(const parts& p);

@@ -1,5 +1,6 @@
 #include "services/backup/opened_backup.hpp"
 
+#include "base/core/cluster_id.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
 #include "services/backup/engine/restore_error.hpp"
@@ -12,8 +13,11 @@ namespace {
 std::string cluster_named_by(const destination_settings& from) {
   constexpr std::size_t id_digits = 12;
   auto last = from.location.substr(from.location.rfind('/') + 1);
-  bool is_id = last.starts_with(cluster_prefix) && last.size() == cluster_prefix.size() + id_digits &&
-               from_hex(last.substr(cluster_prefix.size()));
+  bool is_id =
+      std::ranges::any_of(std::array{cluster_prefix, test_cluster_prefix, live_cluster_prefix}, [&](auto prefix) {
+        return last.starts_with(prefix) && last.size() == prefix.size() + id_digits &&
+               from_hex(last.substr(prefix.size()));
+      });
   return is_id && from.location.size() > last.size() ? last : std::string{};
 }
 

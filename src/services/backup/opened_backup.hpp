@@ -4,6 +4,7 @@
 #include "services/backup/encrypted_destination.hpp"
 #include "services/backup/engine/replay.hpp"
 #include "services/control/age_process.hpp"
+#include "services/control/identity.hpp"
 
 namespace sluice::backup {
 
@@ -11,7 +12,8 @@ struct restore_options {
   destination_settings from; // may end in a cluster's id
   std::filesystem::path identity;
   std::optional<wall_time> until;
-  bool is_clone = false; // the old cluster may go on, and the new one gets none of its secrets
+  control::restore_purpose purpose =
+      {}; // beside a clone, the old cluster may go on; the clone gets none of its secrets
 };
 
 /// Otherwise it is the folder of a snapshot backup, or no backup.

@@ -76,8 +76,10 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
                                const std::filesystem::path& data, const std::string& name) {
   control::check_restorable(store);
   opened_backup backup{options};
+  control::check_purpose(options.purpose, backup.source.lineage.back());
+  bool is_clone = options.purpose == control::restore_purpose::clone;
   std::optional<liveness_check> old_cluster;
-  if (!options.is_clone)
+  if (!is_clone)
     old_cluster.emplace(backup);
   store.put_fact(control::restore_begun, "1");
   auto replayed = replay_backup(backup.files, backup.source, store);
@@ -91,11 +93,14 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
     control::write_secret(data / discarded_changes_file, list);
 
   auto epoch = std::max(replayed.catalogue.epoch, backup.source.highest_epoch) + 1;
-  control::inherited_founding founding{control::new_cluster_id(), signing_keys_after(replayed),
-                                       replayed.is_complete,      backup.source.lineage.back(),
-                                       replayed.catalogue_index,  heartbeats_seen,
+  control::inherited_founding founding{control::successor_id(backup.source.lineage.back(), is_clone),
+                                       signing_keys_after(replayed),
+                                       replayed.is_complete,
+                                       backup.source.lineage.back(),
+                                       replayed.catalogue_index,
+                                       heartbeats_seen,
                                        replayed.reached};
-  if (options.is_clone) {
+  if (is_clone) {
     founding.wrapped_keys.clear();
     founding.predecessor.clear();
     control::write_seal_key(data, control::new_seal_key());
@@ -108,7 +113,7 @@ replay_outcome restore_cluster(const restore_options& options, storage::log_stor
     }
   }
   control::remember_inherited(store, epoch, founding);
-  store.put_fact(control::clone_fact, options.is_clone ? options.from.location : "");
+  store.put_fact(control::clone_fact, is_clone ? options.from.location : "");
   store.put_fact(control::unlisted_fact, replayed.catalogue.feature_level >= domain::listed_payments_level ? "" : "1");
   control::found_restored(store, name, static_cast<std::uint32_t>(replayed.indexes.size()), epoch);
   return replayed;

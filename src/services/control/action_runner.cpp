@@ -82,7 +82,8 @@ void action_runner::run(const propose_bootstrap& a, const controller_ref& reply_
   domain::found_cluster command;
   command.last_event = a.last_event;
   auto inherited = load_inherited(parts_.store, who.founding_epoch);
-  command.cluster_id = inherited ? inherited->cluster : new_cluster_id();
+  command.cluster_id =
+      inherited ? inherited->cluster : parts_.store.get_fact(first_id_fact).value_or(new_cluster_id(who.is_test));
   command.wrapped_keys = inherited && !inherited->wrapped_keys.empty()
                              ? inherited->wrapped_keys
                              : crypto::seal(who.seal_key, auth::key_ring::generate());

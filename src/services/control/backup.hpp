@@ -4,6 +4,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/storage/log_store.hpp"
+#include "services/control/identity.hpp"
 #include "services/control/policy/backup_schedule.hpp"
 
 #include <filesystem>
@@ -45,7 +46,7 @@ void check_restorable(storage::log_store& store);
 /// cluster with a new id and a higher epoch. Throws std::runtime_error with the reason; the restore can be repeated.
 /// An encrypted backup needs `identity`, a file with age's private key.
 void restore_backup(storage::log_store& store, const std::filesystem::path& backup, const std::string& name,
-                    const std::filesystem::path& identity = {}, bool is_clone = false);
+                    const std::filesystem::path& identity, restore_purpose purpose);
 
 /// Thrown when a one-off task such as a recovery is done: the process exits with success instead of serving.
 struct finished : std::runtime_error {

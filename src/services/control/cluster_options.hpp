@@ -12,6 +12,7 @@ namespace sluice::control {
 struct cluster_options {
   std::filesystem::path data = "var";
   std::uint32_t partitions = 16;           // fixed when the cluster is founded
+  bool is_test = false;                    // likewise; see identity::is_test
   std::string name = "node-1";             // in the cluster; must match the node's certificate
   bool bridge = false;                     // holds no replica, only serves HTTP
   std::string peer_listen = "127.0.0.1:0"; // for the other nodes; port 0: any free one, reused after a restart

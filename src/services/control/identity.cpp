@@ -1,5 +1,6 @@
 #include "services/control/identity.hpp"
 
+#include "base/core/cluster_id.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
@@ -172,6 +173,20 @@ void join(storage::log_store& store, const cluster_options& settings, identity& 
     throw restart_needed{};
 }
 
+/// The option decides only for a cluster of an earlier version, whose id has no mode.
+bool is_test_cluster(storage::log_store& store, const identity& id, bool has_option) {
+  auto inherited = load_inherited(store, id.founding_epoch);
+  auto cluster = inherited && id.epoch < id.founding_epoch ? inherited->cluster
+                 : id.cluster.empty()                      ? fact(store, first_id_fact)
+                                                           : id.cluster;
+  if (!id.clone_of.empty() || cluster.starts_with(test_cluster_prefix))
+    return true;
+  if (has_option && cluster.starts_with(live_cluster_prefix))
+    stop("this cluster is live, which cannot be changed: start it without --test and SLUICE_TEST, or start a test "
+         "cluster in an empty data folder");
+  return has_option;
+}
+
 } // namespace
 
 void install_settings(const std::filesystem::path& data, const configuration::bundle& shared, const std::string& name) {
@@ -237,8 +252,10 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
   if (!store.get_fact("node") && (was_here || settings.join.empty())) {
     if (settings.bridge)
       throw start_failure{"a bridge holds no data, so it cannot be the first node; give it --join and --join-token"};
-    if (!was_here)
+    if (!was_here) {
+      store.put_fact(first_id_fact, new_cluster_id(settings.is_test));
       store.put_fact("partitions", std::to_string(settings.partitions));
+    }
     store.put_fact("founder", "1");
     store.put_fact("node", "1");
   }
@@ -265,6 +282,7 @@ identity load_identity(storage::log_store& store, const cluster_options& setting
   id.clone_of = fact(store, clone_fact);
   id.epoch = static_cast<std::uint32_t>(number_fact(store, "epoch", 0));
   id.feature_level = static_cast<std::uint32_t>(number_fact(store, "feature-level", 0));
+  id.is_test = is_test_cluster(store, id, settings.is_test);
   proto::Joined known;
   if (known.ParseFromString(fact(store, "peers")))
     id.peers = peers_from(known.nodes());
@@ -284,8 +302,21 @@ void found_restored(storage::log_store& store, const std::string& name, std::uin
   store.put_fact("node", "1");
 }
 
-std::string new_cluster_id() {
-  return "sluice-" + hex(crypto::random_bytes<6>());
+std::string new_cluster_id(bool is_test) {
+  return std::string{is_test ? test_cluster_prefix : live_cluster_prefix} + hex(crypto::random_bytes<6>());
+}
+
+std::string successor_id(const std::string& former, bool is_clone) {
+  bool is_test = is_clone || former.starts_with(test_cluster_prefix);
+  return is_test || former.starts_with(live_cluster_prefix) ? new_cluster_id(is_test)
+                                                            : "sluice-" + hex(crypto::random_bytes<6>());
+}
+
+void check_purpose(restore_purpose purpose, const std::string& former) {
+  if (purpose == restore_purpose::unstated && !former.starts_with(test_cluster_prefix))
+    throw std::runtime_error{
+        "this is the backup of a live cluster. For a drill, add --clone. If the original is gone for good, add "
+        "--take-over: the new cluster then charges, refunds and mails its buyers"};
 }
 
 void remember_inherited(storage::log_store& store, std::uint32_t epoch, const inherited_founding& founding) {

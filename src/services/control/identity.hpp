@@ -32,6 +32,7 @@ struct identity {
   bool founder = false;             // it founded the cluster, so its replicas started as the only voters
   bool founded = false;             // the cluster is known to be founded
   std::uint32_t feature_level = 0;  // active in the cluster, as far as this folder knows
+  bool is_test = false;             // otherwise the cluster is live
   std::string clone_of;             // where the backup was, if the cluster is a clone
   std::vector<link::peer> peers;    // as last seen; used to find the others before the catalogue can be read
 };
@@ -55,7 +56,16 @@ std::uint64_t disk_id(storage::log_store& store);
 /// Gives a folder that was filled from a backup the identity of the first node of a new cluster.
 void found_restored(storage::log_store& store, const std::string& name, std::uint32_t partitions, std::uint32_t epoch);
 
-std::string new_cluster_id();
+std::string new_cluster_id(bool is_test);
+/// For a cluster that is restored or recovered from `former`: it keeps the mode, unless it is a clone.
+std::string successor_id(const std::string& former, bool is_clone = false);
+/// The id with which this node founds a cluster from nothing.
+constexpr const char* first_id_fact = "first-cluster";
+
+enum class restore_purpose : std::uint8_t { unstated, clone, take_over };
+
+/// Throws std::runtime_error if a copy of the cluster `former` would go live without the operator having said so.
+void check_purpose(restore_purpose purpose, const std::string& former);
 
 /// What a restore or a recovery passes on to the founding that follows it.
 struct inherited_founding {

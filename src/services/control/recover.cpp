@@ -282,7 +282,7 @@ void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice
   if (std::stoul(store.get_fact("feature-level").value_or("1")) < domain::listed_payments_level)
     store.put_fact(unlisted_fact, "1");
   remember_inherited(store, epoch,
-                     {.cluster = new_cluster_id(),
+                     {.cluster = successor_id(cluster, !store.get_fact(clone_fact).value_or("").empty()),
                       .predecessor = cluster,
                       .catalogue_index = store.recover(catalogue_partition).last_index()});
   store.put_fact("founding-epoch", std::to_string(epoch));

@@ -161,9 +161,11 @@ void check_restorable(storage::log_store& store) {
 }
 
 void restore_backup(storage::log_store& store, const fs::path& backup, const std::string& name,
-                    const fs::path& identity, bool is_clone) {
+                    const fs::path& identity, restore_purpose purpose) {
   check_restorable(store);
   auto m = read_manifest(backup);
+  check_purpose(purpose, m.cluster);
+  bool is_clone = purpose == restore_purpose::clone;
   if (m.is_encrypted && identity.empty())
     refuse(backup, "is encrypted; name the file with its private key: --restore-identity FILE");
   std::optional<age_identity> keys;
@@ -185,7 +187,7 @@ void restore_backup(storage::log_store& store, const fs::path& backup, const std
                                [](const auto& r) { return r.feature_level() >= domain::listed_payments_level; });
   store.put_fact(unlisted_fact, is_listed ? "" : "1");
   remember_inherited(store, m.epoch + 1,
-                     {.cluster = new_cluster_id(),
+                     {.cluster = successor_id(m.cluster, is_clone),
                       .predecessor = is_clone ? "" : m.cluster,
                       .catalogue_index = m.partitions.front().index});
   store.put_fact(clone_fact, is_clone ? backup.string() : "");

@@ -9,6 +9,7 @@
 #include "platform/diagnosis/observation.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"
+#include "platform/rpc/request_id.hpp"
 
 #include <algorithm>
 
@@ -19,12 +20,10 @@ namespace {
 /// A notice of somebody's turn is of no use after the claim window. Records that are being retried are behind the offset,
 /// so `lag` does not cover them.
 bool has_late_notices(const domain::consumer& c, milliseconds lag) {
-  const auto& types = c.terms.types;
-  bool sends_notices = c.terms.is_mail() || std::find(types.begin(), types.end(), "notice") != types.end();
   auto is_late = [now = wall_now()](const domain::letter& l) {
     return !l.is_dead() && now - l.since > diagnosis::notice_delay_max;
   };
-  return c.terms.is_webhook() && sends_notices &&
+  return c.terms.takes_notices() &&
          (lag > diagnosis::notice_delay_max || std::any_of(c.letters.begin(), c.letters.end(), is_late));
 }
 
@@ -122,29 +121,57 @@ void consumer_watch::pass_on(const direct_mail& mail, unsigned tries) {
                            [done](const result<rpc::calls::accepted>& answer) { done(static_cast<bool>(answer)); });
 }
 
-std::optional<std::vector<domain::consumer>> consumer_watch::run_senders(bool leads) {
-  auto reply = parts_.sending.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, leads});
+std::optional<std::vector<domain::consumer>> consumer_watch::ask_consumers(bool with_all_letters) {
+  auto reply = parts_.sending.commands->send(entity_ref::of_consumers(), domain::ask_consumers{{}, with_all_letters});
   auto* told = std::get_if<domain::consumers_reply>(&reply);
   if (told == nullptr)
     return std::nullopt;
-  std::set<std::string> webhooks;
-  for (const auto& c : told->consumers)
-    if (leads ? c.terms.is_webhook() : c.terms.is_mail())
-      webhooks.insert(c.name);
-  senders_.keep(std::move(webhooks), leads);
+  std::lock_guard lock{lock_};
+  terms_ = domain::terms_of(told->consumers);
   return std::move(told->consumers);
 }
 
+std::optional<std::vector<domain::consumer_terms>> consumer_watch::known_terms() const {
+  std::lock_guard lock{lock_};
+  return terms_;
+}
+
+void consumer_watch::run_senders(const std::vector<domain::consumer>& all, bool leads) {
+  std::set<std::string> webhooks;
+  for (const auto& c : all)
+    if (leads ? c.terms.is_webhook() : c.terms.is_mail())
+      webhooks.insert(c.name);
+  senders_.keep(std::move(webhooks), leads);
+}
+
+/// They lead to the original's shop and buyers. Their secrets tell them apart, since a clone has another key.
+void consumer_watch::delete_inherited_webhooks(std::vector<domain::consumer>& all) const {
+  std::erase_if(all, [this](const domain::consumer& c) {
+    if (!c.terms.is_webhook() || crypto::unseal(parts_.sending.seal_key, c.terms.sealed_secret))
+      return false;
+    parts_.sending.commands->send(
+        entity_ref::of_consumers(),
+        domain::control_consumer{c.name, domain::consumer_action::remove, rpc::new_request_id(), {}, {}});
+    return true;
+  });
+}
+
 void consumer_watch::lead() {
-  if (auto all = run_senders(true))
-    measure(*all);
+  auto all = ask_consumers(true);
+  if (!all)
+    return;
+  if (parts_.is_clone)
+    delete_inherited_webhooks(*all);
+  run_senders(*all, true);
+  measure(*all);
 }
 
 void consumer_watch::follow() {
-  if (relays_mail() || !has_own_links_)
+  bool sends_links = !relays_mail() && has_own_links_;
+  if (!sends_links)
     senders_.keep({});
-  else
-    run_senders(false);
+  if (auto all = ask_consumers(false); all && sends_links)
+    run_senders(*all, false);
   auto told = rpc::awaited<result<rpc::calls::consumer_warnings::answer>>(queue_.stop_token(), [&](auto done) {
     parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), rpc::calls::consumer_warnings{}, done);
   });

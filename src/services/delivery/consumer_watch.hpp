@@ -34,6 +34,7 @@ public:
     rpc::rpc_channel* asked = nullptr;
     actors::cluster_router* routes = nullptr;
     metrics::registry* metrics = nullptr;
+    bool is_clone = false;
   };
 
   explicit consumer_watch(parts p);
@@ -48,6 +49,7 @@ public:
   warning_list warnings() const;
 
   void send(direct_mail mail) override;
+  std::optional<std::vector<domain::consumer_terms>> known_terms() const override;
 
   webhook_dispatcher& senders() { return senders_; }
 
@@ -57,7 +59,9 @@ private:
   /// Below this level the leader may not accept mail, so each node runs senders for its own links.
   bool relays_mail() const;
   void pass_on(const direct_mail& mail, unsigned tries);
-  std::optional<std::vector<domain::consumer>> run_senders(bool leads);
+  std::optional<std::vector<domain::consumer>> ask_consumers(bool with_all_letters);
+  void run_senders(const std::vector<domain::consumer>& all, bool leads);
+  void delete_inherited_webhooks(std::vector<domain::consumer>& all) const;
   void lead();
   void follow();
   void measure(const std::vector<domain::consumer>& all);
@@ -68,6 +72,7 @@ private:
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   warning_list warnings_;
+  std::optional<std::vector<domain::consumer_terms>> terms_;
   actors::task_queue queue_{parts_.pools->requests};
   actors::task_queue retries_{parts_.pools->requests}; // of `pass_on`
 };

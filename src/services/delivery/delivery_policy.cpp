@@ -52,15 +52,11 @@ bool is_ordered_by_buyer(const domain::consumer_terms& terms) {
   return takes_only_notices(terms) || terms.concurrency > 1;
 }
 
-bool takes_notices(const domain::consumer_terms& terms) {
-  return terms.is_mail() || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
-}
-
 disposition disposition_of(const feed_line& line, const domain::consumer_terms& terms, wall_time now,
                            bool has_turn_ended) {
   bool is_selected = is_selected_by_type(line, terms);
   // A receiver that asked for the record itself gets it however late. An unreadable one may have been of any type.
-  if (!terms.is_mail() && (is_selected || !takes_notices(terms) || line.type == views::unreadable_type))
+  if (!terms.is_mail() && (is_selected || !terms.takes_notices() || line.type == views::unreadable_type))
     return {line.json.empty() ? handling::ignore : handling::send};
   bool is_wanted = is_selected || std::any_of(terms.types.begin(), terms.types.end(), is_notice_type);
   if (!is_wanted || !(line.for_customer || line.has_lost_notice))
@@ -69,6 +65,9 @@ disposition disposition_of(const feed_line& line, const domain::consumer_terms& 
     return {handling::outdated, "the turn ended before the notice could be sent"};
   if (line.offer_ends && now >= *line.offer_ends)
     return {handling::outdated, "the offer ended before the notice could be sent"};
+  constexpr std::chrono::days news_for{7};
+  if (terms.is_mail() && line.placed && line.placed->definition.starts_at < now && line.at + news_for < now)
+    return {handling::outdated, "the notice is more than a week old, and its event has begun"};
   if (const auto& n = line.for_customer)
     return terms.is_mail() && !n->asks_contact ? disposition_of_user_id(*n) : disposition{};
   bool has_no_address = terms.is_mail() && line.user.find('@') == std::string::npos;
@@ -77,7 +76,7 @@ disposition disposition_of(const feed_line& line, const domain::consumer_terms& 
 }
 
 bool mails_for(const domain::consumer_terms& terms, const std::string& event) {
-  return terms.is_mail() && (terms.events.empty() || std::ranges::count(terms.events, event) > 0);
+  return terms.is_mail() && terms.covers(event);
 }
 
 bool is_urgent(const feed_line& line, const domain::consumer_terms& terms) {

@@ -15,8 +15,6 @@ constexpr std::uint32_t concurrency_max = 512;
 std::uint32_t concurrency_of(const domain::consumer_terms& terms);
 /// True: each buyer's records are in order, also across retries. False: first attempts are in feed order.
 bool is_ordered_by_buyer(const domain::consumer_terms& terms);
-/// Whether it is a mail webhook, or has the type `notice` among its filters.
-bool takes_notices(const domain::consumer_terms& terms);
 /// Whether it is a mail webhook for this event.
 bool mails_for(const domain::consumer_terms& terms, const std::string& event);
 /// Mail about a turn or an offer has a deadline, and overtakes all other mail.

@@ -118,6 +118,7 @@ feed::verdict feed_lines::take(const feed::found_fact& f) {
   }
   feed_line line{f.id, names.id, what ? views::type_of(*what) : std::string{views::unreadable_type}, {}, {}, {}};
   line.number = f.event;
+  line.at = f.at;
   if (what && names.plan)
     line.for_customer = notice_of(*what, names.plan->placed(), links_);
   if (line.for_customer)

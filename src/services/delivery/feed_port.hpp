@@ -50,6 +50,7 @@ struct feed_line {
   std::shared_ptr<const domain::placed_event> placed = {}; // from which `for_customer` was made
   /// Makes `for_customer` again in a booking's language. Set if its event lists languages.
   std::function<std::optional<notice>(std::string_view language)> notice_in = {};
+  wall_time at{};
 };
 
 struct feed_batch {

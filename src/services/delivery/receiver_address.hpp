@@ -13,6 +13,7 @@ struct outbound_settings {
   std::string proxy = {};
   std::string proxy_login = {};
   std::vector<std::string> direct = {}; // hosts that are called without the proxy; "*": all
+  bool is_test = false;                 // the subject of each mail says so
 };
 
 struct receiver_route {

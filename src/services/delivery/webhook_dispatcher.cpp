@@ -303,6 +303,8 @@ private:
       if (s.cancellations == cancellations)
         send_line(sender, s, number, *line, &mail);
     });
+    if (booked && parts_.outbound.is_test)
+      booked->booking.account.mode = domain::account_mode::test;
     mail_enclosures enclosed{std::move(booked), catalogue_->newest_ticket_secret(), parts_.public_url};
     if (!parts_.mail_writer->run([line, send, enclosed = std::move(enclosed)] {
           send(mail_of(*line->for_customer, *line->placed, enclosed));

@@ -349,7 +349,7 @@ void webhook_sender::read_ahead(const sender_time& now) {
   r.wait = refresh_interval;
   r.is_kept = true;
   r.with_offsets = false;
-  r.is_for_notices = takes_notices(hook_.terms);
+  r.is_for_notices = hook_.terms.takes_notices();
 }
 
 bool webhook_sender::prepare_report(const sender_time& now) {

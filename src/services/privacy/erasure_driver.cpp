@@ -209,18 +209,19 @@ void erasure_driver::apply_retention(event_number event, const std::string& id, 
   auto reply = cluster_.ask_retention(event);
   if (const auto* known = std::get_if<domain::retention_reply>(&reply);
       known != nullptr && known->due && *known->due <= now)
-    request_retention(event, id);
+    request_retention(event, id, domain::erasure_kind::retention);
 }
 
 void erasure_driver::apply_retention_of_deleted(wall_time now) {
   auto catalogue = cluster_.catalogue();
   for (const auto& event : catalogue->erasures.deleted)
     if (event.due <= now)
-      request_retention(event.number, event.id);
+      request_retention(event.number, event.id,
+                        event.due == wall_time{} ? domain::erasure_kind::event : domain::erasure_kind::retention);
 }
 
 /// It leaves room in the list for operators' requests. What is left out, or fails, is still due at the next look.
-void erasure_driver::request_retention(event_number event, const std::string& id) {
+void erasure_driver::request_retention(event_number event, const std::string& id, domain::erasure_kind kind) {
   auto catalogue = cluster_.catalogue();
   const auto& all = catalogue->erasures.all;
   auto unfinished = std::ranges::count_if(all, [](const auto& e) { return !e.is_finished(); });
@@ -228,8 +229,7 @@ void erasure_driver::request_retention(event_number event, const std::string& id
     return !e.is_applied && e.request.user.empty() && std::ranges::count(e.request.events, event) > 0;
   });
   if (!is_requested && static_cast<std::size_t>(unfinished) < domain::erasure_ledger::unfinished_max / 2)
-    cluster_.tell_catalogue(
-        domain::request_erasure{random_(), domain::erasure_kind::retention, {}, id, {event}, random_(), {}});
+    cluster_.tell_catalogue(domain::request_erasure{random_(), kind, {}, id, {event}, random_(), {}});
 }
 
 } // namespace sluice::privacy

@@ -104,7 +104,7 @@ private:
   std::optional<error> find_batches(attempt& a);
   std::optional<error> erase_batch(const batch& b, attempt& a);
   std::optional<error> begin_purge(std::vector<std::string> applied);
-  void request_retention(event_number event, const std::string& id);
+  void request_retention(event_number event, const std::string& id, domain::erasure_kind kind);
 
   cluster_access& cluster_;
   std::function<std::string()> random_;

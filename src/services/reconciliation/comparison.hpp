@@ -66,6 +66,7 @@ struct comparison {
   list_outcome provider = list_outcome::not_asked; // of all accounts together
   std::string provider_failure;
   bool lacks_a_list = false;       // one of the accounts offers none
+  bool needs_operator = false;     // after a restore, since nothing else can find the lost sales of that account
   bool is_complete = true;         // false: some payments are still to be read
   bool awaits_list = false;        // see domain::mismatches
   std::set<reservation_id> frozen; // likewise

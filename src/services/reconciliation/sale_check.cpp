@@ -103,11 +103,6 @@ void sale_check::log_result(const context& c) const {
   if (!latest_.strays.empty())
     c.out.emplace_back(log_line{false, "sale.undoing event=" + id + " count=" + std::to_string(latest_.strays.size()) +
                                            ": cancelling checkouts and authorisations from after the backup"});
-  if (before.awaits_list && !found_.awaits_list && latest_.lacks_a_list)
-    c.out.emplace_back(log_line{false, "sale.not-compared event=" + id +
-                                           ": the payment provider did not list its payments, so seats that were sold "
-                                           "after the backup are on sale again; close the event until you have "
-                                           "compared them"});
   if (found_ != before && !latest_.mismatches.empty())
     c.out.emplace_back(log_line{true, "sale.mismatch event=" + id + " count=" + std::to_string(found_.count) +
                                           " stopped-blocks=" + std::to_string(found_.stopped.size()) + ": " +

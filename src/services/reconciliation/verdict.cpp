@@ -16,6 +16,10 @@ bool keeps_earlier(const comparison& c) {
   return before.with_provider && (c.is_blind() || !c.is_complete) && !ends_wait;
 }
 
+bool awaits_operator(const comparison& c) {
+  return c.sale->found.awaits_operator || (c.needs_operator && !c.awaits_list);
+}
+
 void add_waits(const comparison& c, milliseconds lag_left, std::vector<mismatch>& to) {
   const auto& placed = *c.sale->placed;
   auto add = [&](std::string_view id, std::string remedy) {
@@ -26,10 +30,14 @@ void add_waits(const comparison& c, milliseconds lag_left, std::vector<mismatch>
     add(orders_id, "have the shop send every order since the backup again, and its refunds. Then resume the sale with "
                    "`sluicectl reconcile " +
                        placed.definition.id + " --accept orders --reason TEXT`");
-  if (c.sale->found.awaits_operator)
+  if (awaits_operator(c))
     add(restored_id,
-        "repeat what no payment provider knows: changes of the event, exchanges, and free and box office "
-        "bookings since the backup, and any reissues, blocks, erasures and deletions of keys that it lacks. Then resume the sale with `sluicectl reconcile " +
+        std::string{
+            c.lacks_a_list
+                ? "the payment provider offers no list, so look there for payments since the backup, and book or refund them. Also "
+                : ""} +
+            "repeat what no payment provider knows: changes of the event, exchanges, and free and box office "
+            "bookings since the backup, and any reissues, blocks, erasures and deletions of keys that it lacks. Then resume the sale with `sluicectl reconcile " +
             placed.definition.id +
             " --repair`, or with `--accept restored --reason TEXT` while other mismatches remain");
   if (c.awaits_list && !c.is_blind())
@@ -66,7 +74,7 @@ domain::mismatches summary_of(const comparison& c) {
   found.with_provider = found.with_provider || c.awaits_list;
   found.awaits_list = c.awaits_list;
   found.awaits_orders = c.sale->found.awaits_orders;
-  found.awaits_operator = c.sale->found.awaits_operator;
+  found.awaits_operator = awaits_operator(c);
   found.books_lost_sales = c.sale->found.books_lost_sales && !found.stopped.empty();
   add_frozen(c.frozen, found);
   return found;

@@ -155,6 +155,8 @@ void add_group(row& to, dimension d, const movement& m, const booking_history& h
 result<page> sales_page(const booking_source& bookings, const event_names& names, const report_query& query) {
   std::map<std::vector<cell>, std::pair<std::vector<std::int64_t>, sales_figures>> groups;
   bookings.each(0, [&](std::uint64_t, const booking_history& h) {
+    if (!query.is_test && h.booking().account.mode == domain::account_mode::test)
+      return true;
     for (const auto& m : h.movements()) {
       row labels;
       for (auto d : query.by)
@@ -285,7 +287,9 @@ row ledger_row(const booking_history& h, const domain::ledger_line& line, const 
   auto account = domain::is_paid_outside(b.method) || (line.payment != h.payment() && line.payment != "disputed") ? ""
                  : b.account.name.empty() ? "default"
                                           : b.account.name;
-  std::string note = b.account.mode == domain::account_mode::test ? "test" : b.restored ? "reconstructed" : "";
+  std::string note = b.account.mode == domain::account_mode::test || (query.is_test && !b.restored) ? "test"
+                     : b.restored                                                                   ? "reconstructed"
+                                                                                                    : "";
   made.cells.insert(made.cells.end(), {line.amount.fees(), names.id(), names.starts(), std::move(account),
                                        line.provider_id, to_text(b.reservation), b.order_id, std::move(note)});
   return made;

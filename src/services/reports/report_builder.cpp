@@ -26,7 +26,8 @@ void add_figures(row& sum, const row& more, std::size_t first) {
 } // namespace
 
 report_builder::report_builder(const report_query& query, std::vector<event_number> events, std::size_t limit)
-    : made_{query.kind, columns_of(query)}, events_{std::move(events)}, limit_{limit}, is_by_time_{query.is_by_time} {}
+    : made_{query.kind, columns_of(query)}, events_{std::move(events)}, limit_{limit},
+      is_by_time_{query.is_by_time}, is_test_{query.is_test} {}
 
 result<report_builder> report_builder::begin(const report_query& query, std::vector<event_number> events,
                                              std::string_view after, std::size_t limit) {
@@ -108,7 +109,11 @@ void report_builder::finish_by_time() {
     made_.next = cursor_of(made_.rows.back());
     made_.rows.pop_back();
   }
+  auto note_at =
+      static_cast<std::size_t>(std::ranges::find(made_.columns, "note", &column::key) - made_.columns.begin());
   for (auto r : made_.rows) {
+    if (!is_test_ && r.cells.at(note_at) == cell{"test"})
+      continue;
     std::vector<cell> labels;
     for (std::size_t i = 0; i < r.cells.size(); ++i)
       if (const auto& c = made_.columns[i]; c.key == "payment" || c.key == "currency" || c.key == "by")

@@ -47,6 +47,7 @@ private:
   std::vector<event_number> events_;
   std::size_t limit_;
   bool is_by_time_;
+  bool is_test_;
   std::string after_;                       // with that: where the page begins, in every event
   std::size_t date_ = 0;                    // index into `events_`
   std::string cursor_;                      // within that event

@@ -31,6 +31,7 @@ struct report_query {
   attendee_form form = attendee_form::tickets;
   std::vector<std::string> claims = {}; // each has its column
   bool with_items = false;              // of refunds: the column `items`, which only feature level 8 has
+  bool is_test = false;                 // of the cluster; a live one leaves test payments out of sales and totals
 };
 
 std::string_view word_of(report_kind kind);

@@ -58,7 +58,10 @@ std::string json_of(const report& r, std::string_view time_zone, const text_opti
   constexpr std::array<std::string_view, 6> type_words{"text", "date", "time", "count", "money", "boolean"};
   std::string text;
   json::json_writer w{text};
-  w.begin_object().field("report", word_of(r.kind)).field("timeZone", time_zone).key("columns").begin_array();
+  w.begin_object().field("report", word_of(r.kind)).field("timeZone", time_zone);
+  if (options.is_test)
+    w.field("test", true);
+  w.key("columns").begin_array();
   for (const auto& c : r.columns) {
     w.begin_object().field("key", c.key).field("type", type_words.at(static_cast<std::size_t>(c.type)));
     w.field("title", c.title_in(options.language)).end_object();

@@ -40,6 +40,25 @@ TEST_CASE_METHOD(component_fixture, "sale_schedule: a drain continues after a pa
   CHECK_FALSE(schedule.control(next_entry(), {event_action::open, {}, false, {}}, {.is_cancelled = true}).empty());
 }
 
+TEST_CASE_METHOD(component_fixture, "sale_schedule: a closed sale stays closed until it is opened", "[domain][event]") {
+  now.level = GENERATE(lasting_close_level - 1, lasting_close_level);
+  bool lasts = now.level >= lasting_close_level;
+  definition.sale_opens_at = now.wall + 60s;
+  sale_schedule schedule;
+  auto act = [&](event_action action) { REQUIRE(schedule.control(next_entry(), {action, {}, false, {}}, {}).empty()); };
+  act(event_action::close);
+  CHECK(schedule.phase(definition, now.wall + 60s, {}) == (lasts ? event_phase::closed : event_phase::open));
+  auto before = definition;
+  definition.sale_opens_at = now.wall + 90s;
+  schedule.follow_definition(next_entry(), before);
+  CHECK(schedule.phase(definition, now.wall + 90s, {}) == (lasts ? event_phase::closed : event_phase::open));
+  act(event_action::open); // it only ends the close
+  CHECK(schedule.phase(definition, now.wall, {}) == (lasts ? event_phase::scheduled : event_phase::open));
+  CHECK(schedule.phase(definition, now.wall + 90s, {}) == event_phase::open);
+  act(event_action::open);
+  CHECK(schedule.phase(definition, now.wall, {}) == event_phase::open);
+}
+
 TEST_CASE_METHOD(component_fixture, "schedule_announcement: a new date reaches a bounded number of people in each step",
                  "[domain][event]") {
   definition.notices = static_cast<notice_languages>(1);

@@ -349,7 +349,7 @@ class Together(ClusterCase):
 
     def test_a_gate_that_opens_while_nobody_keeps_the_line(self):
         for event, failure in (("opens", "open"), ("stays-shut", "closed")):
-            self.cluster.put_event({"id": event, "name": event, "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous",
+            self.cluster.put_event({"id": event, "name": event, "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC",
                                     "gateWhenDown": failure, "admission": {"maxActiveUsers": 1}})
         left, *others = self.cluster.nodes
 

@@ -174,7 +174,7 @@ class Webhooks(Case):
         self.assertEqual([f["type"] for f in posted], ["ticket.called", "reservation.failed", "reservation.confirmed", "reservation.refunded"])
         wait_for(lambda: len(self.sink.mail) >= 4, 30, "four mails")
         self.assertEqual([(m["To"], m["Subject"], m.get_content().replace("\r\n", "\n")) for m in self.sink.mail],
-                         [("ann@shop.example", f["notice"]["subject"], f["notice"]["text"]) for f in posted])
+                         [("ann@shop.example", "[TEST] " + f["notice"]["subject"], f["notice"]["text"]) for f in posted])
         for part in (name, "1열 7번", "row 1, seat 7", "€50.00", ann.reservation(booking)["bookingNumber"]):
             self.assertIn(part, self.sink.mail[2].get_content())
         refusals = "DEAD.*no such user.*DEAD.*ASCII.*RETRYING.*no relay"

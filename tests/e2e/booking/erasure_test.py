@@ -259,20 +259,21 @@ class OnOneNode(Case):
         node.kill()
         self.assertEqual(places(node, user), [])
 
-    def test_retention_also_of_a_deleted_event(self):
+    def test_retention_and_deletion_erase(self):
         node = self.start()
         users = {event: name() for event in ("past", "deleted", "future")}
         for event, user in users.items():
-            starts = f"{datetime.date.today() + datetime.timedelta(days=9 if event == 'future' else -2)}T20:00"
-            node.put_event(definition(event, startsAt=starts))
+            starts = f"{datetime.date.today() + datetime.timedelta(days=-2 if event == 'past' else 9)}T20:00"
+            node.put_event(definition(event, startsAt=starts, sale={"closesAt": "never"}))
             Customer(node, event, user).enter().buy("A-1-1")
-            node.put_event(definition(event, startsAt=starts, retention="3s"))
             if event == "deleted":
                 node.admin("DELETE", "/events/deleted?force=true")
+            else:
+                node.put_event(definition(event, startsAt=starts, retention="3s"))
 
         def finished():
-            return {e["event"] for e in node.admin("GET", "/erasures")["erasures"] if (e["kind"], e["state"]) == ("RETENTION", "FINISHED")}
-        wait_for(lambda: finished() == {"past", "deleted"}, 90, "both periods are applied", 0.2)
+            return {e["event"] for e in node.admin("GET", "/erasures")["erasures"] if e["state"] == "FINISHED"}
+        wait_for(lambda: finished() == {"past", "deleted"}, 90, "both are erased", 0.2)
         self.assertEqual(self.assert_adds_up(node, "past")["confirmed"], 1)
         self.assertIn("retention: 3s", self.ctl(node, "event", "show", "past"))
         self.assertEqual(len(node.admin("GET", "/erasures")["erasures"]), 2)

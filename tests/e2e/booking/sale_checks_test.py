@@ -65,7 +65,8 @@ class Sale(Case):
     def test_a_seat_of_a_renamed_block_is_found_by_name_and_certified_once(self):
         def apply(name, *more):
             file = self.folder / "gala.yaml"
-            file.write_text("id: gala\nname: Gala\nvenue: Hall\nstartsAt: 2031-05-01T20:00Z\ncategories: [{id: r, price: 5000}]\n"
+            file.write_text("id: gala\nname: Gala\nvenue: Hall\nstartsAt: 2031-05-01T20:00\ntimeZone: UTC\nidentity: trusted\n"
+                            "categories: [{id: r, price: 50.00}]\n"
                             f"sections: [{{id: s, blocks: [{{name: {name}, category: r, rows: 1, seatsPerRow: 3}}]}}]\n")
             return self.node.ctl("event", "apply", "-f", str(file), *more)
         self.assertEqual(apply("가구역").returncode, 0)

@@ -13,7 +13,7 @@ from hosted_provider import HostedProvider
 from programs import PROGRAMS
 from readers import facts
 
-YESTERDAY = f"{datetime.date.today() - datetime.timedelta(days=1)}T10:00"
+PAST = {"startsAt": f"{datetime.date.today() - datetime.timedelta(days=1)}T10:00", "sale": {"closesAt": "never"}}
 
 
 class FailingProxy(http.server.HTTPServer):
@@ -97,7 +97,7 @@ class Season(Case):
         self.node.put_event(definition("gala"))  # an earlier event with the same id
         Customer(self.node, "gala", "earlier").join()
         self.ctl("event", "delete", "gala", "--yes")
-        wait_for(lambda: self.node.client(self.node.key).request("PUT", "/admin/v1/events/gala", definition("gala", startsAt=YESTERDAY)).status == 201)
+        wait_for(lambda: self.node.client(self.node.key).request("PUT", "/admin/v1/events/gala", definition("gala", **PAST)).status == 201)
         ann = Customer(self.node, "gala", "안나").enter().buy("A-1-1", "A-1-2")["reservationId"]
         self.refund(ann, "--seat", "A-1-2")
         bob = Customer(self.node, "gala", "bob").enter()
@@ -159,7 +159,7 @@ class Season(Case):
         self.node.admin("POST", path, {"seal": self.node.verify("changed")["seal"]}, expect=(204,))
 
     def test_money_owed_or_disputed_prevents_the_deletion(self):
-        self.node.put_event(definition("owed", payment="stripe", startsAt=YESTERDAY))
+        self.node.put_event(definition("owed", payment="stripe", **PAST))
         bookings = []
         for seat in ("A-1-1", "A-1-2"):
             buyer = Customer(self.node, "owed").enter()

@@ -17,8 +17,8 @@ class Sellout(CtlCase):
         plan = json.loads(PLAN.read_text())
         seats = {s["seat_guid"]: PREMIUM if s["category"] == "Premium" else OTHERS
                  for zone in plan["zones"] for row in zone["rows"] for s in row["seats"]}
-        done = self.ctl_json("event", "import-plan", PLAN, "--id", "opera", "--price", f"Premium={PREMIUM}", "--default-price",
-                             OTHERS, "--starts-at", "2031-01-02T19:00", "-o", "opera.yaml")[0]
+        done = self.ctl_json("event", "import-plan", PLAN, "--id", "opera", "--price", f"Premium={PREMIUM / 100:.2f}", "--default-price",
+                             f"{OTHERS / 100:.2f}", "--starts-at", "2031-01-02T19:00", "--time-zone", "UTC", "-o", "opera.yaml")[0]
         self.assertEqual(done["seats"], len(seats))
         return seats
 

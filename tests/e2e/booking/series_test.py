@@ -8,6 +8,7 @@ id: hamlet
 name: Hamlet
 include: hall.yaml
 timeZone: Europe/Berlin
+identity: trusted
 dates:
   - 2031-05-01T20:00
   - 2031-05-02T20:00
@@ -19,7 +20,7 @@ class Series(CtlCase):
         self.ctl("event", "import-seats", self.write("hall.csv", SEATS), "-o", "hall.yaml")
         checked = self.ctl("event", "check", "-f", self.write("hamlet.yaml", SERIES))
         self.assertIn("up to 1,200 users per minute", checked.stdout)
-        self.assertEqual(checked.stderr.count("the sale goes on after the start"), 1)
+        self.assertEqual(checked.stderr.count("/identity"), 1)
         applied = self.ctl_json("event", "apply", "-f", "hamlet.yaml")
         self.assertEqual([line.get("result") for line in applied], ["created", "created", None])
 
@@ -42,7 +43,7 @@ class Series(CtlCase):
     def test_courses_from_a_table(self):
         table = "학수번호;교과목명;정원;학점;강의시간\nCS101;논리학;30;3;월,수 09:00-10:15\nCS102;대수학;0;3;\n"
         (self.files / "term.csv").write_bytes(table.encode("cp949"))
-        self.ctl("event", "import-areas", "term.csv", "--waiting-list", "-o", "term.yaml")
+        self.ctl("event", "import-areas", "term.csv", "--waiting-list", "--time-zone", "Asia/Seoul", "--starts-at", "2031-03-03T09:00", "-o", "term.yaml")
         self.ctl("event", "apply", "-f", "term.yaml")
         area = self.node.client().get("/api/v1/events/term").json["areas"][0]
         self.assertEqual((area["name"], area["limitPerUser"], area["waitingList"], area["slots"][1]["text"]),

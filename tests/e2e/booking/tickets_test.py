@@ -40,7 +40,7 @@ class Tickets(Case):
         self.book(Customer(self.node, "show", "stranger@example.org").enter(), "", "A-2-1")
         reservation = self.book(Customer(self.node, "show").enter(), "ann@example.org", "A-1-1", "A-1-2")
         mail = self.await_mails(1)
-        self.assertEqual((mail["To"], mail["Subject"]), ("ann@example.org", "Your booking is confirmed: Show"))
+        self.assertEqual((mail["To"], mail["Subject"]), ("ann@example.org", "[TEST] Your booking is confirmed: Show"))
         first, second = self.open_link(mail)
 
         self.assertIn("admitted: Block A, row 1, seat 1", self.ctl("checkin", "scan", "show", first["qr"], "--scan-id", "one"))
@@ -52,7 +52,7 @@ class Tickets(Case):
         self.ctl("tickets", "resend", reservation, "--email", "anne@example.org")
         self.assertEqual(self.await_mails(2)["To"], "anne@example.org")
         self.node.act("show", "cancel", {"reason": "flood"})
-        self.assertEqual([self.await_mails(3)[field] for field in ("To", "Subject")], ["anne@example.org", "The event is cancelled: Show"])
+        self.assertEqual([self.await_mails(3)[field] for field in ("To", "Subject")], ["anne@example.org", "[TEST] The event is cancelled: Show"])
         wait_for(lambda: "gave no e-mail address" in self.ctl("webhook", "skipped", "mail"), 20, "the skipped notice")
         self.assertNotIn("stranger@example.org", [mail["To"] for mail in self.sink.mail])
 
@@ -90,7 +90,7 @@ class Tickets(Case):
             clone.options += ("--payment-mode", "test")
             clone.start()
             self.assertEqual(clone.client(original.key).get("/admin/v1/cluster").status, 401)
-            self.assertIn("NEEDS_SECRET", clone.ctl("webhook", "list").stdout)
+            wait_for(lambda: clone.admin("GET", "/webhooks")["webhooks"] == [], 20, "the clone has no webhooks")
             [copied] = clone.admin("GET", f"/reservations/{reservation}/tickets")["tickets"]
             self.assertEqual((clone.ctl("checkin", "scan", "show", real["qr"]).returncode, original.ctl("checkin", "scan", "show", copied["qr"]).returncode),
                              (1, 1))

@@ -103,7 +103,7 @@ class Caches(Case):
         cls.addClassCleanup(cls.site.server_close)
         cls.addClassCleanup(cls.site.shutdown)
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
-        cls.node.put_event({"id": "shop", "name": "Any", "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous",
+        cls.node.put_event({"id": "shop", "name": "Any", "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC",
                             "admission": {"maxActiveUsers": 1, "activeTtlSeconds": 600}})
         cls.gates = [cls.launch(kind, cls.site.server_port, cls.node.port) for kind in cls.GATES]
         cls.cookie = wait_for(lambda: get(cls.gates[0], new_path()).headers["Set-Cookie"], 20, "the only place is taken").split(";")[0]

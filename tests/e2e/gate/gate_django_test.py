@@ -163,7 +163,7 @@ class Django(Case):
         cls.addClassCleanup(site.wait)
         cls.addClassCleanup(site.kill)
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
-        cls.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous",
+        cls.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC",
                             "admission": {"usersPerMinute": 60_000, "maxActiveUsers": 100, "activeTtlSeconds": 600}})
         cls.fronts = []
         for front in [SecureGate] + [f for f in (SecureNginx, SecureCaddy, SecureHAProxy) if shutil.which(f.program, path=PLACES)]:

@@ -17,7 +17,7 @@ from programs import REPOSITORY
 
 SAMPLES = REPOSITORY / "tools" / "gate"
 PLACES = "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin"
-BROWSER = {"Accept": "text/html,application/xhtml+xml"}
+BROWSER = {"Accept": "text/html,application/xhtml+xml", "User-Agent": "Mozilla/5.0"}
 ACTIVE_SECONDS = 5
 
 
@@ -200,7 +200,7 @@ class Gate(Case):
 
     def put(self, gate="renewed", **admission):
         """A line without anything to sell."""
-        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": gate,
+        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": gate, "timeZone": "UTC", "identity": "trusted",
                              "admission": {"usersPerMinute": 60_000, "maxActiveUsers": 1, "activeTtlSeconds": 600, **admission}})
 
     def each(self, make=Visitor):
@@ -369,7 +369,7 @@ class Gate(Case):
             self.assert_problem(told, 401, "UNAUTHENTICATED")
 
     def test_nobody_chooses_the_address_that_counts(self):
-        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed",
+        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC", "identity": "trusted",
                              "limits": [{"call": "join", "per": "address", "most": 1000, "seconds": 86_400}]})
         left = []
         for visitor in self.each():
@@ -464,7 +464,8 @@ class Gate(Case):
         self.assertIn(customer.user.encode(), client.get("/", customer.admission).body)
         head, body, signature = customer.admission.split(".")
         other = Customer(self.node, "elsewhere")
-        self.node.put_event({"id": "elsewhere", "name": "Elsewhere", "startsAt": "2031-05-01T20:00", "gate": "fixed"})
+        self.node.put_event({"id": "elsewhere", "name": "Elsewhere", "startsAt": "2031-05-01T20:00", "gate": "fixed", "timeZone": "UTC",
+                             "identity": "trusted"})
         forged = ("B" if signature[0] == "A" else "A") + signature[1:]
         wrong = [customer.token, "", "a.b.c", f"{head}.{body}.{forged}", f"{head}.{body[:-4]}AAAA.{signature}", other.enter().admission]
         self.assertEqual([status(token) for token in wrong], [401] * len(wrong))
@@ -489,7 +490,7 @@ class Gate(Case):
         self.node.start()
 
     def test_an_event_without_a_gate_says_so(self):
-        self.node.put_event({"id": "hall", "name": "Hall", "startsAt": "2031-05-01T20:00", "categories": [{"id": "a", "price": 100}],
+        self.node.put_event({"id": "hall", "name": "Hall", "startsAt": "2031-05-01T20:00", "timeZone": "UTC", "categories": [{"id": "a", "price": 100}],
                              "areas": [{"id": "floor", "capacity": 5, "category": "a"}]})
         told = self.assert_problem(self.node.client().get("/api/v1/events/hall/gate"), 404, "NOT_FOUND")
         self.assertIn("gate", told["detail"])

@@ -132,7 +132,7 @@ class Transport(Case):
         cls.site = Site()
         cls.addClassCleanup(cls.site.end)
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
-        event = {"name": "Any", "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous"}
+        event = {"name": "Any", "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC"}
         cls.node.put_event({**event, "id": "shop", "admission": {"mode": "off"}})
         cls.node.put_event({**event, "id": "paused", "gateWhenDown": "open"})
         cls.node.act("paused", "pause")

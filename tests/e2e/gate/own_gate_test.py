@@ -111,7 +111,7 @@ class OwnGateCase(Case):
         cls.programs.append(cls.gate)
 
     def put(self, **more):
-        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "identity": "anonymous", **more,
+        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": "renewed", "timeZone": "UTC", **more,
                              "admission": {"usersPerMinute": 60_000, "maxActiveUsers": 1, "activeTtlSeconds": 60, **more.get("admission", {})}})
 
     def setUp(self):
@@ -254,7 +254,7 @@ class Secure(OwnGateCase):
         sent = os.urandom(1_000_000)
         self.assertEqual(visitor.open("/upload", "POST", sent).body.decode(), hashlib.sha256(sent).hexdigest())
         self.assertEqual(self.site.seen[-1][2]["X-Forwarded-Proto"], "https")
-        self.assertEqual(gate.client().get("/").status, 202)  # the next one waits
+        self.assertEqual(gate.client().get("/").status, 429)  # the next one waits
 
 
 class Waiting(OwnGateCase):
@@ -264,7 +264,7 @@ class Waiting(OwnGateCase):
         self.assertEqual((told.status, told.body), (200, b"the shop"))  # there was room
         self.assertTrue(told.headers["X-Queue-Token"])
         told = second()
-        self.assertEqual((told.status, told.json["state"]), (202, "WAITING"))
+        self.assertEqual((told.status, told.json["state"]), (429, "WAITING"))
         self.assertEqual(told.headers["X-Queue-Position"], "1")
         token = told.headers["X-Queue-Token"]
         early = second(X_Queue_Token=token)
@@ -272,7 +272,7 @@ class Waiting(OwnGateCase):
         self.assertGreater(int(early.headers["Retry-After"]), 0)
         self.assertEqual(second().status, 429)  # without the token it is known by its key
         stranger = self.program("second")()
-        self.assertEqual((stranger.status, stranger.headers["X-Queue-Position"]), (202, "2"))
+        self.assertEqual((stranger.status, stranger.headers["X-Queue-Position"]), (429, "2"))
         self.assertNotEqual(stranger.headers["X-Queue-Token"], token)
         self.node.set_admission("shop", maxActiveUsers=2)
         wait_for(lambda: second().status == 200, 10, "its turn comes")
@@ -342,7 +342,7 @@ class Waiting(OwnGateCase):
         told = self.program("mine")(Authorization=f"Bearer {waiting.token}")
         self.assertEqual((told.status, told.headers["X-Queue-Token"]), (429, waiting.token))
         told = self.program("mine")(Authorization="Bearer of-the-shop")  # which the line does not know
-        self.assertEqual((told.status, told.headers["X-Queue-Position"]), (202, "2"))
+        self.assertEqual((told.status, told.headers["X-Queue-Position"]), (429, "2"))
 
 
 class Deciding(OwnGateCase):
@@ -353,9 +353,9 @@ class Deciding(OwnGateCase):
 
     def test_a_program_that_ignores_its_tokens_takes_few_places(self):
         self.node.act("shop", "pause")
-        client = self.gate_with("--queued-status", "202", "--trusted-proxy", "127.0.0.1").client()
+        client = self.gate_with("--trusted-proxy", "127.0.0.1").client()
         answers = [client.request("POST", "/hook", headers={"Idempotency-Key": secrets.token_hex(16)}, raw=b"a") for _ in range(10)]
-        self.assertEqual([told.status for told in answers], [202] * 4 + [429] * 6)
+        self.assertEqual([(told.status, "X-Queue-Position" in told.headers) for told in answers], [(429, True)] * 4 + [(429, False)] * 6)
         token = answers[-1].headers["X-Queue-Token"]
         for _ in range(3):  # a client that returns its token gets one place, even if it never takes the newer token
             self.assertEqual(client.get("/", X_Queue_Token=token).headers["X-Queue-Position"], "5")

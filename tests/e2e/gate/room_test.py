@@ -16,12 +16,12 @@ class Room(Case):
         cls.addClassCleanup(cls.site.server_close)
         cls.addClassCleanup(cls.site.shutdown)
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
-        cls.gate = OwnGate(cls.make_folder("gate"), cls.site.server_port, cls.node.port, "--queued-get-status", "429").start()
+        cls.gate = OwnGate(cls.make_folder("gate"), cls.site.server_port, cls.node.port).start()
         cls.programs.append(cls.gate)
         cls.url = f"http://127.0.0.1:{cls.gate.port}"
 
     def put(self, gate="renewed", **admission):
-        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": gate, "identity": "anonymous",
+        self.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2031-05-01T20:00", "gate": gate, "timeZone": "UTC",
                              "admission": {"usersPerMinute": 60_000, "maxActiveUsers": 1, "activeTtlSeconds": 600, **admission}})
         self.addCleanup(self.node.admin, "DELETE", "/events/shop?force=true")
 

@@ -47,7 +47,7 @@ class WordPress(Case):
     def setUpClass(cls):
         super().setUpClass()
         cls.node = cls.make_node("--trusted-proxy", "127.0.0.1").start()
-        cls.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2040-01-01T00:00Z", "identity": "anonymous", "gate": "renewed"})
+        cls.node.put_event({"id": "shop", "name": "The shop", "startsAt": "2040-01-01T00:00Z", "timeZone": "UTC", "gate": "renewed"})
         cls.secret, site_secret, port = secrets.token_hex(16), secrets.token_hex(16), free_port()
 
         def with_secrets(text):

@@ -11,12 +11,13 @@ import unittest
 from programs import PROGRAMS, REPOSITORY, Node, Program, Provider, free_port, wait_for
 from web import Answer, Client, EventStream, exchange, parse_answer, read_all
 
-__all__ = ["APPROVED", "Answer", "Case", "Client", "Customer", "EventStream", "Node", "OUTPUT", "PROGRAMS", "Program",
-           "Provider", "REPOSITORY", "definition", "exchange", "free_port", "main", "parse_answer", "read_all", "wait_for"]
+__all__ = ["APPROVED", "AnonymousCustomer", "Answer", "Case", "Client", "Customer", "EventStream", "LIVE", "Node", "OUTPUT", "PROGRAMS",
+           "Program", "Provider", "REPOSITORY", "definition", "exchange", "free_port", "main", "parse_answer", "read_all", "wait_for"]
 
 OUTPUT = pathlib.Path(os.environ.get("SLUICE_TEST_OUTPUT") or PROGRAMS.parent / "test-output" / "e2e").resolve()
 SKIPPED = 77
 APPROVED = "4242424242424242"
+LIVE = {name: value for name, value in os.environ.items() if name != "SLUICE_TEST"}  # the environment of a live cluster's node
 
 
 class Customer:
@@ -31,8 +32,11 @@ class Customer:
         self.token = None      # of the line
         self.admission = None  # once claimed
 
+    def identity(self):
+        return {"userId": self.user}
+
     def join(self):
-        answer = self.http.post(self.base + "/queue", {"userId": self.user})
+        answer = self.http.post(self.base + "/queue", self.identity())
         assert answer.status in (200, 202), answer
         self.token = answer.json["token"]
         return answer.json
@@ -92,10 +96,17 @@ class Customer:
         return self.await_state(reservation, "CONFIRMED")
 
 
+class AnonymousCustomer(Customer):
+    """A customer of an anonymous event."""
+
+    def identity(self):
+        return {}
+
+
 def definition(event, rows=2, seats=10, price=5000, area=0, admission=None, **more):
     """An event file: one block A of rows × seats (A-1-1 …), and an area "floor" when it has a capacity."""
     made = {"id": event, "name": event.title(), "venue": "Hall", "startsAt": "2031-05-01T20:00",
-            "timeZone": "Europe/Berlin", "currency": "EUR",
+            "timeZone": "Europe/Berlin", "currency": "EUR", "identity": "trusted",
             "categories": [{"id": "seat", "name": "Seat", "price": price}],
             "admission": {"usersPerMinute": 600_000, "maxActiveUsers": 1_000, **(admission or {})},
             "holdTtlSeconds": 300, "limitPerUser": 8}

@@ -58,7 +58,7 @@ class Shell:
         (folder / "build").mkdir()
         for name, target in {"tools": REPOSITORY / "tools", "build/bin": PROGRAMS, "var": data}.items():
             (folder / name).symlink_to(target)
-        environment = {name: value for name, value in os.environ.items() if not name.startswith("SLUICE_")}
+        environment = {name: value for name, value in os.environ.items() if name == "SLUICE_TEST" or not name.startswith("SLUICE_")}
         environment |= {"PATH": f"{PROGRAMS}:{os.environ['PATH']}", "SLUICE_BIN": str(PROGRAMS), "SLUICE_URL": f"http://127.0.0.1:{port}"}
         self.keyboard, self.terminal = pty.openpty()
         self.process = subprocess.Popen(["bash"], cwd=folder, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,

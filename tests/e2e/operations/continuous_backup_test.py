@@ -12,7 +12,7 @@ from unittest.mock import ANY
 from backups import MINIO, Destination, Minio, await_copied, destroy, make_key, now_text, use_destination
 from cluster import Cluster
 from erasure_test import await_erasure, book, erase, name, places
-from harness import PROGRAMS, Case, Customer, definition, main, wait_for
+from harness import LIVE, PROGRAMS, Case, Customer, definition, main, wait_for
 from readers import MailSink
 
 
@@ -353,9 +353,9 @@ class Mishaps(BackupCase):
             done = subprocess.run([PROGRAMS / "sluiced", "--data", node.data, "--backup-destination", *options], capture_output=True, text=True,
                                   timeout=30)
             self.assertIn(why, done.stderr)
-        self.assertIn("BACKUP_NOT_CONTINUOUS", findings(node.start()))
+        self.assertIn("BACKUP_NOT_CONTINUOUS", findings(node.start(env=LIVE)))
         self.assertEqual(node.ctl("cluster", "status").returncode, 0)
-        self.assertNotIn("BACKUP_NOT_CONTINUOUS", findings(self.node("backed-up", "--payment-mode", "live").start()))
+        self.assertNotIn("BACKUP_NOT_CONTINUOUS", findings(self.node("backed-up", "--payment-mode", "live").start(env=LIVE)))
 
 
 @unittest.skipUnless(MINIO, "it needs the program minio, which tools/check installs if micromamba is there")

@@ -9,7 +9,7 @@ import subprocess
 import time
 import zipfile
 
-from harness import PROGRAMS, REPOSITORY, Case, Customer, free_port, main, wait_for
+from harness import PROGRAMS, REPOSITORY, AnonymousCustomer, Case, Customer, free_port, main, wait_for
 
 EVENT = """\
 id: show
@@ -18,7 +18,7 @@ venue: Hall
 startsAt: 2031-05-01T20:00
 timeZone: Europe/Berlin
 categories:
-  - {id: seat, name: Seat, price: 5000}
+  - {id: seat, name: Seat, price: 50.00}
 sections:
   - id: s
     blocks:
@@ -26,6 +26,7 @@ sections:
 areas:
   - {id: floor, category: seat, capacity: 30}
 admission: {usersPerMinute: 60000, maxActiveUsers: 1000}
+identity: trusted
 """
 
 
@@ -68,10 +69,10 @@ class EventCommands(CtlCase):
         self.assertIn("applied: unchanged, revision 1", self.ctl("event", "apply", "-f", name).stdout)
         self.assertIn("no changes", self.ctl("event", "apply", "-f", name, "--dry-run").stdout)
 
-        changed = self.write("changed.yaml", (self.files / name).read_text().replace("5000", "5500")
+        changed = self.write("changed.yaml", (self.files / name).read_text().replace("50.00", "55.00")
                              .replace("capacity: 30", "capacity: 40").replace("venue: Hall", "venue: Arena"))
         difference = self.ctl("event", "apply", "-f", changed, "--dry-run").stdout
-        self.assertIn("~ /categories/seat/price  50.00 EUR (price: 5000) -> 55.00 EUR (price: 5500)", difference)
+        self.assertIn("~ /categories/seat/price  50.00 EUR -> 55.00 EUR", difference)
         self.assertIn("~ /areas/floor/capacity  30 -> 40", difference)
         self.assertIn("~ /venue  Hall -> Arena", difference)
         told = self.ctl_json("event", "apply", "-f", changed, "--dry-run")[0]
@@ -89,7 +90,7 @@ class EventCommands(CtlCase):
         self.assertIn("no changes", done.stdout)
 
     def test_a_mistake_has_a_path_and_a_line_and_nothing_is_applied(self):
-        bad = self.write("bad.yaml", EVENT.replace("id: show", "id: bad").replace("price: 5000", "price: -1")
+        bad = self.write("bad.yaml", EVENT.replace("id: show", "id: bad").replace("price: 50.00", "price: -1")
                          .replace("capacity: 30", "capacity: many"))
         good = self.write("good.yaml", EVENT.replace("id: show", "id: good"))
         done = self.ctl("event", "apply", "-f", good, "-f", bad, code=1)
@@ -227,13 +228,13 @@ class EventCommands(CtlCase):
 class Plans(CtlCase):
     def test_a_seating_plan_becomes_an_event(self):
         plan = REPOSITORY / "tools" / "demo" / "plan.json"
-        done = self.ctl_json("event", "import-plan", plan, "--id", "opera", "--price", "Premium=12000", "--default-price", "6000",
+        done = self.ctl_json("event", "import-plan", plan, "--id", "opera", "--price", "Premium=120.00", "--default-price", "60.00",
                              "--starts-at", "2031-01-02T19:00", "--time-zone", "Europe/Vienna", "-o", "opera.yaml")[0]
         self.assertGreaterEqual(done["seats"], 2000)
         self.ctl("event", "apply", "-f", "opera.yaml")
         listed = next(e for e in self.ctl_json("event", "list")[0]["events"] if e["id"] == "opera")
         self.assertEqual((listed["capacity"], listed["startsAt"]), (done["seats"], "2031-01-02T18:00:00.000Z"))
-        Customer(self.node, "opera").enter().buy("parquet-1-1", "parquet-1-2")
+        AnonymousCustomer(self.node, "opera").enter().buy("parquet-1-1", "parquet-1-2")
         self.assertEqual(self.ctl_json("event", "stats", "opera")[0]["revenue"], 24000)
 
     def test_a_spreadsheet_becomes_an_event(self):
@@ -273,14 +274,14 @@ class Plans(CtlCase):
         (self.files / "large.json").write_bytes(made.stdout)
         used = lambda: os.times().children_user + os.times().children_system  # CPU time: other tests share the cores
         before = used()
-        self.ctl("event", "import-plan", "large.json", "--id", "large", "--default-price", "1000", "-o", "large.yaml")
+        self.ctl("event", "import-plan", "large.json", "--id", "large", "--default-price", "10.00", "--time-zone", "UTC", "-o", "large.yaml")
         self.assertLess(used() - before, 2)
         self.assertIn("20,000 places", self.ctl("event", "apply", "-f", "large.yaml").stdout)
 
     def test_a_bad_plan_writes_nothing(self):
         self.write("bad.json", '{"name": "x", "categories": [{"name": "A"}],\n"zones": [{"name": "Z", "rows": [{"row_number": "1",\n'
                    '"seats": [{"seat_guid": "1", "seat_number": "1", "category": "B"}]}]}]}')
-        done = self.ctl("event", "import-plan", "bad.json", "--id", "x", "--default-price", "1", "-o", "x.yaml", code=1)
+        done = self.ctl("event", "import-plan", "bad.json", "--id", "x", "--default-price", "1.00", "-o", "x.yaml", code=1)
         self.assertIn("bad.json:3: /zones/0/rows/0/seats/0/category", done.stderr)
         self.assertFalse((self.files / "x.yaml").exists())
         self.ctl("event", "import-plan", "bad.json", "--id", "not an id", code=2)
@@ -324,7 +325,7 @@ class NodeCommands(CtlCase):
 
     def test_a_viewer_sees_an_event_without_its_access_codes(self):
         self.ctl("key", "create", "looker", "--role", "viewer", "-o", "looker.key")
-        self.node.put_event({"id": "coded", "name": "Coded", "startsAt": "2031-05-01T20:00", "gate": "renewed",
+        self.node.put_event({"id": "coded", "name": "Coded", "startsAt": "2031-05-01T20:00", "timeZone": "UTC", "gate": "renewed",
                              "lanes": [{"id": "club", "weight": 2, "codes": ["EARLYBIRD"]}]})
         viewer = ("--key-file", "looker.key")
         shown = self.ctl(*viewer, "event", "show", "coded", key=False).stdout

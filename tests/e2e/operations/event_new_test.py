@@ -25,7 +25,8 @@ console.log(JSON.stringify(texts.map(errorsIn)))"""
 class NewEvents(CtlCase):
     def new(self, kind, *more, **how):
         price = [] if kind in ("courses", "gate") else ["--price", "25"]
-        return self.ctl("event", "new", kind, "--name", f"봄: {kind} #1", "--id", kind, "--starts-at", "2031-05-01 20:00", *price, *more, **how)
+        return self.ctl("event", "new", kind, "--name", f"봄: {kind} #1", "--id", kind, "--starts-at", "2031-05-01 20:00",
+                        "--time-zone", "asia/seoul", *price, *more, **how)
 
     def on_terminal(self, answers, *arguments):
         """Types each answer after a line that ends like a question. Returns the screen."""
@@ -53,11 +54,11 @@ class NewEvents(CtlCase):
     def test_each_kind_applies_fits_the_schema_and_is_safe_from_scripts(self):
         for kind in KINDS:
             with self.subTest(kind):
-                self.new(kind, "--time-zone", "asia/seoul")
+                self.new(kind)
                 text = (self.files / f"{kind}.yaml").read_text()
                 self.assertLess(text.count("\n"), 35)
                 self.assertEqual(self.schema_errors([text]), [[]])
-                self.assertEqual(self.ctl("event", "check", "-f", f"{kind}.yaml").stderr, "")
+                self.assertNotIn("warning", self.ctl("event", "check", "-f", f"{kind}.yaml").stderr)
                 self.ctl("event", "apply", "-f", f"{kind}.yaml")
                 event = self.node.admin("GET", "/events/" + {"series": "series-2031-05-01"}.get(kind, kind))
                 self.assertEqual((event["name"], event["fairShare"], event["startsAt"]), (f"봄: {kind} #1", True, "2031-05-01T11:00:00.000Z"))
@@ -80,7 +81,7 @@ class NewEvents(CtlCase):
 
     def test_a_changed_date_can_be_a_postponement(self):
         def apply(day, *answers):
-            self.write("run.yaml", "{id: run, name: Run, identity: keyed, sale: {closesAt: startsAt}, categories: [{id: a, price: 0}], "
+            self.write("run.yaml", "{id: run, name: Run, identity: keyed, timeZone: UTC, categories: [{id: a, price: 0}], "
                                    f"areas: [{{id: a, category: a, capacity: 9}}], dates: [2031-05-01T20:00, 2031-05-{day}T20:00]}}")
             screen = self.on_terminal([*answers, "y"], "event", "apply", "-f", "run.yaml")
             return screen, {e["id"]: e["startsAt"][:10] for e in self.node.client().get("/api/v1/events?series=run").json["events"]}

@@ -182,7 +182,7 @@ class HowTo(Case):
 
     def apply_concert(self, **settings):
         self.write("concert.json", json.dumps({"include": "tools/demo/concert.yaml", "id": "concert", "name": "Concert",
-                                               "startsAt": "2030-06-21T20:00", "identity": "trusted", "tickets": True,
+                                               "startsAt": "2030-06-21T20:00", "timeZone": "Europe/Berlin", "identity": "trusted", "tickets": True,
                                                "sharedAddresses": ["127.0.0.1"], **settings}))
         self.sh("sluicectl event apply -f concert.json")
 
@@ -247,7 +247,8 @@ class HowTo(Case):
         self.write("hall.yaml", "categories: [{id: stalls, price: 49.00}]\nareas: [{id: floor, category: stalls, capacity: 9}]\n")
 
     def seating(self):
-        self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\ncategories: [{id: stalls, price: 49.00}]\n"
+        self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\ntimeZone: UTC\nidentity: trusted\n"
+                   "categories: [{id: stalls, price: 49.00}]\n"
                    "areas: [{id: standing, category: stalls, capacity: 50}]\n" + self.page.example("Describing the hall"))
         self.sh("sluicectl event apply -f hamlet.yaml")
 
@@ -260,14 +261,16 @@ class HowTo(Case):
         examples = ("Extras", "Items that require others", "A shared capacity")
         for n, heading in enumerate(examples):
             self.write(f"part{n}.yaml", self.page.example(heading))
-        self.write("term.yaml", "id: term\nname: Term\nstartsAt: 2030-04-02T19:30\ninclude: [part0.yaml, part1.yaml, part2.yaml]\n"
+        self.write("term.yaml", "id: term\nname: Term\nstartsAt: 2030-04-02T19:30\ntimeZone: UTC\nidentity: trusted\n"
+                   "include: [part0.yaml, part1.yaml, part2.yaml]\n"
                    "categories: [{id: standing, price: 9.00}]\nareas:\n  - {id: bio, category: standing, capacity: 9, groups: bio-lecture}\n"
                    "  - {id: bio-lab-a, category: standing, capacity: 9, groups: bio-lab}\n")
         self.sh("sluicectl event apply -f term.yaml")
         self.page.values["RESERVATION"] = self.book({"area": "bio"}, {"area": "bio-lab-a"}, {"area": "parking"}, event="term").reservation_id
 
     def languages(self):
-        event = "id: winter\nname: Winterkonzert\nstartsAt: 2030-12-02T19:30\nticketTypes: [{name: Ermäßigt}]\n" \
+        event = "id: winter\nname: Winterkonzert\nstartsAt: 2030-12-02T19:30\ntimeZone: UTC\nidentity: trusted\n"
+                   "ticketTypes: [{name: Ermäßigt}]\n" \
                 "categories: [{id: a, name: Parkett, price: 9.00}]\nareas: [{id: hall, category: a, capacity: 9}]\n"
         self.write("winter.yaml", event + self.page.example("Languages"))
         self.write("swedish.yaml", event + self.page.example("Add a language"))
@@ -285,7 +288,8 @@ class HowTo(Case):
                              "7KQ4M-XD2HC": self.short_code(self.book("B-A-1"))}
 
     def tax_and_receipts(self):
-        self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\nareas: [{id: parking, category: parking, capacity: 9}]\n"
+        self.write("hamlet.yaml", "id: hamlet\nname: Hamlet\nstartsAt: 2030-04-02T19:30\ntimeZone: UTC\nidentity: trusted\n"
+                   "areas: [{id: parking, category: parking, capacity: 9}]\n"
                    + self.page.example("Say who sells") + self.page.example("Tax and a booking fee"))
         self.sh("sluicectl event apply -f hamlet.yaml")
         reservation = self.page.values["RESERVATION"] = self.book({"area": "parking"}, event="hamlet", name="Ann").reservation_id

@@ -328,7 +328,7 @@ class Installed(InstalledCase):
         self.node.command = self.machine.inside(
             "prlimit", f"--nofile={files}", "setpriv", f"--reuid={unit['User']}", f"--regid={unit['Group']}", "--init-groups",
             "--no-new-privs", "--bounding-set=-all", "--inh-caps=-all", "--", *unit["ExecStart"].split())
-        self.node.start(umask=int(unit["UMask"], 8), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"})
+        self.node.start(umask=int(unit["UMask"], 8), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "SLUICE_TEST": "1"})
         self.buy(self.node, "show")
         uid, _ = self.identity()
         for file in self.machine.path(folder).rglob("*"):

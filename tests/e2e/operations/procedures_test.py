@@ -316,6 +316,7 @@ class SingleStory(Story):
 
     def start_for_good(self, event_file="/usr/share/doc/sluice/examples/concert.yaml"):
         self.host.shell("systemctl start sandbox-provider")  # in place of a real provider
+        self.host.shell("""sed -i '1i backup-destination = "none"\\ntrusted-proxy = "127.0.0.1"\\npayment-mode = "live"' /etc/sluice/sluiced.toml""")
         self.follow("FIRST START")
         self.host.shell(f"sluicectl event apply {event_file}")
 

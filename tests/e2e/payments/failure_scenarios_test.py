@@ -172,7 +172,7 @@ class Money(Case):
         wait_for(lambda: facts(node, type="check.mismatch")[-1]["data"]["stopped"] == ["A"], 60, "what is in no doubt sells again", 0.2)
         self.assert_problem(cy.try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
 
-    def test_4_only_a_provider_without_a_list_lets_a_restored_sale_go_on(self):
+    def test_4_only_an_operator_lets_a_restored_sale_go_on_without_a_list(self):
         old = self.start("listed")
         old.put_event(definition("show"))
         old.admin("POST", "/backups", {})
@@ -188,12 +188,14 @@ class Money(Case):
             self.addCleanup(nodes[name].kill)
         for node in nodes.values():
             node.wait_ready()
+            self.assert_problem(Customer(node, "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
+        self.assertIn("offers no list", nodes["no-list"].ctl("reconcile", "show").stdout)
+        for node in nodes.values():
             node.act("show", "reconcile", {"accept": ["restored"], "reason": "nothing else changed"})
         for name in ("bad-key", "proxy"):
             self.assert_problem(Customer(nodes[name], "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
             self.assertEqual(self.kinds(nodes[name]), ["UNCHECKED"])
         self.assertIn("status 401", nodes["bad-key"].log_text())
-        self.assertIn("sale.not-compared", nodes["no-list"].log_text())
         Customer(nodes["no-list"], "show").enter().hold("A-1-3")
 
     def test_4_payments_that_no_list_shows_stop_the_sale_until_an_operator_accepts(self):

@@ -106,9 +106,8 @@ class Refunds(RefundCase):
         self.assertIn('sluice_refunds_failed{event="owed"} 1', metrics(self.node))
         self.assertIn("cannot be discarded", self.ctl("deadletter", "discard", booking + "-1", expect=1))
         self.assertEqual(listed[0]["refund"], {"number": 1, "state": "FAILED", "amount": 5000, "currency": "EUR"})
-        self.assertIn("retried: 0", self.ctl("deadletter", "retry", "--event", "owed", "--skip-refunds"))
-        for selection in ("--all", booking + "-1"):
-            self.assertRegex(self.question_of("deadletter", "retry", selection), r"(?s)sends these refunds.*50\.00 EUR.*cannot be undone")
+        self.assertIn("retried: 0", self.ctl("deadletter", "retry", "--event", "owed"))
+        self.assertIn("refund retry", self.ctl("deadletter", "retry", booking + "-1", expect=1))
         self.assertRegex(self.question_of("refund", "retry", booking + "-1", "--reason", "x"), "50.00 EUR.*twice.*cannot be undone")
         self.assertIn("cannot be retried", self.question_of("refund", "resolve", booking + "-1", "--reason", "x"))
         self.assertRegex(self.question_of("deadletter", "discard", "--all"), "not delivered.*cannot be undone")

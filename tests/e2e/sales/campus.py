@@ -43,12 +43,12 @@ class Campus(University):
         if number > 0:
             self.phases[number - 1].update(opensAt=self.began.isoformat(), preQueueSeconds=0)
         self.began = now
-        event = {"id": EVENT, "name": "Registration", "startsAt": "2031-03-03T09:00Z", "wording": "courses", "raffle": True,
+        event = {"id": EVENT, "name": "Registration", "startsAt": "2031-03-03T09:00", "timeZone": "UTC", "wording": "courses", "raffle": True,
                  "preQueueSeconds": PRE_QUEUE.seconds, "sale": {"phases": self.phases}, "limitPerUser": 6, "creditsPerUser": 18,
                  "admission": {"usersPerMinute": 600_000, "maxActiveUsers": 10_000}, "categories": [{"id": "course", "price": 0}],
                  "buyerGroups": [{"id": year, "codes": [year]} for year in YEARS], "areas": self.sections,
                  "groups": [{"id": s["groups"][0], "limitPerUser": 1} for s in self.sections[::2]]}
-        (self.folder / "campus.yaml").write_text("identity: anonymous\n" + "".join(f"{name}: {json.dumps(value)}\n" for name, value in event.items()))
+        (self.folder / "campus.yaml").write_text("".join(f"{name}: {json.dumps(value)}\n" for name, value in event.items()))
         self.apply("campus.yaml", [EVENT])
         self.full = set()
 

@@ -19,7 +19,7 @@ class FlashSale(Sale):
         smaller = [(line, line.replace(f"capacity: {stock[area]}", f"capacity: {self.left[area]}"))
                    for line, area in re.findall(r"(\{id: ([\w-]+),.*capacity.*)", text)]
         self.apply("flash-sale.yaml", [EVENT], [*smaller, ("usersPerMinute: 6000", "usersPerMinute: 60000"),
-                                                ("limitPerUser: 3", "limitPerUser: 3\nsale: {opensAt: 2030-03-15T10:00}"),
+                                                ("closesAt: never", "opensAt: 2030-03-15T10:00"),
                                                 ("startsAt: 2030-03-15T10:00", "startsAt: 2030-03-16T10:00")])
         self.terms = Terms(3, PRICES, {area: Area(area.split("-")[0]) for area in stock})
         self.buyers = [Buyer(EVENT, f"c{n}") for n in range(self.scaled(PEOPLE))]

@@ -21,7 +21,7 @@ class LinkedSections(Sale):
                  "-o", self.folder / "imported" / f"{event}.yaml")
         (self.folder / f"{event}.yaml").write_text(
             f"id: {event}\nname: Term\ninclude: imported/{event}.yaml\nstartsAt: 2030-09-02T09:00\ntimeZone: UTC\n"
-            "limitPerUser: 6\nidentity: anonymous\nadmission: {usersPerMinute: 600000, maxActiveUsers: 5000}\n")
+            "limitPerUser: 6\nadmission: {usersPerMinute: 600000, maxActiveUsers: 5000}\n")
         self.apply(f"{event}.yaml", [event])
 
     async def register(self, http, student):

@@ -1,5 +1,6 @@
 """What the three sales share: a demo file applied to three nodes, a leader killed halfway, and the verdict."""
 import random
+import re
 import shutil
 import time
 
@@ -40,8 +41,8 @@ class Sale:
     def apply(self, demo, events, changes=()):
         """Applies the demo with `keyed` identity, so that buyers have names, and with other texts replaced."""
         file = self.folder / demo
-        text = file.read_text()
-        for old, new in (("identity: anonymous", "identity: keyed"), *changes):
+        text = re.sub(r"(?m)^identity:.*\n", "", file.read_text()) + "identity: keyed\n"
+        for old, new in changes:
             assert old in text, f"{demo} has no {old}"
             text = text.replace(old, new)
         file.write_text(text)

@@ -18,7 +18,7 @@ HOUSE = frozenset(f"parquet-6-{number}" for number in range(13, 21))
 
 class Theatre(Sale):
     def prepare(self):
-        prices = [word for name, price in ADULT.items() for word in ("--price", f"{name}={price}")]
+        prices = [word for name, price in ADULT.items() for word in ("--price", f"{name}={price / 100:.2f}")]
         self.ctl("event", "import-plan", self.folder / "plan.json", "--id", "opera-house", *prices,
                  "-o", self.folder / "imported" / "opera-house.yaml")
         self.dates = {f"hamlet-{day}": hour for day, hour in re.findall(r"(2030-\d\d-\d\d)T(\d\d)", (DEMOS / "theatre.yaml").read_text())}

@@ -16,11 +16,12 @@ TEST_CASE("portal: a buyer token gives its user the groups of the portal's token
   auto portal = new_jwt_signer("EdDSA");
   std::string pem;
   json::json_writer{pem}.string(portal.pem());
-  node.admin("PUT", "/events/term",
-             R"({"id":"term","name":"Term","startsAt":"2040-06-22T20:00","currency":"EUR","identity":"signed",
+  node.admin(
+      "PUT", "/events/term",
+      R"({"id":"term","name":"Term","timeZone":"UTC","startsAt":"2040-06-22T20:00","currency":"EUR","identity":"signed",
     "buyerGroups":[{"id":"seniors","claim":"year","values":["4"]}],"categories":[{"id":"free","price":0}],
     "areas":[{"id":"art","category":"free","capacity":2,"eligible":["seniors"]}],"identityKey":)" +
-                 pem + "}");
+          pem + "}");
   auto sell = [&] {
     return node.send("POST", "/admin/v1/events/term/reservations",
                      R"({"userId":"ann","payment":"cash","items":[{"area":"art"}]})", test_node::admin_key,

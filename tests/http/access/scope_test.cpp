@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr const char* hall =
-    R"("name":"Gala","identity":"keyed","tickets":true,"notices":"en","categories":[{"id":"a","price":100}],
+    R"("name":"Gala","timeZone":"UTC","identity":"keyed","tickets":true,"notices":"en","categories":[{"id":"a","price":100}],
   "buyerGroups":[{"id":"friends"}],"areas":[{"id":"pit","category":"a","capacity":9}],
   "sections":[{"id":"s","blocks":[{"id":"A","category":"a","rows":1,"seatsPerRow":9}]}])";
 

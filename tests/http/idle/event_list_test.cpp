@@ -21,7 +21,8 @@ struct season {
 
   void put(const std::string& id, const std::string& name) {
     node.admin("PUT", "/events/" + id,
-               R"({"id":")" + id + R"(","name":")" + name + R"(","startsAt":"2031-05-01T20:00","currency":"EUR",
+               R"({"id":")" + id + R"(","name":")" + name +
+                   R"(","timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00","currency":"EUR",
       "categories":[{"id":"c","name":"C","price":1}],"areas":[{"id":"a","name":"A","category":"c","capacity":5}]})");
   }
 
@@ -49,7 +50,7 @@ TEST_CASE_METHOD(season, "event list: a series can be one row, with what all its
   for (const char* date : {"mon", "tue"})
     node.admin("PUT", std::string{"/events/"} + date,
                std::string{R"({"id":")"} + date + R"(","venue":")" + date + R"(","name":"Run",
-      "series":{"id":"run","name":"Run"},"startsAt":"2031-05-01T20:00","categories":[{"id":"c","price":100}],
+      "series":{"id":"run","name":"Run"},"timeZone":"UTC","identity":"trusted","startsAt":"2031-05-01T20:00","categories":[{"id":"c","price":100}],
       "sections":[{"id":"s","blocks":[{"id":"A","category":"c","rows":1,"seatsPerRow":5}]}]})");
   CHECK(list("?totals=event&q=run") == ids{"mon", "tue"});
   CHECK(list("?totals=series&after=5") == ids{"mon"});

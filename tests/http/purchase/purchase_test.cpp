@@ -24,13 +24,14 @@ struct sale {
   }
 
   void put(const std::string& more) {
-    node.admin("PUT", "/events/show",
-               R"({"id":"show","name":"Show","startsAt":"2031-05-01T20:00","currency":"EUR","holdTtlSeconds":5,
+    node.admin(
+        "PUT", "/events/show",
+        R"({"id":"show","name":"Show","timeZone":"UTC","startsAt":"2031-05-01T20:00","currency":"EUR","holdTtlSeconds":5,
                    "categories":[{"id":"free","price":0},{"id":"seat","price":5000}],
                    "admission":{"usersPerMinute":600000,"maxActiveUsers":100},
                    "sections":[{"id":"s","blocks":[{"id":"A","category":"free","rows":1,"seatsPerRow":5},
                                                    {"id":"B","category":"seat","rows":1,"seatsPerRow":5}]}])" +
-                   more + '}');
+            std::string{more.contains("identity") ? "" : R"(,"identity":"trusted")"} + more + '}');
   }
 
   http_response buy(const std::string& body, const std::string& key = "k") {

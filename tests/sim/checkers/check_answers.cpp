@@ -119,11 +119,8 @@ void answer_checker::on(const domain::extend_hold& m, const domain::hold_reply& 
   stock_.extension_answered(m.hold, m.request_id);
 }
 
-void answer_checker::on(const domain::extend_hold& m, const domain::refusal& r) {
-  // Older feature levels give these answers also to the retry of an extension that was granted.
-  bool may_be_extended = (r.why == errc::payment_running && at_.level < domain::final_answers_level) ||
-                         (r.why == errc::not_admitted && at_.level < domain::kept_turn_level);
-  if (!may_be_extended)
+void answer_checker::on(const domain::extend_hold& m, const domain::refusal&) {
+  if (!was_granted(m)) // otherwise the client has missed the new deadline, and its retry came too late
     stock_.extension_answered(m.hold, m.request_id);
 }
 

@@ -26,6 +26,8 @@ public:
 
   /// Whether the event may have kept a seat from a buyer in this entry because of a waiting list, or for another buyer.
   std::function<bool(const entry_stamp&, event_number)> may_refuse_free_seats;
+  /// Whether any copy of the request has extended the hold.
+  std::function<bool(const domain::extend_hold&)> was_granted;
 
   /// A leader answers, whether or not that reaches anybody. Facts of the entry were told before; those of later ones as
   /// well unless `is_current`: then what changes with time is not compared.

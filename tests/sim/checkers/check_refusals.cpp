@@ -74,17 +74,27 @@ bool refusal_checker::was_refused(const entity_ref& to, const test::any_message&
 
 void keyed_commands::executed(const partition::delivery& d, const partition::delivered& done,
                               refusal_checker& refusals) {
-  if (d.to.kind != entity_kind::session || d.now.level < domain::final_answers_level)
+  if (d.to.kind != entity_kind::session)
     return;
-  if (std::exchange(index_, d.index) != d.index)
+  if (std::exchange(index_, d.index) != d.index) {
     by_ordinal_.clear();
-  for (const auto& m : d.messages)
-    if (auto command = m.tell.body ? std::nullopt : codec::decode<domain::session_message>(m.command))
-      if (auto asked = refusal_checker::request_of(d.to, *command))
-        by_ordinal_.insert_or_assign(m.ordinal, std::move(*asked));
-  for (const auto& a : done.answers)
+    extensions_.clear();
+  }
+  for (const auto& m : d.messages) {
+    auto command = m.tell.body ? std::nullopt : codec::decode<domain::session_message>(m.command);
+    if (!command)
+      continue;
+    if (const auto* extension = std::get_if<domain::extend_hold>(&*command))
+      extensions_[m.ordinal] = {extension->hold, extension->request_id};
+    if (auto asked = refusal_checker::request_of(d.to, *command); asked && d.now.level >= domain::final_answers_level)
+      by_ordinal_.insert_or_assign(m.ordinal, std::move(*asked));
+  }
+  for (const auto& a : done.answers) {
     if (auto asked = by_ordinal_.find(a.ordinal); asked != by_ordinal_.end())
       refusals.answered(asked->second, d.as_of, actors::unbox(a.body));
+    if (extensions_.contains(a.ordinal) && std::holds_alternative<domain::hold_reply>(actors::unbox(a.body)))
+      refusals.granted_extensions.insert(extensions_.at(a.ordinal));
+  }
 }
 
 } // namespace sluice::simulation

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace sluice::simulation {
@@ -28,6 +29,10 @@ public:
   /// Whether an earlier entry has refused it. The reply then repeats that refusal, whatever is true by now.
   bool was_refused(const entity_ref& to, const test::any_message& m, log_index index) const;
 
+  /// A hold, and the id of a request to extend it.
+  using extension = std::pair<hold_id, std::string>;
+  std::set<extension> granted_extensions;
+
 private:
   scene& run_;
   std::map<request, log_index> refused_in_;
@@ -41,6 +46,7 @@ public:
 private:
   log_index index_ = 0;
   std::map<std::uint32_t, refusal_checker::request> by_ordinal_;
+  std::map<std::uint32_t, refusal_checker::extension> extensions_; // by ordinal
 };
 
 } // namespace sluice::simulation

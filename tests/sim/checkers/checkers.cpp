@@ -26,6 +26,9 @@ checkers::checkers(scene& run, const sim_provider& provider)
     auto has_lists = [](const auto* d) { return domain::has_waiting_lists(*d); };
     return std::ranges::any_of(lines.in_force(event, at.index), has_lists) && !sales.model.is_quiet(at, event);
   };
+  answers.was_granted = [this](const domain::extend_hold& m) {
+    return refusals.granted_extensions.contains({m.hold, m.request_id});
+  };
   lines.available = [this](event_number event) { return stock.available(event); };
   lines.has_any = [this](event_number event, const std::string& user) { return stock.has_any(event, user); };
   lines.has_spare_stock = [this](event_number event) { return standby.has_spare_stock(event); };

@@ -13,7 +13,8 @@ namespace sluice::simulation {
 /// Half of the runs that are not upgraded have clients, allowances and removals. The checkers can then tell each entry's client.
 inline bool has_clients(const scene& run) {
   const auto& p = run.settings;
-  bool is_upgraded = p.level_4_from + p.level_5_from + p.level_6_from + p.level_7_from + p.level_8_from > 0;
+  bool is_upgraded =
+      p.level_4_from + p.level_5_from + p.level_6_from + p.level_7_from + p.level_8_from + p.level_9_from > 0;
   return !is_upgraded && run.level() >= domain::clients_level && mix(run.options.seed ^ 0xC11E) % 2 == 0;
 }
 

@@ -1,5 +1,5 @@
 # Made from a table by sluicectl event import-areas.
-# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE
+# Apply with: sluicectl event apply -f FILE
 # startsAt was not given and is assumed: change it.
 id: courses
 name: courses

@@ -1,15 +1,15 @@
 # Made from a seating plan by sluicectl event import-plan.
-# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE
+# Apply with: sluicectl event apply -f FILE
 # startsAt was not given and is assumed: change it.
 id: opera-house
 name: Opera House
 startsAt: "2027-01-28T19:00"
 currency: EUR
 categories:
-  - {id: Premium, price: 7900}
-  - {id: First, price: 5900}
-  - {id: Second, price: 3900}
-  - {id: Third, price: 2400}
+  - {id: Premium, price: 79.00}
+  - {id: First, price: 59.00}
+  - {id: Second, price: 39.00}
+  - {id: Third, price: 24.00}
 sections:
   - id: parquet
     name: Parquet

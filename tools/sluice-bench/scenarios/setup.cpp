@@ -53,6 +53,7 @@ std::string event_file(const event_wish& wish) {
   }
   if (wish.fair_share)
     w.field("fairShare", true).field("challenge", "dry-run");
+  w.field("timeZone", "UTC").field("identity", "trusted");
   w.field("keepActiveAfterBooking", wish.keep_active).end_object();
   return text;
 }

@@ -197,6 +197,8 @@ void print_report_table(const settings& s, const report_arguments& a) {
   for (; page; page = pages.next()) {
     for (const auto& row : list_in(page->body, "rows"))
       shown.add(cells_to_show(row, columns));
+    if (flag_in(page->body, "test") && page->body.find("next") == nullptr)
+      say("This is a test cluster: no real money has moved.");
     for (const auto& total : list_in(page->body, "totals"))
       add_total(totals, total);
   }

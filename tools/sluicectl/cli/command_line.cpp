@@ -225,19 +225,18 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
   auto sets = [&a](const char* field) {
     return [&a, field](const std::string&) { a.plan.explicit_settings.insert(field); };
   };
-  plan->add_option("--time-zone", o.time_zone, "IANA time zone name")
+  plan->add_option(
+          "--time-zone", o.time_zone,
+          "IANA time zone, such as Europe/Berlin; without it, the file or one that includes it must get a `timeZone`")
       ->each(sets("timeZone"))
-      ->type_name("ZONE")
-      ->capture_default_str();
+      ->type_name("ZONE");
   plan->add_option("--currency", o.currency, "ISO 4217 currency code")
       ->each(sets("currency"))
       ->type_name("CODE")
       ->capture_default_str();
-  plan->add_option("--price", a.plan.prices,
-                   "Price of a category: 'Stalls=49.90', or 'Stalls=4990' in minor units; repeatable")
+  plan->add_option("--price", a.plan.prices, "Price of a category: 'Stalls=49.90'; repeatable")
       ->type_name("CATEGORY=AMOUNT");
-  plan->add_option("--default-price", a.plan.default_price,
-                   "Price of categories that have none: 19.50, or 1950 in minor units")
+  plan->add_option("--default-price", a.plan.default_price, "Price of categories that have none: 19.50")
       ->type_name("AMOUNT");
   auto* ids_from = plan->add_option("--ids-from", a.plan.ids_from,
                                     "Keep the ids of this event file (default: those of the event on the "
@@ -275,10 +274,11 @@ void add_event_commands(CLI::App& app, arguments& a) {
   apply->add_flag("--dry-run", a.dry_run, "Show the changes and their consequences without applying them");
   apply->add_option("--expect", a.expect, "Apply only if files and events are as in the dry run that printed this code")
       ->type_name("CODE");
-  apply->add_flag("--yes", a.yes, "Do not ask for confirmation of warnings (sluicectl asks only on a terminal)");
+  apply->add_flag("--yes", a.yes,
+                  "Do not ask on a terminal: apply despite warnings, and fail where --confirm is needed");
   apply->add_flag(
       "--confirm", a.confirm,
-      "Cancel booked areas that the file lacks, allow capacities below the bookings, and keep cancelled areas cancelled unless --force is given too");
+      "Apply a file that risks money, access or seats, as the refusal without it lists. This cancels booked areas that the file lacks, allows capacities below the bookings, and keeps cancelled areas cancelled unless --force is given too");
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
                   "not sold again");
@@ -418,6 +418,11 @@ CLI::Option* pass_on(CLI::App* command, arguments& a, const char* option, const 
       ->trigger_on_parse();
 }
 
+void pass_flag_on(CLI::App* command, arguments& a, const char* flag, const char* help) {
+  command->add_flag_callback(
+      flag, [&a, flag] { a.node_options.emplace_back(flag); }, help);
+}
+
 void add_node_options(CLI::App* command, arguments& a, std::initializer_list<const char*> options) {
   for (const auto* option : options)
     pass_on(command, a, option, option, "Passed to sluiced; see sluiced --help")->type_name("");
@@ -427,6 +432,7 @@ void add_founding_commands(CLI::App& cluster, arguments& a) {
   auto* init = add(cluster, a, "init", "Bootstrap a new cluster and run its first node",
                    [&a] { init_cluster(a.output, a.node_options); });
   init->add_option("--data", a.output, "Data directory of the node; must be empty")->required()->type_name("DIR");
+  pass_flag_on(init, a, "--test", "Bootstrap a test cluster (default: a live one)");
   add_node_options(init, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--partitions",
                     "--cluster-ca", "--cluster-cert", "--cluster-key", "--webhook-allow"});
@@ -625,8 +631,9 @@ void add_backup_commands(CLI::App& app, arguments& a) {
   restore->add_option("--data", a.output, "Data directory of the new node; must be empty")
       ->required()
       ->type_name("DIR");
-  restore->add_flag_callback(
-      "--clone", [&a] { a.node_options.emplace_back("--clone"); }, "Restore a test system, with new keys and secrets");
+  pass_flag_on(restore, a, "--clone", "Restore a test cluster, with new keys and secrets, and without webhooks");
+  pass_flag_on(restore, a, "--take-over",
+               "Restore a live cluster in place of the original, which must be gone for good");
   add_node_options(restore, a,
                    {"--name", "--listen", "--peer-listen", "--payment-provider", "--config", "--webhook-allow",
                     "--restore-identity", "--until", "--backup-login-file", "--backup-region", "--backup-ca-file"});

@@ -11,7 +11,7 @@
 namespace sluice::ctl {
 
 inline constexpr const char* event_deletion_effects =
-    "This deletes queue entries, waiting lists, seats and reservations. It cannot be undone.\n"
+    "This deletes queue entries, waiting lists, seats and reservations, and erases the buyers. It cannot be undone.\n"
     "Sold tickets stop being valid. Nobody is refunded or told, and Sluice cannot refund them afterwards.\n"
     "Nor can it refund payments that have moved to other dates. Unpaid invoices are forgotten.\n"
     "Notices that have not been sent yet are dropped.";

@@ -37,13 +37,15 @@ earlier_event read_earlier_event(const std::string& path) {
   });
   if (!mistakes.empty())
     throw failure{exit_code::refused, "cannot read the ids in " + path + "; nothing was written", std::move(mistakes)};
-  return {std::move(file.definition), path};
+  return {std::move(file.definition), path, file.document.find("timeZone") != nullptr};
 }
 
 domain::event_definition with_settings_of(const domain::event_definition& earlier, domain::event_definition imported) {
   auto d = earlier;
   d.name = std::move(imported.name);
   d.venue = std::move(imported.venue);
+  if (d.sale_closes_at == d.starts_at && d.phases.empty())
+    d.sale_closes_at = imported.starts_at;
   d.starts_at = imported.starts_at;
   d.time_zone = std::move(imported.time_zone);
   d.local_date = std::move(imported.local_date);

@@ -12,6 +12,7 @@ namespace sluice::ctl {
 struct earlier_event {
   domain::event_definition definition;
   std::string source; // for messages: a path, or the node
+  bool has_time_zone = true;
 };
 
 /// Reads an event file, which may still lack prices. Throws if it has other errors.

@@ -49,7 +49,7 @@ std::string value_text(const std::string& pointer, const std::string& value, con
   bool is_price = (pointer.ends_with("/price") || pointer.find("/prices/") != std::string::npos) && !value.empty() &&
                   value.size() < 16 && value.find_first_not_of("0123456789") == std::string::npos;
   if (is_price)
-    return money(std::stoll(value), d.currency) + " (price: " + value + ")";
+    return money(std::stoll(value), d.currency);
   bool is_time = pointer == "/startsAt" || pointer == "/cancelUntil" || pointer.ends_with("/opensAt") ||
                  pointer.ends_with("/closesAt") || pointer.ends_with("/until");
   std::int64_t ms = 0;
@@ -122,13 +122,18 @@ void show_difference(const loaded_event& file, const json::document& plan) {
 /// Prints warnings with the line that they are about. One that the dates of a series share is printed once.
 class warning_printer {
 public:
+  explicit warning_printer(bool is_check = false) : is_check_{is_check} {}
+
   void print(const loaded_event& file, const std::vector<domain::definition_error>& doubts) {
     for (const auto& [pointer, detail, cause] : doubts) {
       mistake at{file.path, 0, {}, {}};
       if (pointer.starts_with('/'))
         at = located(file, {{{}, 0, pointer, {}}}).front();
       auto line = "sluicectl: " + at.file + (at.line > 0 ? ":" + std::to_string(at.line) : std::string{});
-      line.append(": warning: ").append(pointer).append(" ").append(detail);
+      line.append(cause == error_cause::not_for_live                      ? ": a live cluster refuses this: "
+                  : cause == error_cause::needs_confirmation && is_check_ ? ": needs --confirm: "
+                                                                          : ": warning: ");
+      line.append(pointer).append(pointer.empty() ? "" : " ").append(detail);
       if (printed_.insert(line).second)
         say(printable(line));
     }
@@ -150,30 +155,53 @@ public:
   bool has_printed() const { return !printed_.empty(); }
 
 private:
+  bool is_check_; // nothing was applied or confirmed
   std::set<std::string> printed_;
 };
 
-/// Only a node knows the provider behind an account's name. Without one, the file's check does not fail.
-std::vector<domain::definition_error> account_doubts(const settings& s, const loaded_event& file) {
-  std::vector<domain::definition_error> doubts;
-  if (file.definition.payment.empty() || file.definition.pays_externally())
-    return doubts;
-  std::string obstacle = "there is no admin key for a node";
-  try {
-    if (admin_api api{s}; api.has_key()) {
-      auto plan = api.send(verb::post, path_of(file.definition.id) + "/plan", file.json(), "asking the node");
-      for (const auto& w : list_in(plan.body, "warnings"))
-        if (cause_in(w) == error_cause::payment_account)
-          doubts.push_back({text_in(w, "pointer"), text_in(w, "detail")});
-      return doubts;
-    }
-  } catch (const failure& why) {
-    obstacle = why.message();
+/// What only a node knows: the providers behind its accounts, and what it lacks for a live sale. A check works without a node.
+class node_opinion {
+public:
+  explicit node_opinion(settings s) : settings_{std::move(s)} {
+    if (settings_.timeout_seconds == 0)
+      settings_.timeout_seconds = 5;
   }
-  doubts.push_back(
-      {"/payment", "was not checked against the account's currencies, minimum amount and rate limit: " + obstacle});
-  return doubts;
-}
+
+  std::vector<domain::definition_error> doubts_about(const loaded_event& file) {
+    try {
+      if (admin_api api{settings_}; obstacle_.empty() && api.has_key())
+        return doubts_in(
+            api.send(verb::post, path_of(file.definition.id) + "/plan", file.json(), "asking the node").body);
+    } catch (const failure& why) {
+      if (auto faults = with_cause(problem_of(why), "errors", error_cause::not_for_live); !faults.empty())
+        return faults;
+      obstacle_ = why.message();
+    }
+    if (file.definition.payment.empty() || file.definition.pays_externally())
+      return {};
+    return {{"/payment", "was not checked against the account's currencies, minimum amount and rate limit: " +
+                             (obstacle_.empty() ? "there is no admin key for a node" : obstacle_)}};
+  }
+
+private:
+  static std::vector<domain::definition_error> with_cause(const json::document& answer, const char* list,
+                                                          error_cause cause) {
+    std::vector<domain::definition_error> found;
+    for (const auto& one : list_in(answer, list))
+      if (cause_in(one) == cause)
+        found.push_back({text_in(one, "pointer"), text_in(one, "detail"), cause});
+    return found;
+  }
+
+  static std::vector<domain::definition_error> doubts_in(const json::document& plan) {
+    auto doubts = with_cause(plan, "warnings", error_cause::payment_account);
+    doubts.append_range(with_cause(plan, "liveFaults", error_cause::not_for_live));
+    return doubts;
+  }
+
+  settings settings_;
+  std::string obstacle_; // why the node is not asked again
+};
 
 /// See sale_state.
 std::string stop_of(const json::document& event) {
@@ -191,26 +219,30 @@ std::vector<loaded_event> read_all(const settings& s, const std::vector<std::str
   return read_events(files);
 }
 
-std::vector<domain::definition_error> all_doubts(const settings& s, const loaded_event& file) {
+std::vector<domain::definition_error> all_doubts(node_opinion& node, const loaded_event& file) {
   auto doubts = file.doubts;
   std::ranges::move(domain::doubts_about(file.definition, now()), std::back_inserter(doubts));
-  std::ranges::move(account_doubts(s, file), std::back_inserter(doubts));
+  std::ranges::move(node.doubts_about(file), std::back_inserter(doubts));
   return doubts;
 }
 
-void put_check_json(const settings& s, const loaded_event& file) {
+void put_check_json(node_opinion& node, const loaded_event& file) {
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("file", file.path).field("ok", true).field("id", file.definition.id);
   w.field("capacity", file.definition.capacity()).key("warnings").begin_array();
-  for (const auto& doubt : all_doubts(s, file))
-    w.begin_object().field("pointer", doubt.pointer).field("detail", doubt.detail).end_object();
+  for (const auto& doubt : all_doubts(node, file))
+    w.begin_object()
+        .field("pointer", doubt.pointer)
+        .field("detail", doubt.detail)
+        .field("cause", doubt.cause)
+        .end_object();
   w.end_array().end_object();
   put_line(text);
 }
 
 /// `events`: those of one file.
-void put_check_summary(const settings& s, std::span<const loaded_event> events) {
+void put_check_summary(node_opinion& node, std::span<const loaded_event> events) {
   const auto& first = events.front();
   const auto& d = first.definition;
   if (first.is_date)
@@ -218,9 +250,9 @@ void put_check_summary(const settings& s, std::span<const loaded_event> events) 
   else
     put_line(printable(first.path) + ": sound; " + d.id + ", " + seats_text(static_cast<std::int64_t>(d.capacity())));
   put(summary_of(d));
-  warning_printer warnings;
+  warning_printer warnings{true};
   for (const auto& file : events)
-    warnings.print(file, all_doubts(s, file));
+    warnings.print(file, all_doubts(node, file));
 }
 
 /// One run of `event apply`.
@@ -242,7 +274,7 @@ public:
       if (asks && (!flag_in(plan, "exists") || differs(plan)))
         warnings_.print(file, plan);
     }
-    if (!std::exchange(warnings_, {}).has_printed() || !refused_.empty())
+    if (!std::exchange(warnings_, warning_printer{}).has_printed() || !refused_.empty())
       return;
     const auto& path = events.front().path;
     std::cerr << "Apply " << printable(path) << " anyway? [y/N] " << std::flush;
@@ -285,6 +317,11 @@ public:
     if (shows_warnings)
       warnings_.print(file, done.body);
     put_remarks(done.body);
+  }
+
+  void note_dropped_dates(std::span<const loaded_event> events) {
+    if (events.front().is_date && !confirms_all_)
+      refused_.append_range(dropped_dates(api_, events));
   }
 
   void finish_file(std::span<const loaded_event> events) {
@@ -373,12 +410,13 @@ private:
 
 void check_events(const settings& s, const std::vector<std::string>& files) {
   auto events = read_all(s, files);
+  node_opinion node{s};
   if (s.json)
     for (const auto& file : events)
-      put_check_json(s, file);
+      put_check_json(node, file);
   else
     for (auto of_file : by_file(events))
-      put_check_summary(s, of_file);
+      put_check_summary(node, of_file);
 }
 
 void apply_events(const settings& s, const std::vector<std::string>& files, const apply_options& options) {
@@ -393,6 +431,9 @@ void apply_events(const settings& s, const std::vector<std::string>& files, cons
     if (admin_api api{s}; asks && expect.empty() && of_file.front().is_date)
       ask_postponements(
           api, std::span{events}.subspan(static_cast<std::size_t>(of_file.data() - events.data()), of_file.size()));
+  if (!asks || !expect.empty())
+    for (auto of_file : by_file(events))
+      applier.note_dropped_dates(of_file);
   // The dates of a series are applied one by one, so a refusal must be known before the first.
   for (auto of_file : by_file(events))
     if (asks || (!dry_run && (of_file.front().is_date || !expect.empty())))
@@ -400,7 +441,8 @@ void apply_events(const settings& s, const std::vector<std::string>& files, cons
   if (!dry_run && !expect.empty() && expect != applier.expectation() && applier.would_change())
     throw failure{exit_code::refused,
                   "a file or an event has changed since the dry run, so nothing was applied; make the dry run again"};
-  applier.throw_if_refused("would be refused in the dates' current state; nothing was done");
+  if (!dry_run)
+    applier.throw_if_refused("would be refused in the dates' current state; nothing was done");
   for (auto of_file : by_file(events)) {
     for (const auto& file : of_file)
       dry_run ? applier.show_dry_run(file) : applier.apply(file, !asks);
@@ -510,13 +552,16 @@ void act_on_event(const settings& s, const std::string& event, const std::string
                      : action == "resume" ? "resumed"
                      : action == "drain"  ? "draining"
                                           : "closed";
-  if (action == "close") {
+  if (action == "close" || action == "open") {
     auto now = api.get("/api/v1/events/" + percent_encoded(event)).body;
     const auto* sale = now.find("saleWindow");
-    if (text_in(now, "phase") == "SCHEDULED" && sale != nullptr)
+    auto phase = text_in(now, "phase");
+    if (phase == "SCHEDULED" && sale != nullptr && action == "close") // below feature level 9
       done += " until " + local_time(text_in(*sale, "opensAt"), text_in(now, "timeZone")) +
               ", when it opens as scheduled; to keep it closed longer, change sale.opensAt";
-    auto file = flag_in(now, "gate") ? api.get(path_of(event)).body : json::document{};
+    else if (phase == "SCHEDULED")
+      done = "back on its schedule; to open it before its time, repeat the command";
+    auto file = action == "close" && flag_in(now, "gate") ? api.get(path_of(event)).body : json::document{};
     if (const auto* admission = file.find("admission"); admission != nullptr && text_in(*admission, "mode") == "off")
       say("sluicectl: the gate still lets everybody in, since the mode is off; to close the site, also run: sluicectl event set " +
           event + " --mode auto");

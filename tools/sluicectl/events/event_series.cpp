@@ -3,6 +3,7 @@
 #include "base/core/text/percent_encoding.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
+#include "domain/definition/past_date.hpp"
 #include "formats/event_file/event_file_merge.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"
@@ -118,6 +119,21 @@ void ask_postponements(admin_api& api, std::span<loaded_event> dates) {
         ", startsAt: " + json::editable_text(moved.definition.starts_at, moved.definition.time_zone) +
         "}; the next apply is refused without that");
   }
+}
+
+std::vector<mistake> dropped_dates(admin_api& api, std::span<const loaded_event> dates) {
+  auto members = members_of(api, dates.front().definition.series.id);
+  auto id_of = [](const loaded_event& date) { return date.definition.id; };
+  auto is_new = [&](const loaded_event& date) {
+    return !std::ranges::contains(members, id_of(date), &series_member::id);
+  };
+  std::vector<mistake> risks;
+  if (std::ranges::any_of(dates, is_new))
+    for (const auto& member : members)
+      if (!member.has_started && !member.is_cancelled && !std::ranges::contains(dates, member.id, id_of))
+        risks.push_back({dates.front().path, 0, "/dates",
+                         domain::dropped_date_text(member.id) + "; to keep it on sale, add --confirm"});
+  return risks;
 }
 
 std::vector<series_member> members_of(admin_api& api, const std::string& series) {

@@ -23,6 +23,8 @@ void report_series(const settings& s, admin_api& api, std::span<const loaded_eve
 /// A date without an id gets a new one when its day changes. Asks on the terminal whether one of the file's new dates replaces one
 /// that it lacks, and gives it that id.
 void ask_postponements(admin_api& api, std::span<loaded_event> dates);
+/// Without a terminal, each of those questions is a reason to refuse the file.
+std::vector<mistake> dropped_dates(admin_api& api, std::span<const loaded_event> dates);
 
 /// A date of a series on a node.
 struct series_member {

@@ -122,9 +122,8 @@ std::string summary_of(const domain::event_definition& d) {
                     area_rule_summary(d, area));
   }
   for (std::size_t i = 0; i < d.categories.size() && i < parts_shown; ++i)
-    line(d.categories[i].name + ", " + money(d.categories[i].price, d.currency) +
-         " (price: " + std::to_string(d.categories[i].price) + ")" + tax_summary(d, d.categories[i]) + ": " +
-         count_text(places[i], " place", " places"));
+    line(d.categories[i].name + ", " + money(d.categories[i].price, d.currency) + tax_summary(d, d.categories[i]) +
+         ": " + count_text(places[i], " place", " places"));
   for (std::size_t i = 0; i < parts.size() && i < parts_shown; ++i)
     line(parts[i]);
   if (auto most = std::max(parts.size(), d.categories.size()); most > parts_shown)

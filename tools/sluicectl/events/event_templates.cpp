@@ -16,9 +16,7 @@ name: @name
 timeZone: @zone
 )";
 
-constexpr const char* ticket_sale = R"(sale:
-  @opens
-  closesAt: startsAt
+constexpr const char* ticket_sale = R"(@opens
 
 currency: @currency
 categories:
@@ -30,12 +28,12 @@ areas:
 
 tickets: true          # with QR codes for the door
 buyerName: required    # the door can then find a guest by name
-contact: required      # tickets are mailed, once the node has a mail server
+contact: required      # the address to which the tickets are mailed
 cancelUntil: 48h       # before the start; or never
 limitPerUser: 6
 )";
 
-constexpr const char* flash_sale = R"(sale: {opensAt: @start}
+constexpr const char* flash_sale = R"(sale: {opensAt: @start, closesAt: never}
 preQueueSeconds: 1800  # everybody who comes in the half hour before gets a random position
 raffle: true
 
@@ -53,9 +51,7 @@ admission: {claimWindowSeconds: 60, admitByStock: true}
 )";
 
 constexpr const char* courses = R"(wording: courses
-sale:
-  @opens
-  closesAt: startsAt
+@opens
 @ifOpenspreQueueSeconds: 1800  # everybody who comes in the half hour before opensAt gets a random position
 @ifOpensraffle: true
 
@@ -85,7 +81,7 @@ const char* identity_lines(const new_event& e) {
   if (e.kind == "courses")
     return "# Your portal joins for each student, with an API key. With a login of the node, write instead:\n"
            "# identity: signed, and identityProvider: {login: NAME}\nidentity: keyed\n";
-  return "identity: anonymous    # no login: limits count for each browser\n";
+  return "";
 }
 
 } // namespace
@@ -110,8 +106,10 @@ std::string event_template(const new_event& e, const std::string& schema_url) {
              {"@name", quoted(e.name)},
              {"@zone", e.time_zone},
              {"@start", e.starts.front()},
-             {"@opens", e.opens.empty() ? "# opensAt: " + e.starts.front() + "   # without it, the sale opens at once"
-                                        : "opensAt: " + e.opens},
+             {"@opens",
+              e.opens.empty()
+                  ? "# sale: {opensAt: YYYY-MM-DD HH:MM}   # without it, the sale opens at once; it closes at the start"
+                  : "sale: {opensAt: " + e.opens + "}   # it closes at the start"},
              {"@ifOpens", e.opens.empty() ? "# " : ""},
              {"@currency", e.currency},
              {"@price", e.price},

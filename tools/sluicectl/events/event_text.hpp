@@ -48,9 +48,8 @@ std::vector<mistake> located(const loaded_event& file, std::vector<mistake> mist
 
 /// Writes a definition as an event file for people, with short forms where possible. Reading it back gives an equal
 /// definition. `unpriced` categories are written without a price: nodes refuse the file until they have one.
-/// With `explicit_settings`, all other settings are left out where they have their default value.
+/// Default values are left out, and so are the fields in `omitted`.
 std::string write_yaml(const domain::event_definition& definition, const std::string& heading = {},
-                       const std::set<std::string>& unpriced = {},
-                       const std::optional<std::set<std::string>>& explicit_settings = std::nullopt);
+                       const std::set<std::string>& unpriced = {}, const std::set<std::string>& omitted = {});
 
 } // namespace sluice::ctl

@@ -84,11 +84,10 @@ void append_field(std::string& out, const json::document_field& field, const std
   }
 }
 
-/// A file that includes this one may want to set these. `notices: off` would keep it from sending mail.
-bool is_unset(const json::document_field& field, const domain::event_definition& d) {
+/// A file that includes this one may want to set these.
+bool is_unset(const json::document_field& field) {
   const auto& [name, value] = field;
-  return (value.is == value_kind::array && value.items.empty()) || (name == "venue" && value.text.empty()) ||
-         (name == "notices" && value.text == "off" && d.contact == domain::contact_policy::off);
+  return (value.is == value_kind::array && value.items.empty()) || (name == "venue" && value.text.empty());
 }
 
 json::document editable_document(const domain::event_definition& definition) {
@@ -100,36 +99,17 @@ json::document editable_document(const domain::event_definition& definition) {
   return std::move(*file);
 }
 
-void remove_defaults(json::document& object, const json::document& defaults, const std::set<std::string>& kept) {
-  for (const auto& [name, usual] : defaults.fields) {
-    auto field = std::ranges::find(object.fields, name, &json::document_field::name);
-    if (field == object.fields.end() || kept.contains(name) || usual.is == value_kind::array)
-      continue;
-    if (flow(field->value) == flow(usual))
-      object.fields.erase(field);
-    else
-      remove_defaults(field->value, usual, {});
-  }
-}
-
 } // namespace
 
 std::string write_yaml(const domain::event_definition& definition, const std::string& heading,
-                       const std::set<std::string>& unpriced,
-                       const std::optional<std::set<std::string>>& explicit_settings) {
+                       const std::set<std::string>& unpriced, const std::set<std::string>& omitted) {
   auto file = editable_document(definition);
-  if (auto kept = explicit_settings) {
-    kept->insert({"startsAt", "notices"}); // one has no default, and that of the other depends on `contact`
-    if (std::ranges::any_of(definition.categories, [](const auto& category) { return category.price != 0; }))
-      kept->insert("currency");
-    remove_defaults(file, editable_document({}), *kept);
-  }
   auto out = heading;
   for (auto& field : file.fields) {
     for (auto& entry : field.value.items)
       if (field.name == "categories" && unpriced.contains(std::string{entry.text_of("id")}))
         std::erase_if(entry.fields, [](const auto& member) { return member.name == "price"; });
-    if (!is_unset(field, definition))
+    if (!is_unset(field) && !omitted.contains(field.name))
       append_field(out, field, {}, field.name == "sections");
   }
   return out;

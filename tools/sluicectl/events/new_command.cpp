@@ -5,6 +5,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
+#include "domain/money.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/private_file.hpp"
@@ -48,12 +49,13 @@ struct interview {
   }
 };
 
+/// Empty for UTC, which servers have wherever their events take place.
 std::string machine_time_zone() {
   std::error_code none;
   auto link = std::filesystem::read_symlink("/etc/localtime", none).string();
   auto at = link.find("zoneinfo/");
   auto zone = at == std::string::npos ? "" : json::time_zone_named(link.substr(link.find('/', at) + 1));
-  return zone.empty() ? "UTC" : zone;
+  return zone.contains("UTC") || zone.starts_with("Etc/") ? "" : zone;
 }
 
 /// "spring-show" for "Spring Show".
@@ -69,11 +71,12 @@ std::string id_for_name(const std::string& name) {
   return id.size() > bytes_max ? id.substr(0, bytes_max - 9) + '~' + event_file::short_hash(name) : id;
 }
 
-/// "25" is 25.00 here, although an event file would read it as 25 cents.
+/// "25" is 25.00 here, although an event file would refuse it.
 std::string price_for_file(const std::string& typed, const std::string& currency) {
   bool is_amount = !typed.empty() && absl::ascii_isdigit(static_cast<unsigned char>(typed[0])) &&
                    typed.find_first_not_of("0123456789.,") == std::string::npos;
-  return is_amount ? '"' + typed + ' ' + currency + '"' : "";
+  auto amount = is_amount ? domain::amount_from(typed, currency) : std::nullopt;
+  return amount ? domain::amount_text(*amount, currency) : "";
 }
 
 void ask_times(new_event& e, const interview& answer_to) {
@@ -184,7 +187,8 @@ void add_new_command(CLI::App& event, const settings& common, std::function<void
       ->type_name("TIME");
   command->add_option("--opens-at", e->opens, "When the sale opens (default: at once); a flash sale opens at its start")
       ->type_name("TIME");
-  command->add_option("--time-zone", e->time_zone, "Such as Europe/Berlin (default: this machine's)")
+  command
+      ->add_option("--time-zone", e->time_zone, "Such as Europe/Berlin (default: this machine's, unless that is UTC)")
       ->type_name("ZONE");
   command
       ->add_option("--places", e->places, "Places on sale (default: 100), or a gate's visitors at once (default: 500)")

@@ -58,37 +58,9 @@ void advise_on(const json::document& hook) {
              "`");
   if (state == "NEEDS_SECRET")
     put_line(name + " has no secret after a restore; set it with `sluicectl webhook set " + name +
-             " --secret-file FILE`. In a clone, delete it instead, or it would send to the original's receiver");
+             " --secret-file FILE`");
   else if (state != "ACTIVE")
     put_line(name + ": no records are lost; `sluicectl webhook resume " + name + "` resumes delivery immediately");
-}
-
-/// One line for each refund among the selected dead letters.
-std::string selected_refunds(admin_api& api, api_fields selection) {
-  auto ids = std::exchange(selection.lists["ids"], {});
-  auto told = api.get(dead_letters + selection.query(), "searching dead letters", true);
-  std::string lines;
-  for (const auto& l : list_in(told.body, "letters")) {
-    auto id = text_in(l, "id");
-    // By type and state, since nodes of version 0.3 send no member `refund`.
-    bool is_owed = text_in(l, "type") == "payment.refund" && text_in(l, "state") == "DEAD";
-    if (is_owed && (ids.empty() || std::ranges::count(ids, id) > 0))
-      lines.append("  ").append(printable(id)).append(": ").append(printable(text_in(l, "reason"))).append("\n");
-  }
-  return lines;
-}
-
-void confirm_refunds(admin_api& api, const api_fields& selection) {
-  auto refunds = selected_refunds(api, selection);
-  if (refunds.empty())
-    return;
-  confirm("deadletter retry",
-          "This sends these refunds again, and retries the other selected dead letters:\n" + refunds +
-              "It cannot be undone. A buyer whom you have paid in another way gets the money twice; record such a "
-              "payment with `sluicectl refund resolve`.\nTo retry only the others, add --skip-refunds.",
-          "yes");
-  if (selected_refunds(api, selection) != refunds)
-    throw failure{exit_code::refused, "the failed refunds have changed meanwhile; nothing was done, run it again"};
 }
 
 } // namespace
@@ -196,18 +168,14 @@ void list_letters(const settings& s, const api_fields& f) {
 }
 
 void act_on_letters(const settings& s, const std::string& action, api_fields f, bool yes) {
-  bool skips_refunds = std::exchange(f.flags["skipRefunds"], false);
   if (f.json() == "{}")
     throw failure{exit_code::usage, "select dead letters by id, or with --kind, --consumer, --event or --all"};
   admin_api api{s};
-  if (action == "retry" && !skips_refunds && !yes && is_interactive())
-    confirm_refunds(api, f);
   if (action == "discard")
     confirm_on_terminal(yes,
                         "This discards the selected dead letters: their records and mail are not delivered. It cannot "
                         "be undone.");
   f.texts["action"] = action;
-  f.flags["skipRefunds"] = skips_refunds;
   auto told = api.send(verb::post, dead_letters, f.json(), "searching dead letters", true);
   put_line(s.json ? told.text
                   : (action == "retry" ? "dead letters retried: " : "dead letters discarded: ") +

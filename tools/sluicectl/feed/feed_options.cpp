@@ -61,7 +61,8 @@ void feed_options::add_terms(CLI::App& of, const std::string& noun, bool is_new)
   list(of, "--event", "events", "Filter by event ID (comma-separated); '*' selects all");
   list(of, "--type", "types", types_help + "; '*' selects all");
   if (is_new)
-    text(of, "--from", "from", from_help)->default_str(noun == "webhook" ? "now" : "start");
+    text(of, "--from", "from", from_help)
+        ->default_str(noun == "webhook" ? "now; for mail, the first that is unsent" : "start");
   if (noun != "webhook") {
     of.add_option("--lease", fields_.numbers["leaseSeconds"],
                   "Lease duration: other members take over from a member that does not commit within it")
@@ -129,17 +130,15 @@ void feed_options::add_letters(CLI::App& app) {
   add_filters(command(group, "list", "List dead letters with their reason, attempts and age", "",
                       [this] { list_letters(common_, fields_); }));
   for (std::string word : {"retry", "discard"}) {
-    auto& act =
-        command(group, word,
-                word == "retry" ? "Retry dead letters immediately, with the same IDs; failed refunds are paid out"
-                                : "Discard dead letters: their records are not delivered, but stay in the feed",
-                "", [this, word] { act_on_letters(common_, word, fields_, yes_); });
+    auto& act = command(
+        group, word,
+        word == "retry" ? "Retry dead letters immediately, with the same IDs; failed refunds are left to `refund retry`"
+                        : "Discard dead letters: their records are not delivered, but stay in the feed",
+        "", [this, word] { act_on_letters(common_, word, fields_, yes_); });
     list(act, "id", "ids", "Dead letter IDs, as shown by `deadletter list`");
     add_filters(act);
     act.add_flag("--all", fields_.flags["all"], "Select all dead letters");
     act.add_flag("--yes", yes_, terminal_yes_help);
-    if (word == "retry")
-      act.add_flag("--skip-refunds", fields_.flags["skipRefunds"], "Leave out failed and uncertain refunds");
   }
 }
 

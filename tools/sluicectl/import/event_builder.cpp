@@ -335,7 +335,8 @@ domain::event_definition described_event(const import_options& options, const st
   d.id = options.id;
   d.name = !options.name.empty() ? options.name : !name.empty() ? cut_to(name, event_name_bytes_max) : d.id;
   d.venue = options.venue;
-  d.starts_at = options.starts_at;
+  d.sale_closes_at = d.starts_at = options.starts_at;
+  d.identity = domain::identity_mode::anonymous;
   d.time_zone = options.time_zone;
   d.local_date = json::local_date(d.starts_at, d.time_zone);
   d.currency = options.currency;

@@ -31,20 +31,22 @@ namespace sluice::ctl {
 
 namespace {
 
-/// As in an event file: a whole number is minor units, anything else is money.
-std::optional<std::int64_t> option_amount(const std::string& text, const std::string& currency) {
-  return is_digits(text) && text.size() < 16 ? std::stoll(text) : domain::amount_from(text, currency);
+/// As in a YAML file, a whole number is refused if the currency has decimals.
+std::optional<std::int64_t> option_amount(const std::string& option, const std::string& text,
+                                          const std::string& currency) {
+  if (is_digits(text) && text.size() < 16 && std::stoll(text) > 0 && domain::units_of(currency) > 1)
+    throw failure{exit_code::usage, option + ' ' + domain::complaint_about_whole_amount(std::stoll(text), currency)};
+  return domain::amount_from(text, currency);
 }
 
 /// Splits NAME=AMOUNT at the last '=', since names may contain one.
 std::pair<std::string, std::int64_t> price_from(const std::string& text, const std::string& currency) {
   auto equals = text.rfind('=');
-  auto amount =
-      equals != std::string::npos && equals > 0 ? option_amount(text.substr(equals + 1), currency) : std::nullopt;
+  auto amount = equals != std::string::npos && equals > 0
+                    ? option_amount("--price " + printable(text), text.substr(equals + 1), currency)
+                    : std::nullopt;
   if (!amount)
-    throw failure{exit_code::usage,
-                  "--price must be NAME=AMOUNT, with the amount in minor units or with decimals: --price 'Stalls=4990' "
-                  "and --price 'Stalls=49.90' are the same"};
+    throw failure{exit_code::usage, "--price must be NAME=AMOUNT, such as --price 'Stalls=49.90'"};
   return {text.substr(0, equals), *amount};
 }
 
@@ -87,10 +89,9 @@ void read_import_options(plan_command& c) {
   for (const auto& price : c.prices)
     o.prices.insert(price_from(price, o.currency));
   if (!c.default_price.empty()) {
-    o.default_price = option_amount(c.default_price, o.currency);
+    o.default_price = option_amount("--default-price", c.default_price, o.currency);
     if (!o.default_price)
-      throw failure{exit_code::usage, "--default-price must be an amount in " + o.currency +
-                                          ", in minor units or with decimals: 1950 and 19.50 are the same in EUR"};
+      throw failure{exit_code::usage, "--default-price must be an amount in " + o.currency + ", such as 19.50"};
   }
   o.time_zone = json::time_zone_named(o.time_zone);
   if (o.time_zone.empty())
@@ -195,18 +196,20 @@ std::optional<earlier_event> identify_event(const settings& s, plan_command& c, 
   return std::nullopt;
 }
 
-/// Takes the name, venue and start from the event that is updated, unless the command line gives them.
-void keep_description(plan_command& c, const domain::event_definition& earlier, bool has_name) {
+/// Takes the name, venue, time zone and start from the event that is updated, unless the command line gives them.
+void keep_description(plan_command& c, const domain::event_definition& earlier, bool has_name, bool earlier_has_zone) {
   auto& o = c.options;
   if (!has_name)
     o.name = earlier.name;
   if (o.venue.empty())
     o.venue = earlier.venue;
-  if (!c.starts_at.empty())
-    return;
-  o.starts_at = earlier.starts_at;
-  if (!c.explicit_settings.contains("timeZone"))
+  if (earlier_has_zone && c.explicit_settings.insert("timeZone").second)
     o.time_zone = earlier.time_zone;
+  if (!c.starts_at.empty()) {
+    o.starts_at = json::time_from(c.starts_at, o.time_zone).value_or(o.starts_at);
+    return;
+  }
+  o.starts_at = earlier.starts_at;
   c.starts_at = json::to_text(o.starts_at);
 }
 
@@ -293,9 +296,8 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
          ", because ids must be unique and may only contain A-Z a-z 0-9 . _ ~ -");
   if (!made.unused_categories.empty())
     tell(std::to_string(made.unused_categories.size()) + " categories without a seat were left out");
-  if (d.identity == domain::identity_mode::trusted)
-    tell(
-        "set `identity` in the file or in one that includes it: by default, whoever knows a buyer's user ID gets their bookings");
+  if (!c.explicit_settings.contains("timeZone"))
+    tell("the event needs a time zone: give --time-zone, or set `timeZone` in the file or in one that includes it");
   if (c.starts_at.empty())
     tell("startsAt was not given; change it in the file or set it in one that includes it; it is now " +
          json::local_text(d.starts_at, d.time_zone));
@@ -357,6 +359,7 @@ std::vector<domain::definition_change> find_carried_over(domain::event_definitio
   as_listed.name = given.name;
   as_listed.venue = given.venue;
   as_listed.starts_at = given.starts_at;
+  as_listed.sale_closes_at = written.starts_at;
   as_listed.time_zone = given.time_zone;
   return domain::difference(as_listed, written);
 }
@@ -381,7 +384,7 @@ void import_plan_file(const settings& s, plan_command c) {
     given.name.clear(); // it may be that of the other file
   given.name = described_event(given, source.name).name;
   if (is_update)
-    keep_description(c, earlier->definition, has_name);
+    keep_description(c, earlier->definition, has_name, earlier->has_time_zone);
   shown.show("importing …");
   auto [made, as_listed, stage] = earlier ? source.build(earlier->definition) : source.build({});
   if (!made.errors.empty())
@@ -394,10 +397,17 @@ void import_plan_file(const settings& s, plan_command c) {
                         : c.kind == import_kind::seats
                             ? "# Made from a list of seats by sluicectl event import-seats.\n"
                             : "# Made from a table by sluicectl event import-areas.\n";
-  heading += "# Prices are in minor units: 4990 is 49.90. Apply with: sluicectl event apply -f FILE\n";
+  heading += "# Apply with: sluicectl event apply -f FILE\n";
   if (c.starts_at.empty())
     heading += "# startsAt was not given and is assumed: change it.\n";
-  auto text = write_yaml(made.definition, heading, made.unpriced, c.explicit_settings);
+  std::set<std::string> omitted; // a file that includes this one may set them
+  if (!c.explicit_settings.contains("timeZone"))
+    omitted.insert("timeZone");
+  if (const auto& d = made.definition;
+      !c.explicit_settings.contains("currency") && d.currency == import_options{}.currency &&
+      std::ranges::all_of(d.categories, [](const auto& category) { return category.price == 0; }))
+    omitted.insert("currency");
+  auto text = write_yaml(made.definition, heading, made.unpriced, omitted);
   if (!c.picture.empty())
     write_file(c.picture, hall_map::picture_of(made.definition));
   shown.clear();

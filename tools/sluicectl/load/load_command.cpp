@@ -43,7 +43,8 @@ load_plan plan_for(const settings& s, const load_arguments& a) {
   if (answer.status != 200 || !event || text_in(*event, "id") != a.event)
     throw failure{exit_code::refused, address->text() + " does not know the event '" + a.event + "' (status " +
                                           std::to_string(answer.status) + "); check the address and the event's id"};
-  if (auto identity = text_in(*event, "identity"); identity != "anonymous" && identity != "trusted")
+  plan.names_users = text_in(*event, "identity") == "trusted";
+  if (!plan.names_users && text_in(*event, "identity") != "anonymous")
     throw failure{exit_code::refused, "the test's visitors cannot prove who they are: test a copy of the event with "
                                       "`identity: anonymous`"};
   for (const auto* body : {&plan.hold, &plan.payment})

@@ -26,6 +26,7 @@ struct load_plan {
   std::vector<std::string> pages; // URLs behind a gate; empty: visitors call the API
   std::string hold;               // the body of each visitor's hold; empty: none
   std::string payment;            // the body of its payment; empty: the hold is released
+  bool names_users = false;       // the event's identity is `trusted`
 
   /// How many visitors have arrived by then.
   std::uint64_t arrivals_until(double time) const {

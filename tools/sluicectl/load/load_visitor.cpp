@@ -60,7 +60,8 @@ net::http_request load_visitor::next_request() const {
   }
   switch (step_) {
   case step::join:
-    return call("POST", "/queue", {}, R"({"claim":true,"userId":"load-)" + name_ + "\"}");
+    return call("POST", "/queue", {},
+                plan_->names_users ? R"({"claim":true,"userId":"load-)" + name_ + "\"}" : R"({"claim":true})");
   case step::wait:
     return call("POST", "/queue/admission", token_, "{}");
   case step::hold:

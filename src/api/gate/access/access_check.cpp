@@ -46,7 +46,7 @@ access_step access_check::after_check(node_reply reply) const {
 
 access_step access_check::without_visit(bool is_unattended) const {
   // A program would follow the redirect, and take the waiting page for the site's.
-  bool may_be_program = is_unattended || (!request_.names_browser && !request_.accepts_safe);
+  bool may_be_program = is_unattended || !request_.names_browser;
   if (request_.kind == client_kind::page && request_.is_safe && may_be_program)
     return access_step::refuse_unattended;
   if (request_.kind == client_kind::page)
@@ -58,8 +58,7 @@ access_step access_check::without_visit(bool is_unattended) const {
   if (request_.has_place)
     return access_step::claim;
   // A place for a program that never comes back would stay empty for the claim window.
-  bool must_return_first = request_.is_background || !(request_.accepts_safe || request_.is_acceptable());
-  return must_return_first && !request_.can_return ? access_step::deferred : access_step::join;
+  return request_.can_return ? access_step::join : access_step::deferred;
 }
 
 access_step access_check::after_join(node_reply reply) const {
@@ -73,9 +72,7 @@ access_step access_check::after_claim(node_reply reply, bool may_hold) const {
   case node_reply::admitted:
     return access_step::forward;
   case node_reply::waiting:
-    if (may_hold)
-      return access_step::claim;
-    return has_joined_ && request_.is_acceptable() ? access_step::accepted : access_step::too_early;
+    return may_hold ? access_step::claim : access_step::too_early;
   case node_reply::postponed:
     return access_step::too_early;
   case node_reply::no_place:

@@ -2,8 +2,8 @@
 // asks for, and reports their results.
 //
 // Invariants: a request is forwarded only if a node admitted it, if no node can tell and one admitted its visitor lately, or
-// if no node answers and the event fails open. An unsafe request that is not forwarded gets no 2xx and no redirect, unless
-// the operator asked for 202. A request joins at most once.
+// if no node answers and the event fails open. A request that is not forwarded gets no 2xx, and an unsafe one no redirect.
+// A request joins at most once.
 #pragma once
 
 #include <cstdint>
@@ -22,15 +22,9 @@ struct request_facts {
   bool has_place = false;      // it shows a queue token, or the gate remembers one for it
   bool cannot_be_held = false; // it asks to be held, but is too large or could take effect twice
   bool fails_open = false;     // the event's `gateWhenDown`
-  bool accepts_unsafe = false; // `--queued-status 202`
-  bool accepts_safe = true;    // `--queued-get-status 202`
   bool can_return = false;     // it asks to be held, or repeats a secret by which the gate finds its place
   bool was_admitted = false;   // see recent_visitors
-  bool is_background = false;  // by the gate's rules
   bool names_browser = true;   // its User-Agent does; feed readers and Java accept HTML too
-
-  /// Whether it is answered 202 if it gets a place.
-  bool is_acceptable() const { return is_safe ? accepts_safe : accepts_unsafe; }
 };
 
 /// The result of a call to the nodes.
@@ -59,7 +53,6 @@ enum class access_step : std::uint8_t {
   forward_admitted, // by an earlier check
   forward_unchecked,
   to_waiting_page,
-  accepted,  // 202 with the new place's token
   too_early, // 429 with the place's token
   deferred,  // 429 with a token that gets a place when it comes back
   relay,     // the node's refusal

@@ -24,9 +24,7 @@ struct access_request {
   std::chrono::seconds wait{0};         // how long the gate may hold it
   std::function<bool()> must_end;       // its client has gone, or the gate is stopping
   std::optional<trouble> hold_obstacle; // why it cannot be held, although it asks for that
-  bool accepts_safe = true;             // see request_facts
-  bool accepts_unsafe = false;
-  bool is_background = false; // by the gate's rules
+  bool is_background = false;           // by the gate's rules
 };
 
 /// A field that a node would refuse as too large is cut short: it must not keep a visitor from the site.

@@ -82,9 +82,6 @@ public:
     facts.has_place = !place_.empty();
     facts.cannot_be_held = request_.hold_obstacle.has_value();
     facts.fails_open = fails_open_;
-    facts.accepts_unsafe = request_.accepts_unsafe;
-    facts.accepts_safe = request_.accepts_safe;
-    facts.is_background = request_.is_background;
     facts.names_browser = request_.h[web::field::user_agent].starts_with("Mozilla/");
     facts.can_return = is_held() || !name_.empty();
     visitor_ = visitor_name(request_, cookie_in(request_.h, gate_cookie(request_.rule.event)), shown_.text);
@@ -147,10 +144,8 @@ private:
     place_ = reply == node_reply::waiting ? text_in(*response_, "token") : std::string{};
     if (may_abandon_ && !is_held())
       memory_.settle_place(client(), place_);
-    if (!place_.empty()) {
+    if (!place_.empty())
       memory_.note_token(name_, place_);
-      joined_ = response_;
-    }
     co_return reply;
   }
 
@@ -179,9 +174,8 @@ private:
       return {};
     case access_step::to_waiting_page:
       return verdict{to_waiting_page(h, request_.rule.event, (*response_)["X-Gate-Fragment"] == "keep")};
-    case access_step::accepted:
     case access_step::too_early:
-      return verdict{place_in_queue(outcome == access_step::accepted)};
+      return verdict{place_in_queue()};
     case access_step::deferred:
       return verdict{deferral()};
     case access_step::relay:
@@ -250,16 +244,12 @@ private:
     return pass;
   }
 
-  said place_in_queue(bool is_accepted) {
+  said place_in_queue() {
     if (may_abandon_ && is_held() && memory_.reserve_place(client()))
       memory_.settle_place(client(), place_);
     auto poll_ms = std::max<std::uint64_t>(number_in(*response_, "pollAfterMs"), 1'000);
-    auto position = number_in(is_accepted ? *joined_ : *response_, "position");
-    auto answer = is_accepted ? std::move(*joined_) : too_early(position, poll_ms);
-    if (is_accepted) {
-      answer.result(web::status::accepted);
-      answer.reason({});
-    }
+    auto position = number_in(*response_, "position");
+    auto answer = too_early(position, poll_ms);
     answer.set(web::field::retry_after, std::to_string((poll_ms + 999) / 1'000));
     if (position > 0)
       answer.set("X-Queue-Position", std::to_string(position));
@@ -292,7 +282,6 @@ private:
   bool has_claimed_ = false;
   bool may_abandon_ = false;     // see unreturned_tokens
   std::optional<said> response_; // to the last call
-  std::optional<said> joined_;   // to the join
 };
 
 asio::awaitable<verdict> doorkeeper::judge(const access_request& request) {

@@ -194,8 +194,6 @@ private:
     request.forwarded_for = e.forwarded_for;
     request.must_end = [this] { return client_.has_gone() || thread_.shared.is_draining; };
     request.is_background = is_background;
-    request.accepts_safe = how_.accepts_safe;
-    request.accepts_unsafe = how_.accepts_unsafe;
     auto wait = wished_wait(h);
     request.wait = wait.value_or(std::chrono::seconds{0});
     if (wait && !is_safe(h.method())) {

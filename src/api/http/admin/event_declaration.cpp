@@ -25,6 +25,8 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 namespace sluice::http::routes {
 
@@ -36,9 +38,8 @@ constexpr const char* confirmation_advice =
     ". Check the dry run, then confirm the file with --confirm or `confirm=true`: that cancels booked areas which it lacks, allows "
     "capacities below the bookings, and leaves cancelled areas cancelled. If an area was only renamed, give it its former `id` instead";
 
-bool is_confirmed(const call_ptr& c) {
-  return c->req.parameter("confirm").value_or("") == "true";
-}
+constexpr const char* risk_advice =
+    "the file risks money, access or seats, so nothing was applied. Correct it, or if all of this is meant, confirm it with --confirm or `confirm=true`";
 
 bool allows_cuts(bridge& b, const call_ptr& c, const declared_event& declared) {
   return is_confirmed(c) && b.services().models.catalogue()->feature_level >= domain::correction_level &&
@@ -60,6 +61,15 @@ std::string fingerprinted_text(domain::event_definition definition) {
   return event_file::write_event_file(definition, event_file::access_codes::hidden) + definition.picture.digest;
 }
 
+void write_doubts(json::json_writer& w, const std::vector<domain::definition_error>& doubts) {
+  for (const auto& doubt : doubts)
+    w.begin_object()
+        .field("pointer", doubt.pointer)
+        .field("detail", doubt.detail)
+        .field("cause", doubt.cause)
+        .end_object();
+}
+
 void write_warnings(json::json_writer& w, const std::vector<domain::consequence>& consequences,
                     const std::vector<domain::definition_error>& warnings) {
   w.key("warnings").begin_array();
@@ -71,18 +81,26 @@ void write_warnings(json::json_writer& w, const std::vector<domain::consequence>
       w.field("people", *one.people).field("waiting", one.waiting);
     w.end_object();
   }
-  for (const auto& warning : warnings)
-    w.begin_object()
-        .field("pointer", warning.pointer)
-        .field("detail", warning.detail)
-        .field("cause", warning.cause)
-        .end_object();
+  write_doubts(w, warnings);
   w.end_array();
 }
 
 void append_doubts(declared_event& declared, std::vector<domain::definition_error> more) {
   declared.doubts.insert(declared.doubts.end(), std::make_move_iterator(more.begin()),
                          std::make_move_iterator(more.end()));
+}
+
+/// A risk that the event has already was confirmed, or is older than this rule. It is then only a warning.
+void forget_known_risks(std::vector<domain::definition_error>& doubts, const domain::event_definition& before,
+                        wall_time now) {
+  if (std::ranges::none_of(doubts, domain::is_risk))
+    return;
+  std::set<std::string> known;
+  for (auto& doubt : domain::doubts_about(before, now))
+    known.insert(std::move(doubt.detail));
+  for (auto& doubt : doubts)
+    if (domain::is_risk(doubt) && known.contains(doubt.detail))
+      doubt.cause = error_cause::none;
 }
 
 /// The id under which this date of a series is on sale already; empty if there is none. A date's default id changes when a
@@ -243,6 +261,10 @@ bool is_forced(const call_ptr& c) {
   return c->req.parameter("force").value_or("") == "true";
 }
 
+bool is_confirmed(const call_ptr& c) {
+  return c->req.parameter("confirm").value_or("") == "true";
+}
+
 std::vector<json::document_error> mistakes_on_node(bridge& b, const domain::event_definition& definition) {
   std::vector<json::document_error> mistakes;
   auto fail = [&mistakes](std::string pointer, std::string detail) {
@@ -305,10 +327,6 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
          "is not a PNG image of at most 4 million pixels, so printed tickets and receipts leave it out"});
   if (const auto* accounts = b.services().node.accounts)
     append_doubts(declared, payments::doubts_about_account(definition, *accounts));
-  if (const auto* accounts = b.services().node.accounts;
-      definition.contact != domain::contact_policy::off && accounts != nullptr && accounts->public_url().empty())
-    declared.doubts.push_back(
-        {"/contact", "needs public-url in the nodes' configuration; without it, mail has no link to the booking"});
   declared.revision = plan ? plan->placed().revision : 0;
   if (c->req.method == net::method::post || c->req.parameter("expect"))
     declared.fingerprint = hash_of(fingerprinted_text(definition) + confirmed_areas(c, declared),
@@ -318,6 +336,7 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
   if (level < domain::catalogue_level)
     domain::keep_buyer_group_order(plan->definition(), definition);
   declared.is_applied = definition == plan->definition();
+  forget_known_risks(declared.doubts, plan->definition(), b.clock().wall());
   declared.consequences = views::undone_changes(*event, *plan, definition, level, b.clock().wall());
   if (c->req.parameter("live") == "true") // one edit in the console may replace another
     std::erase_if(declared.consequences, [&plan](const auto& one) {
@@ -347,6 +366,28 @@ bool meets_expectation(bridge& b, const call_ptr& c, std::uint64_t fingerprint, 
   return false;
 }
 
+std::vector<json::document_error> unconfirmed_risks(const call_ptr& c, const declared_event& declared) {
+  using enum domain::consequence_kind;
+  std::vector<json::document_error> risks;
+  auto add = [&risks](const auto& one) {
+    risks.push_back({errc::definition_invalid, one.pointer, one.detail, 0, error_cause::needs_confirmation});
+  };
+  if (is_confirmed(c))
+    return risks;
+  std::ranges::for_each(declared.doubts | std::views::filter(domain::is_risk), add);
+  std::ranges::for_each(declared.consequences | std::views::filter(&domain::consequence::needs_confirmation), add);
+  if (!risks.empty() && declared.needs_confirmation) // the same confirmation would allow these
+    for (const auto& one : declared.consequences)
+      if (!one.needs_confirmation && !one.area.empty() &&
+          (one.kind == missing || one.kind == cut || one.kind == undone))
+        add(one);
+  return risks;
+}
+
+void refuse_risks(bridge& b, const call_ptr& c, const std::vector<json::document_error>& risks) {
+  b.answer(c, validation_problem(risks, c->request_id, c->req.path, risk_advice));
+}
+
 std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_ptr& c, const declared_event& declared) {
   const auto& definition = declared.definition;
   auto event = b.services().models.find(definition.id);
@@ -360,11 +401,25 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
       .field("currency", definition.currency);
   if (declared.is_left_alone)
     w.field("over", true);
+  if (!declared.live_faults.empty()) {
+    write_doubts(w.key("liveFaults").begin_array(), declared.live_faults);
+    w.end_array();
+  }
+  auto refuse_unconfirmed = [&]() -> std::optional<error> {
+    auto risks = unconfirmed_risks(c, declared);
+    if (risks.empty())
+      return std::nullopt;
+    std::string text = risk_advice;
+    for (const auto& one : risks | std::views::take(10))
+      text.append(". ").append(one.pointer).append(" ").append(one.detail);
+    w.field("needsConfirmation", true);
+    return write_refusal(w, error{errc::definition_invalid, std::move(text), error_cause::needs_confirmation});
+  };
   w.field("exists", plan != nullptr).field("capacity", definition.capacity()).key("changes").begin_array();
   if (!plan) {
     w.end_array().field("leftOut", 0);
     write_warnings(w, declared.consequences, warnings);
-    return write_refusal(w, forbidden);
+    return forbidden ? write_refusal(w, forbidden) : refuse_unconfirmed();
   }
   const auto& current = plan->definition();
   auto left_out = write_changes(w, is_viewer(c) ? views::redacted_difference(current, definition)
@@ -388,6 +443,8 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
       !why.empty() && has_buyers && !is_forced(c) &&
       b.services().models.catalogue()->feature_level >= domain::issuer_level)
     return write_refusal(w, error{errc::event_in_sale, why});
+  if (auto why = refuse_unconfirmed())
+    return why;
   auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(b, c, declared),
                                      b.services().models.catalogue()->feature_level);
   if (!tried && declared.needs_confirmation) {

@@ -184,9 +184,9 @@ void propose_booking(bridge& b, const call_ptr& c, guest_booking booking,
     w.begin_object().field("expect", views::expectation_text(preview.fingerprint() ^ old_fingerprint));
     if (old && moves)
       old->preview.refund = std::exchange(preview.refund, 0);
-    write_preview(w, *c->plan, preview, user);
+    write_preview(w, b, *c->plan, preview, user);
     if (old) {
-      write_preview(w.key("replaces").begin_object(), *old->plan, old->preview, old->owner);
+      write_preview(w.key("replaces").begin_object(), b, *old->plan, old->preview, old->owner);
       w.end_object();
     }
     w.end_object();

@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
 #include "domain/catalogue/consumers.hpp"
+#include "domain/going_live/requirements.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "services/delivery/delivery_policy.hpp"
@@ -126,6 +127,11 @@ std::string read_receiver(bridge& b, json::object_reader& r, domain::consumer_te
   bool is_mail = terms.url.starts_with("smtp");
   if (auto wrong = delivery::complaint_about_receiver(terms.url, b.services().node.webhook_hosts); !wrong.empty())
     r.fail("url", wrong);
+  else if (const auto& node = b.services().node; !node.is_test && terms.url != before &&
+                                                 terms.url.starts_with("http://") &&
+                                                 delivery::route_to(terms.url, {node.webhook_hosts}).may_connect)
+    r.fail("url",
+           "would send customers' data unencrypted: use https://, or list a host of your own network in webhook-allow");
   if (is_mail ? !delivery::is_mail_address(terms.sender) : !terms.sender.empty())
     r.fail("sender", is_mail ? "must be the address that mail comes from, such as tickets@shop.example"
                              : "is only for smtp:// and smtps://");
@@ -166,8 +172,8 @@ std::string terms_json(bridge& b, const std::string& name, const domain::consume
   for (const auto& event : terms.events)
     if (!b.services().models.entry(event))
       doubts.push_back("there is no event " + event + " yet");
-  if (terms.url.starts_with("http://"))
-    doubts.emplace_back("feed records contain customer data, and http:// sends them unencrypted");
+  if (terms.url.starts_with("http://") && b.services().node.is_test)
+    doubts.emplace_back("a live cluster accepts http:// only for the hosts in webhook-allow");
   if (!terms.sender.empty())
     doubts.emplace_back(
         "mail goes out only for events with `notices`: to the address from the checkout (`contact`), or with identity keyed or signed to users whose id is an e-mail address");
@@ -196,6 +202,29 @@ std::string receiver_of(const domain::consumer_terms& terms) {
   return terms.url.substr(0, terms.url.find_first_of("/?", terms.url.find("//") + 2));
 }
 
+/// Goes on with the offset of the first notice that no webhook has sent or will send. A restored cluster's begin at its restore.
+void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& terms,
+                  const std::function<void(feed_offset&)>& go_on) {
+  auto on_reply = [&b, c, terms, go_on](const domain::reply& reply, log_index) {
+    const auto* told = std::get_if<domain::consumers_reply>(&reply);
+    if (told == nullptr)
+      return answer_done(b, c, reply);
+    auto overlaps = [&terms](const domain::consumer& other) {
+      return other.terms.takes_notices() &&
+             (terms.events.empty() ||
+              std::ranges::any_of(terms.events, [&](const auto& event) { return other.terms.covers(event); }));
+    };
+    auto from = std::ranges::any_of(told->consumers, overlaps) ? wall_time::max()
+                                                               : b.services().models.catalogue()->restored_at;
+    b.services().node.feed->locate(from,
+                                   or_fail<feed_offset>(b, c, [go_on, sent = told->notified](feed_offset& offset) {
+                                     advance(offset, sent);
+                                     go_on(offset);
+                                   }));
+  };
+  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{}, on_reply);
+}
+
 void add_consumer(bridge& b, const call_ptr& c) {
   if (!has_feed(b, c))
     return;
@@ -217,10 +246,41 @@ void add_consumer(bridge& b, const call_ptr& c) {
   r.finish();
   if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
     return;
-  find_offset(b, c, from, [&b, c, command, secret](feed_offset& offset) mutable {
+  auto add = [&b, c, command, secret](feed_offset& offset) mutable {
     command.offset = std::move(offset);
     decree(b, c, command, "added", receiver_of(command.terms), 201, terms_json(b, command.name, command.terms, secret));
-  });
+  };
+  bool sends_backlog = command.terms.is_mail() && body->find_set("from") == nullptr &&
+                       b.services().models.catalogue()->feature_level >= domain::mail_backlog_level;
+  sends_backlog ? find_backlog(b, c, command.terms, add) : find_offset(b, c, from, add);
+}
+
+/// Goes on unless the command would take its mail server from a live sale that promises mail.
+void keeping_mail(bridge& b, const call_ptr& c, const domain::control_consumer& command,
+                  const std::function<void()>& go_on) {
+  bool removes = command.action == domain::consumer_action::remove;
+  if (b.services().node.is_test || (!removes && command.action != domain::consumer_action::change))
+    return go_on();
+  auto check = [&b, c, command, removes, go_on](const consumer_list& all) {
+    auto before = domain::terms_of(all);
+    auto after = before;
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if (all[i].name == command.name)
+        after[i] = removes ? domain::consumer_terms{} : command.terms;
+    auto is_closed = [](const views::serving_board& board) {
+      return board.figures().phase == domain::event_phase::closed;
+    };
+    for (const auto& event : b.services().models.all())
+      if (auto plan = event->summary();
+          plan && domain::promises_mail(plan->definition()) && !event->with_board(is_closed))
+        if (const auto& id = plan->definition().id; domain::can_notify(before, id) && !domain::can_notify(after, id))
+          return b.fail(
+              c, errc::action_not_allowed,
+              "the buyers of " + id +
+                  " would get no mail. Add another mail server first, or change this one's URL with `sluicectl webhook set`");
+    go_on();
+  };
+  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{}, or_refuse(b, c, check));
 }
 
 /// Goes on with a command for the consumer in the path, which has its present offset and terms.
@@ -249,8 +309,10 @@ void change_consumer(bridge& b, const call_ptr& c) {
     auto secret = read_terms(b, c, r, command.terms);
     r.finish();
     if (b.accept(c, mistakes) && b.is_active(c, command.level()))
-      decree(b, c, command, "changed", receiver_of(command.terms), 200,
-             terms_json(b, command.name, command.terms, secret));
+      keeping_mail(b, c, command, [&b, c, command, secret] {
+        decree(b, c, command, "changed", receiver_of(command.terms), 200,
+               terms_json(b, command.name, command.terms, secret));
+      });
   });
 }
 
@@ -303,8 +365,9 @@ void act_on_consumer(bridge& b, const call_ptr& c) {
   const auto* deed = Action == domain::consumer_action::remove  ? "deleted"
                      : Action == domain::consumer_action::pause ? "paused"
                                                                 : "resumed";
-  control(b, c, Action,
-          [&b, c, deed](const domain::control_consumer& command) { decree(b, c, command, deed, {}, 204); });
+  control(b, c, Action, [&b, c, deed](const domain::control_consumer& command) {
+    keeping_mail(b, c, command, [&b, c, command, deed] { decree(b, c, command, deed, {}, 204); });
+  });
 }
 
 } // namespace

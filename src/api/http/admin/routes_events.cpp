@@ -1,8 +1,8 @@
 // Admin routes that define, control and delete events.
 #include "api/http/admin/admin_calls.hpp"
 #include "api/http/admin/event_assets.hpp"
-#include "api/http/admin/event_consequences.hpp"
 #include "api/http/admin/event_declaration.hpp"
+#include "api/http/admin/event_review.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "formats/event_file/event_file.hpp"
@@ -77,7 +77,9 @@ void put_event(bridge& b, const call_ptr& c) {
   if (force && !b.is_active(c, domain::define_event{{}, 0, {}, {}, force}.level()))
     return;
   auto shared = std::make_shared<declared_event>(std::move(*declared));
-  add_consequences(b, c, {shared}, [&b, c, shared] {
+  review_files(b, c, {shared}, [&b, c, shared] {
+    if (auto risks = unconfirmed_risks(c, *shared); !risks.empty())
+      return refuse_risks(b, c, risks);
     define_declared(b, c, shared,
                     [&b, c, shared](const domain::reply& reply) { answer_defined(b, c, reply, shared.get()); });
   });
@@ -107,7 +109,7 @@ void plan_event(bridge& b, const call_ptr& c) {
   if (!declared)
     return;
   auto shared = std::make_shared<declared_event>(std::move(*declared));
-  add_consequences(b, c, {shared}, [&b, c, shared] {
+  review_files(b, c, {shared}, [&b, c, shared] {
     std::string text;
     json::json_writer w{text};
     write_dry_run(w.begin_object(), b, c, *shared);

@@ -37,7 +37,7 @@ struct letter_filter {
   std::string kind;
   std::string consumer;
   std::string event;
-  bool skips_refunds = false;
+  bool skips_refunds = false; // unless they are named
 
   bool lets_pass(const listed_letter& l) const {
     return (ids.empty() || std::find(ids.begin(), ids.end(), l.id()) != ids.end()) &&
@@ -207,11 +207,7 @@ void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_lette
       ++*open;
       auto event = domain::event_of(*b.services().models.catalogue(), *id);
       auto session = entity_ref::of_session(event, l.owner.empty() ? domain::restored_owner(*id) : l.owner);
-      if (l.refund == 0)
-        b.partitions().propose(session, domain::retry_charge{*id}, one_less);
-      else
-        b.partitions().propose(session, domain::resolve_refund{*id, l.refund, true, "dead letter retried", c->key_name},
-                               one_less);
+      b.partitions().propose(session, domain::retry_charge{*id}, one_less);
     }
   auto action = retries ? domain::consumer_action::retry : domain::consumer_action::discard;
   for (const auto& [name, facts] : by_consumer) {
@@ -237,8 +233,7 @@ void act_on_letters(bridge& b, const call_ptr& c) {
       .read("kind", f.kind)
       .read("consumer", f.consumer)
       .read("event", f.event)
-      .read("all", all)
-      .read("skipRefunds", f.skips_refunds);
+      .read("all", all);
   read_texts(r, "ids", f.ids, 1'000);
   r.finish();
   if (mistakes.empty() && action != "retry" && action != "discard")
@@ -248,8 +243,7 @@ void act_on_letters(bridge& b, const call_ptr& c) {
     r.fail("ids", "is empty, so nothing was done; leave it out to select with kind, consumer, event or all");
   if (mistakes.empty() && !all && f.ids.empty() && (f.kind + f.consumer + f.event).empty())
     r.fail("ids", "must list dead letters; or select them with kind, consumer, event or all");
-  if (mistakes.empty() && f.skips_refunds && !f.ids.empty())
-    r.fail("skipRefunds", "cannot be combined with ids; leave out the ids of the refunds instead");
+  f.skips_refunds = action == "retry" && f.ids.empty();
   if (!b.accept(c, mistakes))
     return;
   auto settle = [&b, c, retries = action == "retry",
@@ -257,12 +251,11 @@ void act_on_letters(bridge& b, const call_ptr& c) {
     if (found.size() < named)
       return b.fail(c, errc::not_found,
                     "some of these dead letters no longer exist, and nothing was done; list them again");
-    if (std::any_of(found.begin(), found.end(),
-                    [&](const auto& l) { return retries ? l.is_uncertain : l.refund != 0; }))
+    if (std::ranges::any_of(found, [](const auto& l) { return l.refund != 0; }))
       return b.fail(
           c, errc::action_not_allowed,
           retries
-              ? "an uncertain refund may have been paid: check at the provider, then use `sluicectl refund retry` or `sluicectl refund resolve`. Nothing was done; select the other dead letters by their id"
+              ? "a refund is not retried here, since its buyer may have been paid already: check at the provider, then use `sluicectl refund retry` or `sluicectl refund resolve`. Nothing was done"
               : "money that is owed cannot be discarded: pay it in another way, then use `sluicectl refund resolve`. Nothing was done; select the other dead letters by their kind");
     if (!retries && std::any_of(found.begin(), found.end(), [](const auto& l) { return l.is_payment(); }))
       return b.fail(

@@ -1,5 +1,5 @@
 // The admin route for a message to the holders of an event's bookings.
-#include "api/http/routes.hpp"
+#include "api/http/feed_calls.hpp"
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/crypto/crypto.hpp"
@@ -44,9 +44,12 @@ void send_message(bridge& b, const call_ptr& c) {
   command.request_id =
       key ? crypto::sha256_hex(*key + '\n' + command.place + '\n' + command.subject + '\n' + command.text).substr(0, 32)
           : rpc::new_request_id();
-  if (b.accept(c, mistakes) && b.is_active(c, command.level()))
+  auto propose = [&b, c, command] {
     b.partitions().propose(event_of(c), command,
                            [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  };
+  if (b.accept(c, mistakes) && b.is_active(c, command.level())) // the event itself refuses if it has no notices
+    c->plan->definition().notices == domain::notice_languages::off ? propose() : with_mail(b, c, propose);
 }
 
 } // namespace

@@ -1,8 +1,9 @@
 // Admin routes that apply a series file, which stands for one event per date.
-#include "api/http/admin/event_consequences.hpp"
 #include "api/http/admin/event_declaration.hpp"
+#include "api/http/admin/event_review.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
+#include "domain/definition/past_date.hpp"
 #include "formats/event_file/event_file_series.hpp"
 #include "platform/views/json/change_view.hpp"
 
@@ -53,6 +54,28 @@ std::uint64_t fingerprint_of(const declared_events& dates) {
   return all;
 }
 
+/// Those of its dates, each once, and a date that the file may have moved by giving it a new id.
+std::vector<json::document_error> risks_of_series(bridge& b, const call_ptr& c, const declared_events& dates) {
+  std::vector<json::document_error> risks;
+  for (const auto& date : dates)
+    for (auto& one : unconfirmed_risks(c, *date))
+      if (!std::ranges::contains(risks, one.detail, &json::document_error::detail))
+        risks.push_back(std::move(one));
+  if (is_confirmed(c) || std::ranges::all_of(dates, [](const auto& date) { return date->compared != nullptr; }))
+    return risks;
+  auto is_cancelled = [](const views::serving_board& board) { return board.figures().cancellation.has_value(); };
+  auto catalogue = b.services().models.catalogue();
+  for (const auto& entry : catalogue->events) {
+    if (entry.series != c->parameters.front() || entry.starts_at <= b.clock().wall() ||
+        std::ranges::any_of(dates, [&](const auto& d) { return d->definition.id == entry.slug; }))
+      continue;
+    if (auto event = b.services().models.find(entry.slug); !event || !event->with_board(is_cancelled))
+      risks.push_back({errc::definition_invalid, "/dates", domain::dropped_date_text(entry.slug), 0,
+                       error_cause::needs_confirmation});
+  }
+  return risks;
+}
+
 /// Begins the answer with the total admission rate and the dates that the file no longer has, and opens `dates`.
 void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, const declared_events& dates) {
   std::uint64_t rate = 0;
@@ -79,7 +102,10 @@ std::optional<error> write_series_plan(std::string& text, bridge& b, const call_
       first = error{why->code, date->definition.id + ": " + why->detail + "; no date was changed"};
     w.end_object();
   }
-  w.end_array().field("expect", views::expectation_text(fingerprint_of(dates))).end_object();
+  w.end_array();
+  if (!risks_of_series(b, c, dates).empty())
+    w.field("needsConfirmation", true);
+  w.field("expect", views::expectation_text(fingerprint_of(dates))).end_object();
   return first;
 }
 
@@ -126,17 +152,21 @@ void put_series(bridge& b, const call_ptr& c) {
   bool is_applied = std::ranges::all_of(dates, [](const auto& date) { return date->is_applied; });
   if (dates.empty() || !meets_expectation(b, c, fingerprint_of(dates), is_applied))
     return;
-  std::string unused;
-  if (auto why = write_series_plan(unused, b, c, dates))
-    return b.fail(c, *why);
-  add_consequences(b, c, dates, [&b, c, dates] { std::make_shared<series_run>(b, c, dates)->apply_next(); });
+  review_files(b, c, dates, [&b, c, dates] {
+    if (auto risks = risks_of_series(b, c, dates); !risks.empty())
+      return refuse_risks(b, c, risks);
+    std::string unused;
+    if (auto why = write_series_plan(unused, b, c, dates))
+      return b.fail(c, *why);
+    std::make_shared<series_run>(b, c, dates)->apply_next();
+  });
 }
 
 void plan_series(bridge& b, const call_ptr& c) {
   auto dates = series_file(b, c);
   if (dates.empty())
     return;
-  add_consequences(b, c, dates, [&b, c, dates] {
+  review_files(b, c, dates, [&b, c, dates] {
     std::string text;
     write_series_plan(text, b, c, dates);
     b.answer_json(c, 200, std::move(text));

@@ -123,7 +123,8 @@ result<table_request> read_table_request(const net::request& r, reports::report_
 
 std::string file_stem(const table_request& t) {
   bool has_area = !t.query.area.empty() && is_valid_name(t.query.area); // a floor's name can be anything
-  return t.subject + '-' + std::string{word_of(t.query.kind)} + (has_area ? "-" + t.query.area : "");
+  return (t.text.is_test ? "test-" : "") + t.subject + '-' + std::string{word_of(t.query.kind)} +
+         (has_area ? "-" + t.query.area : "");
 }
 
 /// A response, or a workbook that is yet to be written.
@@ -246,6 +247,7 @@ void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector
   request->has_booking_numbers = b.services().models.catalogue()->feature_level >= domain::billing_level;
   request->subject = is_of_all ? "all" : c->parameters.front();
   request->time_zone = time_zone;
+  request->query.is_test = request->text.is_test = b.services().node.is_test;
   const auto& area = request->query.area;
   auto has_area = [&](event_number event) { return may_have_area(b, event, area); };
   if (!area.empty() && (control_in(area) || std::ranges::none_of(events, has_area)))

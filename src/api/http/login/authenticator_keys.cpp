@@ -13,10 +13,13 @@ result<principal> authenticator::principal_of(const net::request& r, domain::key
   auto is_public = [](domain::key_role role) {
     return role == domain::key_role::caller || role == domain::key_role::door;
   };
-  bool in_the_clear = !r.secure && !r.local && !services_.shared.insecure_admin;
+  bool in_the_clear = (r.forwarded_plain || (!r.secure && !r.local)) && !services_.shared.insecure_admin;
   error wants_tls{errc::tls_required,
-                  "keys of any role but caller and door are accepted only over TLS or from this machine; "
-                  "see --tls-cert and --insecure-admin"};
+                  r.forwarded_plain
+                      ? "the proxy says that this request came without TLS, which is accepted only for keys "
+                        "of the roles caller and door; use https://"
+                      : "keys of any role but caller and door are accepted only over TLS or from this "
+                        "machine; see --tls-cert and --insecure-admin"};
   if (in_the_clear && !is_public(needed)) {
     if (!bearer_token(r).empty())
       record_refusal(r, abuse::key_refusal::tls);

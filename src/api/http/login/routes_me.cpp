@@ -1,5 +1,6 @@
 // A buyer's own login: who it is, getting one by mail, signing out, and tokens that need no place in the queue.
 #include "api/http/cors.hpp"
+#include "api/http/feed_calls.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/login/given_tokens.hpp"
 #include "api/http/login/provider_logout.hpp"
@@ -10,6 +11,7 @@
 #include "base/i18n/language.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "domain/going_live/requirements.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "services/login/link_mail.hpp"
 
@@ -134,8 +136,13 @@ void ask_for_link(bridge& b, const call_ptr& c) {
     return b.answer(c,
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
-  answer_done(b, c, domain::done{});
-  look_up_and_mail(b, email, language, 10);
+  with_consumer_terms(b, c, [&b, c, email, language](const auto& all) {
+    if (std::ranges::none_of(all, &domain::consumer_terms::is_mail))
+      return b.fail(c, errc::action_not_allowed,
+                    "a link needs a mail server" + std::string{domain::mail_server_advice});
+    answer_done(b, c, domain::done{});
+    look_up_and_mail(b, email, language, 10);
+  });
 }
 
 /// The login has the link's id, so signing out also ends the link.

@@ -76,7 +76,11 @@ void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seco
            markup_escaped(title) + "</title>";
   for (const auto* sheet : {"base", "controls", "views"})
     r.body += "<link rel=\"stylesheet\" href=\"" + root_for(*call_) + "pages/" + sheet + ".css\">";
-  r.body += "</head><body><main id=\"main\"><div class=\"view view-plain\"><h1>" + markup_escaped(title) +
+  r.body += "</head><body>";
+  if (b.services().node.is_test)
+    r.body +=
+        "<div class=\"banner test\">" + markup_escaped(say(msg("This is a test site."))) + "</div>";
+  r.body += "<main id=\"main\"><div class=\"view view-plain\"><h1>" + markup_escaped(title) +
             "</h1><section class=\"card\">" + body_ + "</section></div></main>" + footer() + "</body></html>";
   if (refresh_seconds > 0)
     r.field("Refresh", std::to_string(refresh_seconds));

@@ -79,6 +79,8 @@ void propose_scan(bridge& b, const call_ptr& c, const found_ticket& found, const
     std::string ticket;
     json::json_writer about{ticket};
     views::write_ticket_fields(about.begin_object(), *c->plan, id, scan->ticket, true);
+    if (scan->is_test || b.services().node.is_test)
+      about.field("test", true);
     about.field("reservationId", to_text(id)).end_object();
     if (scan->why != errc::ok)
       return b.fail(c, scan->why, scan_refusal_text(*scan, c->plan->definition()), ",\"ticket\":" + ticket);

@@ -48,12 +48,13 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   bool is_waiting_page = name == "index.html" &&
                          (!net::own_parameter(c->req.query, "event").empty() || !net::way_back(c->req.query).empty());
   auto coding = best_coding(c->req.accept_encoding);
-  std::string rest{file->bytes.substr(file->fixed_size)};
-  if (!rest.empty())
+  bool is_test = b.services().node.is_test && (name == "index.html" || name == "door.html");
+  auto rest = variable_part(*file, is_test);
+  if (rest.starts_with(fallback_start))
     rest.insert(fallback_start.size(), fallback_card(b, *c, !is_waiting_page));
   auto etag = std::string{"\""}
                   .append(file->digest)
-                  .append(is_waiting_page ? std::to_string(hash_of(rest)) : "")
+                  .append(is_waiting_page || is_test ? std::to_string(hash_of(rest)) : "")
                   .append(coding_name(coding))
                   .append("\"");
   net::response r;

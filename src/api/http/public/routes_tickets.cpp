@@ -2,6 +2,7 @@
 #include "api/http/admin/customer_access.hpp"
 #include "api/http/admin/reservation_lookup.hpp"
 #include "api/http/downloads.hpp"
+#include "api/http/feed_calls.hpp"
 #include "api/http/login/address_check.hpp"
 #include "api/http/login/buyer_login.hpp"
 #include "api/http/public/contact_request.hpp"
@@ -60,7 +61,10 @@ void read_booking(bridge& b, const call_ptr& c, const std::string& owner, const 
                          return b.fail(c, errc::reservation_unknown, "there is no such reservation");
                        if (auto plan = c->event->plan())
                          c->plan = std::move(plan);
-                       then(b, c, {reader, owner, found->bookings.front()});
+                       auto booked = found->bookings.front();
+                       if (b.services().node.is_test) // also if it was free, or comes from a clone's original
+                         booked.booking.account.mode = domain::account_mode::test;
+                       then(b, c, {reader, owner, booked});
                      });
 }
 
@@ -159,7 +163,7 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
   if (!public_url.empty())
     w.field("link", tickets::booking_link(public_url, booking.reservation, key));
   if (opened.reader != booking_reader::link && !contact.email.empty())
-    w.field("email", contact.email).field("emailMuted", contact.muted);
+    w.field("email", contact.email).field("emailMuted", contact.muted || lacks_mail(b, c->plan->definition().id));
   if (!contact.name.empty())
     w.field("name", contact.name);
   if (!contact.language.empty())
@@ -171,6 +175,8 @@ void answer_tickets(bridge& b, const call_ptr& c, const opened_booking& opened) 
   for (auto i = first; i < count && i - first < page_size; ++i) {
     views::write_ticket_fields(w.begin_object(), *c->plan, booking.reservation, all[i],
                                opened.reader == booking_reader::staff);
+    if (booking.account.mode == domain::account_mode::test)
+      w.field("test", true);
     if (all[i].status == domain::ticket_status::valid) {
       tickets::ticket_ref ticket{booking.reservation, all[i].key};
       auto code = signer->code_of(ticket);
@@ -324,7 +330,10 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
                           ascii_lower_case(email) != ascii_lower_case(opened.owner) &&
                           b.services().models.catalogue()->feature_level >= domain::reissue_level;
   using enum domain::reissue_rule;
-  propose_sending(b, c, opened, email, keeps_tickets ? never : replaces_user_id ? always : if_address_changes);
+  auto reissue = keeps_tickets ? never : replaces_user_id ? always : if_address_changes;
+  with_mail(b, c, [&b, c, email, reissue, reader = opened.reader, owner = opened.owner, content = opened.content] {
+    propose_sending(b, c, {reader, owner, content}, email, reissue);
+  });
 }
 
 void show_order_tickets(bridge& b, const call_ptr& c) {

@@ -1,5 +1,6 @@
 #include "api/http/requests/change_request.hpp"
 
+#include "api/http/feed_calls.hpp"
 #include "api/http/requests/request_parsing.hpp"
 #include "platform/views/json/change_view.hpp"
 #include "services/delivery/delivery_policy.hpp"
@@ -69,11 +70,11 @@ result<std::string> key_of_change(const call_ptr& c) {
   return is_preview(c) ? std::string{} : idempotency_key(c->req);
 }
 
-void write_preview(json::json_writer& w, const views::plan_view& plan, const domain::change_preview& preview,
+void write_preview(json::json_writer& w, bridge& b, const views::plan_view& plan, const domain::change_preview& preview,
                    const std::string& user) {
   views::write_preview(w, plan, preview);
   const auto& d = plan.definition();
-  if (d.notices == domain::notice_languages::off || domain::is_restored_owner(user))
+  if (d.notices == domain::notice_languages::off || domain::is_restored_owner(user) || lacks_mail(b, d.id))
     return;
   bool is_vouched = d.has_verified_users();
   w.key("notice").begin_object();
@@ -96,7 +97,7 @@ bool answer_unless_committed(bridge& b, const call_ptr& c, const std::string& us
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("expect", views::expectation_text(preview->fingerprint()));
-  write_preview(w, newest ? *newest : *c->plan, *preview, user);
+  write_preview(w, b, newest ? *newest : *c->plan, *preview, user);
   w.end_object();
   b.answer_json(c, 200, std::move(text));
   return true;

@@ -31,7 +31,7 @@ domain::change_terms read_change_terms(json::object_reader& r, const call_ptr& c
 result<std::string> key_of_change(const call_ptr& c);
 
 /// Writes the fields of a preview, and who gets a notice. `user` and `email` are the booking's.
-void write_preview(json::json_writer& w, const views::plan_view& plan, const domain::change_preview& preview,
+void write_preview(json::json_writer& w, bridge& b, const views::plan_view& plan, const domain::change_preview& preview,
                    const std::string& user);
 
 /// Answers the call if the reply is a refusal or a preview. `user`: the booking's.

@@ -42,7 +42,7 @@ result<json::document> optional_json_body(const net::request& r, const net::serv
 }
 
 net::response validation_problem(std::span<const json::document_error> mistakes, std::string_view request_id,
-                                 std::string_view path) {
+                                 std::string_view path, std::string_view summary) {
   // A single mistake of status 400, such as an unknown field, makes the whole answer 400; otherwise it is 422.
   auto worst =
       std::find_if(mistakes.begin(), mistakes.end(), [](const auto& m) { return net::status_of(m.code) == 400; });
@@ -59,7 +59,8 @@ net::response validation_problem(std::span<const json::document_error> mistakes,
         .field("cause", m.cause)
         .end_object();
   w.end_array();
-  return net::problem(first.code, first.pointer + " " + first.detail, request_id, path, extra);
+  return net::problem(first.code, summary.empty() ? first.pointer + " " + first.detail : std::string{summary},
+                      request_id, path, extra);
 }
 
 result<std::uint64_t> query_number(const net::request& r, std::string_view name, std::uint64_t otherwise) {

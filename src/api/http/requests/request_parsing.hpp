@@ -23,7 +23,7 @@ result<json::document> optional_json_body(const net::request& r, const net::serv
 
 /// The problem response that lists up to 100 of a body's `mistakes`, of which there must be at least one.
 net::response validation_problem(std::span<const json::document_error> mistakes, std::string_view request_id,
-                                 std::string_view path);
+                                 std::string_view path, std::string_view summary = {});
 
 /// A whole number from the query, at most 2^53; `otherwise` if the parameter is absent.
 result<std::uint64_t> query_number(const net::request& r, std::string_view name, std::uint64_t otherwise);

@@ -3,7 +3,7 @@ import { checkLogin, dropLogin } from './client/account.js';
 import { showAccount } from './account/account_bar.js';
 import { now, onEvent, onLoginEnded, onTrouble, Problem } from './client/api.js';
 import { setTitle, wear } from './ui/appearance.js';
-import { el, say, setText } from './ui/dom.js';
+import { el, say, setText, showTestNotice } from './ui/dom.js';
 import { t } from './ui/format.js';
 import { takeOver } from './queue/hand_over.js';
 import { watchHealth } from './client/health.js';
@@ -171,6 +171,7 @@ function showFrame() {
   stepList.setAttribute('aria-label', t('Steps to your booking'));
   setText(document.querySelector('.skip'), t('Skip to content'));
   document.querySelector('.view')?.setAttribute('data-loading', t('Loading…'));
+  showTestNotice(t('This is a test site.'));
   showSteps(stepShown);
   offerLanguages();
 }

@@ -1,6 +1,6 @@
 // The page for door staff: sign in, choose the event, scan. A ticket's QR code is a link to this page, with the ticket's code as
 // its fragment; `#key=KEY` signs in.
-import { button, el } from '../buyer/ui/dom.js';
+import { button, el, showTestNotice } from '../buyer/ui/dom.js';
 import { clock, date } from '../buyer/ui/format.js';
 import { t } from '../console/frame/words.js';
 import { offerLanguages } from '../buyer/ui/language_switch.js';
@@ -107,6 +107,7 @@ function followLink() {
 }
 
 document.title = t('Check-in');
+showTestNotice(t('Test cluster: no booking here is real.'));
 offerLanguages();
 addEventListener('hashchange', followLink);
 // A browser may load a link in advance, and nobody would see the verdict.

@@ -64,7 +64,7 @@ export function scanCard(event, code, onChange) {
    * @param {HTMLElement} [action]
    */
   function show(verdict, [heading, more], ticket, action) {
-    const lines = [ticket && placeOf(ticket), ticket?.ticketTypeName].filter(Boolean);
+    const lines = [ticket?.test && t('Test booking: not paid with real money'), ticket && placeOf(ticket), ticket?.ticketTypeName].filter(Boolean);
     card.dataset.verdict = verdict;
     card.replaceChildren(
       ...[el('h2', { text: heading }), ...lines.map((text) => el('p', { class: 'what', text })), more && el('p', { text: more }), action].filter(Boolean),

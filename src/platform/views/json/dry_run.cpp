@@ -58,9 +58,10 @@ void doubt_second_draws(const event_view& event, const domain::event_definition&
   for (const auto& phase : domain::phases_of(next))
     if (auto known = std::ranges::find(raffles, phase.id, &domain::past_raffle::phase_id);
         phase.raffle && phase.opens_after(now) && known != raffles.end() && known->progress.replaced)
-      doubts.push_back({domain::pointer_in_phase(next, phase, "raffle"),
-                        "was drawn already, so the later opening has no draw, and admits people in order of arrival. "
-                        "For another draw, make it an entry of `sale.phases` with a new id"});
+      doubts.push_back(
+          domain::risk(domain::pointer_in_phase(next, phase, "raffle"),
+                       "was drawn already, so the later opening has no draw, and admits people in order of arrival. "
+                       "For another draw, make it an entry of `sale.phases` with a new id"));
 }
 
 } // namespace
@@ -137,7 +138,8 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
         {undone, "/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
   }
   std::string phase{event.with_board([](const serving_board& board) { return word_of(board.figures().phase); })};
-  bool is_closed_early = phase == "CLOSED" && (!current.sale_closes_at || now < *current.sale_closes_at);
+  bool is_closed_early = phase == "CLOSED" && feature_level < domain::lasting_close_level &&
+                         (!current.sale_closes_at || now < *current.sale_closes_at);
   std::string command = phase == "PAUSED" && next.phases.empty() ? "pause"
                         : phase == "DRAINING"                    ? "drain"
                         : is_closed_early                        ? "close"
@@ -174,6 +176,8 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
     if (group.codes.empty() && group.conditions().empty() && groups.find(group.id) == nullptr)
       all.push_back({undone, "/buyerGroups",
                      "no longer have '" + group.id + "': anybody whom staff have added to it loses what it allows"});
+  for (auto& one : all) // a rate decides only how long people wait
+    one.needs_confirmation = !one.pointer.starts_with("/admission/") || one.pointer == "/admission/mode";
   return all;
 }
 
@@ -187,10 +191,11 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   doubt_second_draws(event, next, now, doubts);
   auto sold = event.with_board([](const serving_board& board) { return board.figures().sold; });
   if (sold > 0 && next.starts_at != current.starts_at)
-    doubts.push_back({"/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +
-                                       " to " + json::local_text(next.starts_at, next.time_zone) + ", and with it " +
-                                       std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
-                                       ". Another performance needs an id of its own"});
+    doubts.push_back(
+        domain::risk("/startsAt", "moves the event from " + json::local_text(current.starts_at, current.time_zone) +
+                                      " to " + json::local_text(next.starts_at, next.time_zone) + ", and with it " +
+                                      std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
+                                      ". Another performance needs an id of its own"));
   bool has_queue =
       event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;

@@ -61,10 +61,11 @@ private:
 } // namespace
 
 result<std::string> report_page(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked,
-                                const bookings::event_filter& needs_payments) {
+                                const bookings::event_filter& needs_payments, bool is_test) {
   auto query = reports::read_query(asked.report, asked.grouping, asked.place);
   if (!query)
     return query.why();
+  query->is_test = is_test;
   auto page =
       reports::event_report(archived_bookings{all, event}, event, *query, asked.cursor, asked.count, needs_payments);
   if (!page)

@@ -8,7 +8,7 @@ namespace sluice::audit {
 
 /// One page, as `reports::encode_page` writes it. Blocks.
 result<std::string> report_page(const archive& all, const domain::placed_event& event, const rpc::sale_request& asked,
-                                const bookings::event_filter& needs_payments = {});
+                                const bookings::event_filter& needs_payments = {}, bool is_test = false);
 
 /// What cancelling the event would refund now. Blocks.
 std::int64_t cancellation_refund(const archive& all);

@@ -43,7 +43,7 @@ void translate(feed_line& line, const std::string& language) {
 } // namespace
 
 bool needs_contact(const feed_line& line, const domain::consumer_terms& terms) {
-  return line.for_customer && line.for_customer->asks_contact && takes_notices(terms);
+  return line.for_customer && line.for_customer->asks_contact && terms.takes_notices();
 }
 
 std::variant<feed_line, attempt> address_notice(feed_line line, bool is_mail, const domain::reply& contact,

@@ -69,7 +69,9 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     bool is_opened_by_definition = l.defined_at == at.index && !due(before, at.wall).opens_after(at.wall);
     if (is_opened_by_hand && needs_draw)
       l.closed_raffle = l.phase_id;
-    if ((is_opened_by_hand || is_opened_by_definition) && !needs_draw)
+    else if (is_opened_by_hand)
+      l.raffle = raffle_stage::over;
+    else if (is_opened_by_definition && !needs_draw)
       l.may_have_opened = true;
     if (l.defined_at == at.index && due(before, at.wall).opens_after(at.wall))
       l.may_be_postponed = true;
@@ -81,7 +83,9 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
     auto has_this_opening = [&next](const auto& p) { return p.id == next.id && p.opens_at == next.opens_at; };
     if (next.opens_after(at.wall) && std::ranges::none_of(domain::phases_of(before), has_this_opening)) {
       bool was_paused = l.flags.paused;
+      bool was_closed = l.flags.closed;
       back_to_schedule(at, l);
+      l.flags.closed = l.flags.closed || (was_closed && at.level >= domain::lasting_close_level);
       l.flags.paused = l.flags.paused || (was_paused && !d->phases.empty());
     }
     if (at.level >= queue_rules_level) {
@@ -121,9 +125,9 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
     return fail(at, event, "'" + f.what + "', which nobody asked for");
   ++run_.counts[deed::controlled];
   bool opens_later = due(*l.definition, at.wall).opens_after(at.wall);
-  bool has_phases = !l.definition->phases.empty();
+  bool close_lasts = !l.definition->phases.empty() || at.level >= domain::lasting_close_level;
   if (f.what == "open")
-    l.flags = {l.flags.opened || !(has_phases && l.flags.closed && opens_later), false, false, false};
+    l.flags = {l.flags.opened || !(close_lasts && l.flags.closed && opens_later), false, false, false};
   else if (f.what == "pause")
     l.flags.paused = true;
   else if (f.what == "resume")
@@ -132,7 +136,7 @@ void line_checker::controlled(const entry_stamp& at, event_number event, line& l
     l.flags.draining = true;
   else if (f.what == "close") {
     l.flags.closed = true;
-    if (opens_later && !has_phases)
+    if (opens_later && !close_lasts)
       back_to_schedule(at, l);
   } else if (f.what == "cancelled") {
     if (std::exchange(l.cancelled_at, at.index))

@@ -32,6 +32,7 @@ export function ticketCard(ticket, event, nth, all) {
       { class: 'ticket-text' },
       el('p', { class: 'muted small', text: t('Ticket {number} of {total}', { number: nth, total: all }) }),
       el('h3', { text: place }),
+      ticket.test && el('p', { class: 'ticket-type', text: t('Test booking') }),
       ticket.ticketTypeName && el('p', { class: 'ticket-type', text: localName(ticket.ticketTypeName, event) }),
       ticket.extra && el('p', { class: 'ticket-type', text: t('Not an admission ticket') }),
       el('p', { text: event.name }),

@@ -3,7 +3,7 @@ import { seatName } from '../booking/order_text.js';
 
 /**
  * @typedef {{ticketId: string, status: string, name?: string, seat?: string, row?: string, number?: string,
- *   ticketTypeName?: string, extra?: string, shortCode?: string, qrSvg?: string, checkIn?: {at: string, by?: string, scanId?: string}}} Ticket
+ *   ticketTypeName?: string, extra?: string, test?: boolean, shortCode?: string, qrSvg?: string, checkIn?: {at: string, by?: string, scanId?: string}}} Ticket
  */
 
 /**

@@ -24,6 +24,11 @@ export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
 
+/// Only a test cluster adds this notice to the page.
+export function showTestNotice(text) {
+  for (const notice of document.querySelectorAll('.banner.test')) setText(notice, text);
+}
+
 export function button(text, call, props = {}) {
   return el('button', { type: 'button', ...props, on: { click: call }, text });
 }

@@ -37,7 +37,7 @@ const retryAll = () => ({
     el('p', { text: t('Failed and uncertain refunds are left out. Settle each of them in its row.') }),
   ),
   confirm: t('Retry'),
-  run: () => settle({ action: 'retry', all: true, skipRefunds: true }),
+  run: () => settle({ action: 'retry', all: true }),
   done: t('Done.'),
 });
 

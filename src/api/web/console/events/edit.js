@@ -43,7 +43,7 @@ function settingsOf(/** @type {any} */ file) {
     /^\d{4}-/.test(owner?.[key] ?? '') && {
       id: owner === file ? key : `sale/${owner.id}/${key}`,
       name,
-      hasSaleEnd: Boolean(lastPhase(file).closesAt),
+      hasSaleEnd: /^\d{4}-/.test(lastPhase(file).closesAt ?? ''),
       shown: moment(owner[key], timeZone),
       input: { name: 'value', type: 'datetime-local', required: true, value: localInput(owner[key], timeZone), hint: timeZone },
       set: (typed) => void (owner[key] = typed),
@@ -96,7 +96,7 @@ async function change(eventId, shown) {
     setting.set(values.value);
     if (values.movesEnd && setting.hasSaleEnd) {
       // Only the node knows which moment the typed time is in the event's zone.
-      const moved = await api('POST', `${target}/plan`, { body: { ...file, sale: undefined }, query });
+      const moved = await api('POST', `${target}/plan`, { body: { ...file, sale: { closesAt: 'never' } }, query });
       lastPhase(file).closesAt = new Date(Date.parse(lastPhase(file).closesAt) + Date.parse(moved.startsAt) - Date.parse(startsAt)).toISOString();
     }
     plan = { ...(await api('POST', `${target}/plan`, { body: file, query })), id: eventId };

@@ -1,5 +1,5 @@
 // The page around a view: navigation, heading, and the choice of the view by the address.
-import { button, el } from '../../buyer/ui/dom.js';
+import { button, el, showTestNotice } from '../../buyer/ui/dom.js';
 import { language } from '../../buyer/ui/format.js';
 import { languageName } from '../../buyer/ui/language_switch.js';
 import { setLanguage } from '../../buyer/client/store.js';
@@ -135,6 +135,7 @@ export async function start(views, whileSignedIn) {
     if (session() && !isLimited()) whileSignedIn(signedIn.signal);
     else if (session()) api('GET', '/session').catch(() => {}); // nothing else may notice that it has ended
   }
+  showTestNotice(t('Test cluster: no booking here is real.'));
   byId('menu').setAttribute('aria-label', t('Main menu'));
   byId('skip').textContent = t('Skip to the content');
   byId('skip').addEventListener('click', () => byId('main').focus());

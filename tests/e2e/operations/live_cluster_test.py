@@ -1,0 +1,93 @@
+"""Live and test clusters as an operator meets them: refusals, the restore's purpose, and mail that waited for a server."""
+import subprocess
+
+from harness import LIVE, PROGRAMS, AnonymousCustomer, Case, definition, main, wait_for
+from readers import MailSink
+
+SHOW = """\
+id: show
+name: Show
+startsAt: 2031-05-01T20:00
+timeZone: Europe/Berlin
+categories: [{id: seat, price: 120.00}]
+areas: [{id: floor, category: seat, capacity: 9}]
+contact: required
+"""
+SAFE = ("--backup-destination", "none", "--trusted-proxy", "127.0.0.1", "--public-url", "https://tickets.example", "--payment-mode", "live")
+FIXES = ("backup-destination", "trusted-proxy", "payment-mode", "webhook add", "public-url")
+
+
+class Modes(Case):
+    def setUp(self):
+        self.sink = MailSink()
+        self.programs.append(self.sink)
+        self.file = self.folder / "show.yaml"
+        self.file.write_text(SHOW)
+
+    def node(self, name, *options):
+        return self.make_node("--webhook-allow", "127.0.0.1", *options, name=name)
+
+    def add_mail_server(self, node):
+        node.admin("POST", "/webhooks", {"name": "mail", "url": self.sink.url, "sender": "box@tickets.example"})
+
+    def test_a_live_cluster_names_every_fix_and_a_test_cluster_the_same(self):
+        live = self.node("live").start(env=LIVE)
+        refused = live.ctl("event", "apply", "-f", self.file)
+        checked = self.node("test", "--test").start(env=LIVE).ctl("event", "check", "-f", self.file)
+        self.assertEqual((refused.returncode, checked.returncode), (1, 0), (refused, checked))
+        for fix in FIXES:
+            self.assertIn(fix, refused.stderr)
+            self.assertIn(fix, checked.stdout + checked.stderr)
+        live.stop()
+        live.options += SAFE
+        self.add_mail_server(live.start(env=LIVE))
+        self.assertEqual(live.ctl("event", "apply", "-f", self.file).returncode, 0)
+
+        live.stop()
+        live.options = ()
+        live.start(env=LIVE)
+        wait_for(lambda: "SALE_UNSAFE" in [f["code"] for f in live.admin("GET", "/cluster")["findings"]], 20, "the alert", 0.2)
+        AnonymousCustomer(live, "show").enter().hold_area("floor", 1)
+
+    def test_the_mode_cannot_be_changed(self):
+        live, test = self.node("stays-live").start(env=LIVE), self.node("stays-test").start()
+        for node, more in ((live, ("--test",)), (test, SAFE)):
+            node.stop()
+            node.options += more
+            self.assertEqual(node.start(wait=False, env=LIVE).process.wait(30), 1)
+        self.assertIn("this is a test cluster", test.log_text())
+
+    def test_a_restore_of_a_live_cluster_must_say_what_it_is_for(self):
+        original = self.node("original", *SAFE).start(env=LIVE)
+        self.add_mail_server(original)
+        original.admin("POST", "/backups", {})
+        backup = next((original.data / "backups").iterdir())
+
+        def restore(node, *purpose):
+            return subprocess.run([PROGRAMS / "sluiced", "--data", node.data, "--listen", "127.0.0.1:0", "--restore", backup, *purpose,
+                                   "--exit-after-restore"], env=LIVE, capture_output=True, text=True, timeout=60)
+        clone, successor = self.node("clone", "--payment-mode", "test"), self.node("successor", *SAFE)
+        self.assertRegex(restore(clone).stderr, "--clone.*--take-over|--take-over.*--clone")
+        for node, purpose, mode, webhooks in ((clone, "--clone", "test", 0), (successor, "--take-over", "live", 1)):
+            self.assertEqual(restore(node, purpose).returncode, 0)
+            self.assertRegex(node.start(env=LIVE).admin("GET", "/cluster")["clusterId"], f"^sluice-{mode}-")
+            wait_for(lambda: len(node.admin("GET", "/webhooks")["webhooks"]) == webhooks, 20, f"{webhooks} webhooks")
+
+    def test_promised_mail_goes_out_once_and_when_a_server_exists(self):
+        node = self.node("mail", "--public-url", "https://tickets.example").start()
+        node.put_event(definition("show", price=0, identity="anonymous", tickets=True, contact="required"))
+
+        def book(seat, email):
+            buyer = AnonymousCustomer(node, "show").enter()
+            self.assertEqual(buyer.try_pay(buyer.hold(seat), {"method": "free", "email": email}).status, 202)
+        for seat, email in (("A-1-1", "ann@example.org"), ("A-1-2", "bob@example.org")):
+            book(seat, email)
+            self.add_mail_server(node)
+            wait_for(lambda: self.sink.mail and self.sink.mail[-1]["To"] == email, 30, "the mail")
+            wait_for(lambda: node.admin("GET", "/webhooks")["webhooks"][0]["lagMs"] == 0, 30, "the webhook has stored its offset", 0.2)
+            node.admin("DELETE", "/webhooks/mail")
+        self.assertEqual([mail["To"] for mail in self.sink.mail], ["ann@example.org", "bob@example.org"])
+
+
+if __name__ == "__main__":
+    main()
