@@ -105,6 +105,7 @@ class Concert(ConsoleTest):
         self.assertEqual((moved["startsAt"], moved["categories"][0]["price"]), (f"{NEXT_YEAR}-06-18T17:30:00.000Z", 3000))
 
     def write_to_holders(self):
+        self.addCleanup(self.stack.add_mail_server(EVENT))
         self.go(f"/events/{EVENT}/holders", "Cancel this date…")
         self.browser.press("main button", "Write to the ticket holders…")
         self.fill(subject="North entrance", text="Use <b>it</b>.")

@@ -38,6 +38,7 @@ class Support(ConsoleTest):
         self.browser.press("button", "Search" if language == "en" else "검색")
 
     def test_an_operator_refunds_once_exchanges_and_resends(self):
+        self.addCleanup(self.stack.add_mail_server("gig"))
         self.sell("gig", "ann", "A-2-1", card=DECLINED)
         booked = self.sell("gig", "ann", "A-1-1", "A-1-2")
         self.open("/support")

@@ -325,5 +325,5 @@ class Operations(ConsoleTest):
 
 
 if __name__ == "__main__":
-    World.options = ("--alert-after", "1s", "--webhook-allow", "127.0.0.1")
+    World.options = ("--alert-after", "1s")
     main()

@@ -275,7 +275,7 @@ class Walk(Running):
         self.ask("DELETE", "/admin/v1/blocklist/203.0.113.9", 204, token=key)
         self.ask("GET", "/admin/v1/edge", 200, token=key)
         self.ask("POST", "/admin/v1/events/concert/plan", 200, {**file, "name": "Another name"}, key)
-        series = {"id": "tour", "name": "Tour", "dates": ["2030-04-12T20:00"], "categories": file["categories"],
+        series = {"id": "tour", "name": "Tour", "timeZone": "UTC", "dates": ["2030-04-12T20:00"], "categories": file["categories"],
                   "areas": file["areas"]}
         self.ask("POST", "/admin/v1/series/tour/plan", 200, series, key)
         self.ask("PUT", "/admin/v1/series/tour", 200, series, key)
@@ -525,6 +525,7 @@ class Walk(Running):
     def tickets(self):
         key = self.stack.key
         self.stack.put_event(**{**CONCERT, "id": "gala", "payment": "external", "tickets": True, "contact": "optional"})
+        self.addCleanup(self.stack.add_mail_server("gala"))
         token, admission = self.stack.enter("gala", "ada")
         hold = self.stack.hold("gala", admission, {"seats": ["A-1-1"]})[1]["holdId"]
         booked = self.send_example(f"/api/v1/events/gala/holds/{hold}/book", 200, key, amount=8900, email="ada@example.org")["reservationId"]

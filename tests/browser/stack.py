@@ -5,6 +5,7 @@ import urllib.parse
 
 from hosted_provider import HostedProvider, url_of
 from programs import Node
+from readers import MailSink
 from web import Client, header_fields
 
 NEXT_YEAR = time.gmtime().tm_year + 1  # a node refuses a new event that began more than a month ago
@@ -23,7 +24,7 @@ class Stack:
 
     def __init__(self, data, output, options=()):
         self.provider = HostedProvider(data)
-        self.node = Node(data, self.provider.port, *options)
+        self.node = Node(data, self.provider.port, "--webhook-allow", "127.0.0.1", *options)
         self.provider.attach(self.node)
         for program in (self.provider, self.node):
             program.log = output / program.log.name
@@ -46,6 +47,16 @@ class Stack:
                       "admission": {"usersPerMinute": 60000, "maxActiveUsers": 1000}, **event}
         self.node.put_event(definition)
 
+    def add_mail_server(self, event):
+        """Returns the function that removes it."""
+        sink = MailSink()
+        self.admin("POST", "/webhooks", {"name": "mail", "url": sink.url, "sender": "box@tickets.example", "events": [event]})
+
+        def remove():
+            self.admin("DELETE", "/webhooks/mail")
+            sink.end()
+        return remove
+
     def stats(self, event):
         return self.node.stats(event)
 
@@ -53,6 +64,8 @@ class Stack:
 
     def join(self, event, user):
         status, answer = http("POST", f"{self.url}/api/v1/events/{event}/queue", {"userId": user} if user else {})
+        if status == 422 and "identity is anonymous" in answer["detail"]:
+            return self.join(event, None)
         assert status in (200, 202), answer
         return answer
 

@@ -65,6 +65,7 @@ class Tickets(PageTest):
 
     def test_the_code_on_the_screen_admits_once(self):
         self.sell(SMALL, tickets=True, contact="required")
+        self.addCleanup(self.stack.add_mail_server(self.event))
         self.join()
         self.choose("room-1-1")
         self.browser.type("input[type=email]", "ada@example.org")

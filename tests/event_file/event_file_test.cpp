@@ -13,7 +13,7 @@ using namespace sluice::json;
 namespace {
 
 const char* small = R"({
-  "id": "demo", "name": "Demo", "startsAt": "2026-12-24T19:30", "timeZone": "Asia/Seoul",
+  "id": "demo", "name": "Demo", "startsAt": "2026-12-24T19:30", "timeZone": "Asia/Seoul", "currency": "EUR",
   "sale": {"opensAt": "2026-11-01T10:00:00+09:00"},
   "categories": [{"id": "a", "price": 1000}, {"id": "b", "price": 0}],
   "sections": [{"id": "s", "blocks": [

@@ -316,6 +316,13 @@ TEST_CASE("catalogue: named columns link lectures with labs, and give cross-list
     d.groups.front().eligible = {"passed"};
     CHECK(built(listed(table, as_catalogue(), columns), d).groups.front().eligible == d.groups.front().eligible);
   }
+  SECTION("lines that name only each other are refused") {
+    table.replace(table.find("ART1-A, "), 8, "").replace(table.find("HIS1-A, "), 8, "");
+    CHECK_THAT(said(listed(table, as_catalogue(), columns)), Contains("list all sections of the class"));
+  }
+  SECTION("buyers are anonymous") {
+    CHECK(d.identity == domain::identity_mode::anonymous);
+  }
   SECTION("lines of one class must agree") {
     table.replace(table.rfind("25"), 2, "30");
     CHECK_THAT(said(listed(table, as_catalogue(), columns)),

@@ -20,7 +20,8 @@ areas:
   - {id: floor, category: a, capacity: 5}
 )";
 
-const std::string with_parking = header + R"(limitPerUser: 4
+const std::string with_parking = header + R"(currency: EUR
+limitPerUser: 4
 categories: [{id: a, price: 30.00}, {id: car, price: 8.00}]
 groups: [{id: cars, extra: true}]
 areas: [{id: floor, category: a, capacity: 5}, {id: parking, category: car, capacity: 90, groups: cars}]
@@ -54,6 +55,17 @@ TEST_CASE_METHOD(event_files, "defaults: a whole price is refused in YAML, unles
   };
   CHECK(from_json("120").definition.categories[0].price == 120);
   CHECK_THAT(lines(from_json("50").doubts), Contains("is 0.50 EUR"));
+}
+
+TEST_CASE_METHOD(event_files, "defaults: prices are not taken for euros where the euro is foreign",
+                 "[tools][defaults]") {
+  auto silent = with(shortest, "currency: EUR\n", "");
+  auto told = mistakes(with(silent, "30.00", "55000"));
+  CHECK_THAT(told, Contains("/currency is required") && Contains("write KRW") && !Contains("decimals"));
+  CHECK_THAT(mistakes(with(silent, "Asia/Seoul", "Europe/London")), Contains("write GBP"));
+  for (const auto& file :
+       {with(silent, "Asia/Seoul", "Europe/Berlin"), with(silent, "Asia/Seoul", "UTC"), with(silent, "30.00", "0")})
+    CHECK(definition(file).currency == "EUR");
 }
 
 TEST_CASE_METHOD(event_files, "defaults: an extra has the event's limit, unless it sets its own", "[tools][defaults]") {

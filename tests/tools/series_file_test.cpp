@@ -92,7 +92,8 @@ TEST_CASE_METHOD(series_files, "series: a mistake is reported once, where it is 
     CHECK(std::ranges::count(told, '\n') == 1);
   }
   write("hall.yaml", hall + "currency: EUR\n");
-  CHECK_THAT(mistakes(with(hamlet, "dates:", "currency: USD\ndates:")), StartsWith("e.yaml:7 /currency") && Contains("--currency"));
+  CHECK_THAT(mistakes(with(hamlet, "dates:", "currency: USD\ndates:")),
+             StartsWith("e.yaml:7 /currency") && Contains("--currency"));
   write("hall.yaml", with(hall, "category: back", "category: bakc"));
   CHECK(mistakes(hamlet) ==
         "hall.yaml:12 /sections/0/blocks/1/category names no category of this event; did you mean back?\n");

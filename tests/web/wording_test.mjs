@@ -21,7 +21,7 @@ const otherFeatures = new RegExp(
     /\bpa(y|id)|price|cost|charged|refund|\bcard|\bbank|\bshop|box office|^Free$|Booking fee|Settled by|has to check it/,
     /^On its way$|^Choose again and try|^Contact the organiser|held (for you )?until|^Your order is stored/, // only after a payment
     /seat|ticket type|of the type/,
-    /entrance|unused tickets|as PDF|Print tickets|^Your tickets$|^Ticket |^Short code|QR code/,
+    /entrance|unused tickets|as PDF|Print tickets|^Your tickets$|^Ticket |^Test booking$|^Short code|QR code/,
     /^One (fewer|more)|^Quantity|^At most|^(Also a|A)vailable|of \{\w+\} (still )?available/,
     /replaces|take back|other date|^To rebook|Buy it|as well$|^Exchange or return$|^Return some$/,
   ]

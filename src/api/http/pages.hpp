@@ -41,7 +41,7 @@ std::span<const embedded_file> embedded_files();
 inline std::string variable_part(const embedded_file& file, bool is_test) {
   std::string rest{file.bytes.substr(file.fixed_size)};
   if (is_test && !rest.empty())
-    rest.insert(rest.rfind(body_end), R"(<div class="banner test">This is a test site.</div>)");
+    rest.insert(rest.rfind(body_end), R"(<aside class="banner test">This is a test site.</aside>)");
   return rest;
 }
 

@@ -260,7 +260,7 @@ reply consumers::on(const moment& at, consumer& of, const control_consumer& c, e
     std::erase_if(of.letters, [&](const letter& l) { return facts.contains(l.last.fact); });
     return done{};
   case consumer_action::remove:
-    if (at.now.level >= mail_backlog_level && of.terms.takes_notices())
+    if (at.now.level >= mail_backlog_level && of.terms.takes_notices() && of.terms.events.empty())
       advance(state_.notified, of.offset);
     state_.all.erase(c.name);
     return done{};

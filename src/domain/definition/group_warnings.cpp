@@ -35,7 +35,7 @@ void warn_of_extras(const event_definition& d, std::vector<definition_error>& wa
     if (extra_group_of(d, area) == nullptr) {
       if (looks_like_one(area))
         warnings.push_back(
-            risk(pointer_to("/areas", i), "('" + area.id +
+            risk(pointer_to("/areas", i), "('" + area.name +
                                               "') looks like an extra, but counts as a seat and admits its "
                                               "holder: put it into a group with `extra: true`"));
     } else if (!category.lists_ticket_types && std::ranges::any_of(d.ticket_types, has_any_price)) {

@@ -33,8 +33,7 @@ bool leave_past_date(event_definition& date, const event_definition& current, wa
 }
 
 std::string dropped_date_text(const std::string& id) {
-  return "lack " + id +
-         ", which would stay on sale beside the new dates. If it is postponed, give its new date `id: " + id +
+  return "lack " + id + ", which would stay on sale. If it is postponed, give its new date `id: " + id +
          "`, or its booked seats are sold again; if it is off, cancel it first";
 }
 

@@ -211,8 +211,8 @@ private:
 
 void add_doubts_about_sale_settings(const event_definition& definition, std::vector<definition_error>& doubts) {
   if (definition.contact != contact_policy::off && definition.notices == notice_languages::off)
-    add_doubt(doubts, "/contact",
-              "asks for an e-mail address, but no mail is sent with `notices: off`: set a language");
+    add_doubt(doubts, risk("/contact", "asks for an e-mail address, but no mail is sent with `notices: off`: delete "
+                                       "that line, unless your shop mails the buyers itself"));
   if (sale_settings_level_of(definition) >= sale_settings_level)
     doubt_unused_categories(definition, doubts);
   doubt_ticket_types(definition, doubts);

@@ -3,6 +3,8 @@
 #include "domain/feature_level.hpp"
 #include "domain/payment/restores.hpp"
 
+#include <algorithm>
+
 namespace sluice::domain {
 
 namespace {
@@ -36,7 +38,12 @@ void sale_guard::follow_definition(event_context& ctx, const define_event& c, co
   if (!ctx.is_active(accounts_level))
     return;
   const auto& d = ctx.definition();
-  auto is_paid = [](const event_definition& of) { return takes_money(of) || of.pays_externally(); };
+  constexpr std::uint32_t type_prices_level = 9; // before it, only the prices of categories count
+  auto is_paid = [&ctx](const event_definition& of) {
+    auto has_price = [](const auto& category) { return category.price > 0; };
+    return of.pays_externally() ||
+           (ctx.is_active(type_prices_level) ? takes_money(of) : std::ranges::any_of(of.categories, has_price));
+  };
   bool is_other_sale = before == nullptr || !is_paid(before->definition) || before->definition.payment != d.payment;
   auto found = state_.found;
   if (c.after_restore && is_other_sale && is_paid(d))

@@ -1,6 +1,7 @@
 #include "domain/payment/restores.hpp"
 
 #include "base/core/hash/sha256.hpp"
+#include "domain/definition/lookups.hpp"
 
 #include <algorithm>
 
@@ -40,7 +41,10 @@ std::optional<event_number> discarded_number_of(const catalogue_update& catalogu
 }
 
 bool takes_money(const event_definition& d) {
-  return std::any_of(d.categories.begin(), d.categories.end(), [](const auto& c) { return c.price > 0; });
+  return std::ranges::any_of(d.categories, [&d](const auto& category) {
+    return category.price > 0 ||
+           std::ranges::any_of(d.ticket_types, [&](const auto& type) { return price_of(type, category) > 0; });
+  });
 }
 
 mismatches stop_for_restore(const placed_event& placed, bool awaits_list, bool awaits_orders) {

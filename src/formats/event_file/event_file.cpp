@@ -6,6 +6,7 @@
 #include "base/json/times.hpp"
 #include "base/net/client_address.hpp"
 #include "domain/money.hpp"
+#include "domain/payment/restores.hpp"
 #include "domain/privacy/retention.hpp"
 #include "formats/event_file/event_file_assets.hpp"
 #include "formats/event_file/event_file_billing.hpp"
@@ -157,6 +158,9 @@ public:
     if (zone.empty())
       r.fail("timeZone", "is not a known IANA time zone such as Europe/Berlin (is the package tzdata installed?)");
     d_.time_zone = zone.empty() ? "UTC" : zone;
+    auto written_currency = d_.currency;
+    if (!r.has("currency")) // so that the prices get no errors of their own
+      d_.currency = usual_currency(d_.time_zone);
     if (auto at = time(r, "startsAt", true))
       d_.starts_at = *at;
     d_.local_date = json::local_date(d_.starts_at, d_.time_zone);
@@ -183,6 +187,12 @@ public:
     end_sale_at_start(file);
     resolve_references(d_);
     limit_extras(d_, from_);
+    if (d_.currency != written_currency && domain::takes_money(d_))
+      r.fail("currency",
+             "is required, since prices in " + d_.time_zone + " are usually not in euros: write " + d_.currency +
+                 ", or the code of another currency",
+             errc::missing_field);
+    d_.currency = written_currency;
     d_.credit_decimals = domain::credit_decimals_max;
     domain::reduce_credit_decimals(d_);
     read_languages(r, d_, errors_, doubts_);

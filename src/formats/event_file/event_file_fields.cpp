@@ -5,6 +5,10 @@
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
 
+#include <array>
+#include <unicode/timezone.h>
+#include <unicode/ucurr.h>
+
 #include <algorithm>
 #include <cstdlib>
 
@@ -38,6 +42,17 @@ void add_codes(json::object_reader& r, const json::document& d, std::vector<std:
 }
 
 } // namespace
+
+std::string usual_currency(const std::string& time_zone) {
+  auto status = U_ZERO_ERROR;
+  std::array<char, 8> region{};
+  icu::TimeZone::getRegion(icu::UnicodeString::fromUTF8(time_zone), region.data(), region.size(), status);
+  std::array<UChar, 4> code{};
+  ucurr_forLocale((std::string{"und_"} + region.data()).c_str(), code.data(), code.size(), &status);
+  std::string currency;
+  icu::UnicodeString{code.data()}.toUTF8String(currency);
+  return status == U_ZERO_ERROR && currency != "XXX" && domain::decimals_of(currency) ? currency : "EUR";
+}
 
 std::string scalar_text(const json::document& value) {
   return value.is == json::document::kind::integer ? std::to_string(value.integer) : value.text;

@@ -13,6 +13,9 @@
 
 namespace sluice::event_file {
 
+/// That of the time zone's country, and EUR for a zone without one.
+std::string usual_currency(const std::string& time_zone);
+
 /// The text of a string or a number; empty for anything else.
 std::string scalar_text(const json::document& value);
 

@@ -103,7 +103,7 @@ health_monitor::health_monitor(const parts& p)
     : parts_{p}, shared_settings_{shared_settings(p.settings)}, queues_{p.settings.queue_stall}, tracker_{p.who.name} {
   p.jobs.every(milliseconds{500}, "findings", [this](auto now) { track(now); });
   if (!p.who.is_test)
-    p.jobs.every(std::chrono::seconds{2}, "live requirements", [this](auto) { find_live_faults(); });
+    p.jobs.every(std::chrono::seconds{10}, "live requirements", [this](auto) { find_live_faults(); });
   p.metrics.add([this](metrics::scrape& out) { write_metrics(out); });
 }
 

@@ -12,7 +12,7 @@ class Catalogue(ContractCase):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.node.put_event(definition("show", area=20, sale={"opensAt": "2026-01-01T10:00", "closesAt": "2031-01-01T10:00"}))
+        cls.node.put_event(definition("show", area=20, sale={"opensAt": "2026-01-01T10:00", "closesAt": "2031-01-01T10:00"}), confirm=True)
 
     def test_events(self):
         answer = self.node.client().get("/api/v1/events")

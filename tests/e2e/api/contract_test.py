@@ -126,9 +126,6 @@ class Line(ContractCase):
         late = self.customer("phases")
         self.assert_problem(late.http.post(late.base + "/queue", {"userId": late.user}), 409, "SOLD_OUT")
         node.act("phases", "close")
-        wait_for(lambda: seen() == "SCHEDULED", 5, "SCHEDULED: it opens when its file says")
-        node.put_event(definition("phases", rows=0, area=1, price=0, limitPerUser=1))
-        node.act("phases", "close")
         wait_for(lambda: seen() == "CLOSED", 5, "CLOSED")
         self.assert_problem(late.http.post(late.base + "/queue", {"userId": late.user}), 409, "EVENT_CLOSED")
 

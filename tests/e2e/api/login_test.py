@@ -78,6 +78,9 @@ class OnThreeNodes(ClusterCase):
         student, guest = self.join(self.signed_in("1001"), "term"), Customer(self.node, "gala", "1001").join()["token"]
         course = book(self.node, "term", student, "A-1-1")
         ticket = book(self.node, "gala", guest, "A-1-1", email="typo@example.org")
+        sink = MailSink()
+        self.programs.append(sink)
+        self.node.admin("POST", "/webhooks", {"name": "gala", "url": sink.url, "sender": "box@tickets.example", "events": ["gala"]})
         self.node.admin("POST", f"/reservations/{ticket}/mail", {"email": "alan@example.org"})
 
         def issuers(query):

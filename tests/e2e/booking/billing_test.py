@@ -123,7 +123,7 @@ class Billing(Case):
         self.ctl("mail", "show", "--subject", "Fire alarm", "--text", "We are sorry. <b>", "--yes")
         self.assertEqual(self.mail(1)["Subject"], "[TEST] Fire alarm: 햄릿 <Hamlet>")
         self.assertIn("We are sorry. &lt;b&gt;", self.mail(1).get_body("html").get_content())
-        self.node.put_event({**self.file, "startsAt": "2040-01-01T20:00:00Z", "venue": "Town hall"})
+        self.node.put_event({**self.file, "startsAt": "2040-01-01T20:00:00Z", "venue": "Town hall"}, confirm=True)
         self.assertRegex(self.mail(2).get_body("plain").get_content(), "(?s)admit you again.*Previous venue: Playhouse")
         self.assertIn("Town hall", output_of("pdftotext", self.attachment(self.mail(2), "tickets"), "-"))
         self.ctl("checkin", "scan", "show", code)

@@ -120,6 +120,7 @@ class OnOneNode(Case):
         leader.buy("A-1-1", "A-1-2")
         book(Customer(node, "gone", user).enter(), email, "A-1-1")
         node.admin("DELETE", "/events/gone?force=true")
+        wait_for(lambda: [e["state"] for e in node.admin("GET", "/erasures")["erasures"]] == ["FINISHED"], 90, "its buyers are erased", 0.2)
         self.assertEqual(node.client().post("/api/v1/events/closed/queue", {"userId": user}).code, "EVENT_CLOSED")
         node.admin("POST", "/consumers/shop/actions/rewind", {"from": "start"})
         node.admin("POST", "/blocklist", {"client": "user:" + user, "reason": "resells"})
@@ -139,12 +140,12 @@ class OnOneNode(Case):
         ticket = node.admin("GET", f"/reservations/{reservation}/tickets")["tickets"][0]
 
         told = self.ctl(node, "customer", "erase", "--email", email, "--yes", "--wait", "90")
-        for words in ("gone (deleted)", "the tickets stay valid", "finished"):
+        for words in ("the tickets stay valid", "finished"):
             self.assertIn(words, told)
         self.assertEqual(routes_with(node, personal, **values), set())
         self.assertIn("feed", routes_with(node, [bystander], **values))
         self.assertEqual([r["what"] for r in node.admin("GET", "/cluster/audit")["records"] if r["what"].startswith("erasure")],
-                         ["erasure requested", "erasure finished"])
+                         ["erasure requested", "erasure finished"] * 2)
         self.assertEqual([node.admin("GET", f"/events/{event}/reports/sales") for event in ("show", "party")], reports)
         for event in ("show", "party"):
             self.assert_adds_up(node, event)
@@ -269,7 +270,7 @@ class OnOneNode(Case):
             if event == "deleted":
                 node.admin("DELETE", "/events/deleted?force=true")
             else:
-                node.put_event(definition(event, startsAt=starts, retention="3s"))
+                node.put_event(definition(event, startsAt=starts, retention="3s"), confirm=True)
 
         def finished():
             return {e["event"] for e in node.admin("GET", "/erasures")["erasures"] if e["state"] == "FINISHED"}

@@ -55,7 +55,7 @@ class OneNode(Case):
         told = facts(node, event="show")
         self.assertEqual([event_at(f["timestamp"]).get("paused", False) for f in (told[0], told[-1])], [False, True])
         self.assertIn("future", node.ctl("replay", "show", "--at", "2099-01-01").stderr)
-        self.assertIn("deleted for good", str(node.put_event(definition("show"))["warnings"]))
+        self.assertIn("deleted for good", str(node.put_event(definition("show"), confirm=True)["warnings"]))
         self.assertIn("history: week", node.ctl("replay", "show", "--at", moments[0][0], "--state").stderr)
 
     def test_history_begins_about_when_it_is_asked_for(self):

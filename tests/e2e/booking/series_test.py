@@ -31,7 +31,8 @@ class Series(CtlCase):
         self.assertEqual(self.node.client().get("/api/v1/events/hamlet-2031-05-01").json["capacity"], 5)
 
         shorter = self.write("hamlet.yaml", SERIES.replace("  - 2031-05-02T20:00\n", ""))
-        self.assertIn("hamlet-2031-05-02: not in the file", self.ctl("event", "apply", "-f", shorter).stdout)
+        self.assertIn("would stay on sale", self.ctl("event", "apply", "-f", shorter, code=1).stderr)
+        self.assertIn("hamlet-2031-05-02: not in the file", self.ctl("event", "apply", "-f", shorter, "--confirm").stdout)
         self.assertEqual(self.ctl("event", "pause", "hamlet").stdout.count(": paused"), 2)
         self.assertEqual(len(self.ctl_json("event", "list", "hamlet")[0]["events"]), 2)
         self.assertIn("needs confirmation", self.ctl("event", "delete", "hamlet", code=2).stderr)

@@ -574,7 +574,7 @@ class Tool(ClusterCase):
         for k in (1, 4):
             self.run_tool("kill", k)
         self.assertIn("node 4 is down", self.run_tool("status"))
-        joined = Client(port, host="127.0.0.2").post("/api/v1/events/course/queue", {"userId": "ann"})
+        joined = Client(port, host="127.0.0.2").post("/api/v1/events/course/queue", {})
         self.assertIn(joined.status, (200, 202), joined)
         self.run_tool("start", 1)
         self.run_tool("wipe", 4)

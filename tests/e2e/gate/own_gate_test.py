@@ -264,14 +264,14 @@ class Waiting(OwnGateCase):
         self.assertEqual((told.status, told.body), (200, b"the shop"))  # there was room
         self.assertTrue(told.headers["X-Queue-Token"])
         told = second()
-        self.assertEqual((told.status, told.json["state"]), (429, "WAITING"))
+        self.assertEqual((told.status, told.json["code"]), (429, "NOT_ADMITTED"))
         self.assertEqual(told.headers["X-Queue-Position"], "1")
         token = told.headers["X-Queue-Token"]
         early = second(X_Queue_Token=token)
         self.assertEqual(early.status, 429)
         self.assertGreater(int(early.headers["Retry-After"]), 0)
         self.assertEqual(second().status, 429)  # without the token it is known by its key
-        stranger = self.program("second")()
+        stranger = self.program("second")(X_Queue_Token=self.program("second")().headers["X-Queue-Token"])
         self.assertEqual((stranger.status, stranger.headers["X-Queue-Position"]), (429, "2"))
         self.assertNotEqual(stranger.headers["X-Queue-Token"], token)
         self.node.set_admission("shop", maxActiveUsers=2)
@@ -329,11 +329,11 @@ class Waiting(OwnGateCase):
 
     def test_a_program_that_sends_much_hears_its_place(self):
         self.program("first")()
-        for _ in range(5):
+        for position in range(1, 6):
             told = self.program(secrets.token_hex(4))("POST", "/upload", os.urandom(900_000))
             self.assertEqual((told.status, told.json["code"]), (429, "NOT_ADMITTED"))
             again = self.program("any")(X_Queue_Token=told.headers["X-Queue-Token"])
-            self.assertEqual(again.json["position"], told.json["position"])
+            self.assertEqual(again.json["position"], position)
 
     def test_a_place_shown_as_authorization_is_kept(self):
         self.program("first")()
@@ -341,7 +341,8 @@ class Waiting(OwnGateCase):
         waiting.join()
         told = self.program("mine")(Authorization=f"Bearer {waiting.token}")
         self.assertEqual((told.status, told.headers["X-Queue-Token"]), (429, waiting.token))
-        told = self.program("mine")(Authorization="Bearer of-the-shop")  # which the line does not know
+        mine = self.program("mine", Authorization="Bearer of-the-shop")  # which the line does not know
+        told = mine(X_Queue_Token=mine().headers["X-Queue-Token"])
         self.assertEqual((told.status, told.headers["X-Queue-Position"]), (429, "2"))
 
 

@@ -225,9 +225,9 @@ class Cluster:
                 continue
         raise AssertionError(f"{node.title} does not get to lead partition {partition}")
 
-    def put_event(self, event):
+    def put_event(self, event, confirm=False):
         """Its number; from then on `home` knows where it lives."""
-        number = self.any().put_event(event)["number"]
+        number = self.any().put_event(event, confirm)["number"]
         self.homes[event["id"]] = partition_of(number)
         return number
 

@@ -11,7 +11,7 @@ import unittest
 from programs import PROGRAMS, REPOSITORY, Node, Program, Provider, free_port, wait_for
 from web import Answer, Client, EventStream, exchange, parse_answer, read_all
 
-__all__ = ["APPROVED", "AnonymousCustomer", "Answer", "Case", "Client", "Customer", "EventStream", "LIVE", "Node", "OUTPUT", "PROGRAMS",
+__all__ = ["APPROVED", "Answer", "Case", "Client", "Customer", "EventStream", "LIVE", "Node", "OUTPUT", "PROGRAMS",
            "Program", "Provider", "REPOSITORY", "definition", "exchange", "free_port", "main", "parse_answer", "read_all", "wait_for"]
 
 OUTPUT = pathlib.Path(os.environ.get("SLUICE_TEST_OUTPUT") or PROGRAMS.parent / "test-output" / "e2e").resolve()
@@ -32,11 +32,10 @@ class Customer:
         self.token = None      # of the line
         self.admission = None  # once claimed
 
-    def identity(self):
-        return {"userId": self.user}
-
     def join(self):
-        answer = self.http.post(self.base + "/queue", self.identity())
+        answer = self.http.post(self.base + "/queue", {"userId": self.user})
+        if answer.status == 422 and "identity is anonymous" in answer.json["detail"]:
+            answer = self.http.post(self.base + "/queue", {})
         assert answer.status in (200, 202), answer
         self.token = answer.json["token"]
         return answer.json
@@ -94,13 +93,6 @@ class Customer:
     def buy(self, *seats):
         reservation = self.pay(self.hold(*seats))
         return self.await_state(reservation, "CONFIRMED")
-
-
-class AnonymousCustomer(Customer):
-    """A customer of an anonymous event."""
-
-    def identity(self):
-        return {}
 
 
 def definition(event, rows=2, seats=10, price=5000, area=0, admission=None, **more):

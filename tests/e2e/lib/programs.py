@@ -260,8 +260,8 @@ class Node(Program):
         assert answer.status in expect, f"{method} {path}: {answer}"
         return answer.json if answer.body else None
 
-    def put_event(self, event):
-        return self.admin("PUT", f"/events/{event['id']}", event)
+    def put_event(self, event, confirm=False):
+        return self.admin("PUT", f"/events/{event['id']}" + "?confirm=true" * confirm, event)
 
     def renew_keys(self):
         self.admin("POST", "/cluster/actions/renew-keys", {})

@@ -9,7 +9,7 @@ import subprocess
 import time
 import zipfile
 
-from harness import PROGRAMS, REPOSITORY, AnonymousCustomer, Case, Customer, free_port, main, wait_for
+from harness import PROGRAMS, REPOSITORY, Case, Customer, free_port, main, wait_for
 
 EVENT = """\
 id: show
@@ -234,7 +234,7 @@ class Plans(CtlCase):
         self.ctl("event", "apply", "-f", "opera.yaml")
         listed = next(e for e in self.ctl_json("event", "list")[0]["events"] if e["id"] == "opera")
         self.assertEqual((listed["capacity"], listed["startsAt"]), (done["seats"], "2031-01-02T18:00:00.000Z"))
-        AnonymousCustomer(self.node, "opera").enter().buy("parquet-1-1", "parquet-1-2")
+        Customer(self.node, "opera").enter().buy("parquet-1-1", "parquet-1-2")
         self.assertEqual(self.ctl_json("event", "stats", "opera")[0]["revenue"], 24000)
 
     def test_a_spreadsheet_becomes_an_event(self):
@@ -274,7 +274,8 @@ class Plans(CtlCase):
         (self.files / "large.json").write_bytes(made.stdout)
         used = lambda: os.times().children_user + os.times().children_system  # CPU time: other tests share the cores
         before = used()
-        self.ctl("event", "import-plan", "large.json", "--id", "large", "--default-price", "10.00", "--time-zone", "UTC", "-o", "large.yaml")
+        self.ctl("event", "import-plan", "large.json", "--id", "large", "--default-price", "10.00", "--time-zone", "UTC",
+                 "--starts-at", "2031-01-02T19:00", "-o", "large.yaml")
         self.assertLess(used() - before, 2)
         self.assertIn("20,000 places", self.ctl("event", "apply", "-f", "large.yaml").stdout)
 

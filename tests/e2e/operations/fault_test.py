@@ -103,7 +103,7 @@ class OnOneNode(FaultCase):
 
     def test_a_gate_that_is_off_or_fails_open_lets_visitors_pass(self):
         for settings in {"admission": {"mode": "off"}}, {"gateWhenDown": "open"}:
-            self.cluster.put_event(definition("bad", gate="fixed", **settings))
+            self.cluster.put_event(definition("bad", gate="fixed", **settings), confirm=True)
             self.poison("poison-assertion")
             self.await_suspension([self.node])
             self.await_shown("PAUSED", True)
@@ -142,7 +142,7 @@ class OnOneNode(FaultCase):
         self.node.stop()
         self.node.options = ()  # a base backup would take a checkpoint
         self.node.start(env={**os.environ, "SLUICE_TEST_FAULTS": ""})
-        self.node.put_event(definition("bad"))  # and so would its history
+        self.node.put_event(definition("bad"), confirm=True)  # and so would its history
         self.node.stop()
         self.node.start(env={**os.environ, "SLUICE_TEST_FAULTS": ""})
         Customer(self.node, "bad", "poison-assertion").enter().buy("A-1-2")

@@ -1,7 +1,7 @@
 """Live and test clusters as an operator meets them: refusals, the restore's purpose, and mail that waited for a server."""
 import subprocess
 
-from harness import LIVE, PROGRAMS, AnonymousCustomer, Case, definition, main, wait_for
+from harness import LIVE, PROGRAMS, Case, Customer, definition, main, wait_for
 from readers import MailSink
 
 SHOW = """\
@@ -30,11 +30,16 @@ class Modes(Case):
     def add_mail_server(self, node):
         node.admin("POST", "/webhooks", {"name": "mail", "url": self.sink.url, "sender": "box@tickets.example"})
 
+    def book(self, node, seat, email):
+        buyer = Customer(node, "show").enter()
+        self.assertEqual(buyer.try_pay(buyer.hold(seat), {"method": "free", "email": email}).status, 202)
+
     def test_a_live_cluster_names_every_fix_and_a_test_cluster_the_same(self):
         live = self.node("live").start(env=LIVE)
         refused = live.ctl("event", "apply", "-f", self.file)
         checked = self.node("test", "--test").start(env=LIVE).ctl("event", "check", "-f", self.file)
         self.assertEqual((refused.returncode, checked.returncode), (1, 0), (refused, checked))
+        self.assertEqual(live.ctl("event", "check", "-f", self.file).returncode, 1)
         for fix in FIXES:
             self.assertIn(fix, refused.stderr)
             self.assertIn(fix, checked.stdout + checked.stderr)
@@ -42,12 +47,23 @@ class Modes(Case):
         live.options += SAFE
         self.add_mail_server(live.start(env=LIVE))
         self.assertEqual(live.ctl("event", "apply", "-f", self.file).returncode, 0)
+        self.assertIn("would get no mail", live.ctl("webhook", "delete", "mail", "--yes").stderr)
 
         live.stop()
         live.options = ()
         live.start(env=LIVE)
-        wait_for(lambda: "SALE_UNSAFE" in [f["code"] for f in live.admin("GET", "/cluster")["findings"]], 20, "the alert", 0.2)
-        AnonymousCustomer(live, "show").enter().hold_area("floor", 1)
+        wait_for(lambda: "SALE_UNSAFE" in [f["code"] for f in live.admin("GET", "/cluster")["findings"]], 40, "the alert", 0.2)
+        Customer(live, "show").enter().hold_area("floor", 1)
+
+    def test_a_mail_server_with_unsent_mail_is_not_deleted(self):
+        node = self.node("unsent", *SAFE).start(env=LIVE)
+        self.add_mail_server(node)
+        node.put_event(definition("show", price=0, identity="anonymous", contact="required"))
+        node.admin("POST", "/webhooks/mail/actions/pause")
+        self.book(node, "A-1-1", "ann@example.org")
+        node.admin("POST", "/webhooks", {"name": "second", "url": self.sink.url, "sender": "box@tickets.example"})
+        wait_for(lambda: node.admin("GET", "/webhooks")["webhooks"][0]["lagMs"] > 10_000, 30, "the mail has waited", 0.5)
+        self.assertIn("unsent mail", node.ctl("webhook", "delete", "mail", "--yes").stderr)
 
     def test_the_mode_cannot_be_changed(self):
         live, test = self.node("stays-live").start(env=LIVE), self.node("stays-test").start()
@@ -76,12 +92,8 @@ class Modes(Case):
     def test_promised_mail_goes_out_once_and_when_a_server_exists(self):
         node = self.node("mail", "--public-url", "https://tickets.example").start()
         node.put_event(definition("show", price=0, identity="anonymous", tickets=True, contact="required"))
-
-        def book(seat, email):
-            buyer = AnonymousCustomer(node, "show").enter()
-            self.assertEqual(buyer.try_pay(buyer.hold(seat), {"method": "free", "email": email}).status, 202)
         for seat, email in (("A-1-1", "ann@example.org"), ("A-1-2", "bob@example.org")):
-            book(seat, email)
+            self.book(node, seat, email)
             self.add_mail_server(node)
             wait_for(lambda: self.sink.mail and self.sink.mail[-1]["To"] == email, 30, "the mail")
             wait_for(lambda: node.admin("GET", "/webhooks")["webhooks"][0]["lagMs"] == 0, 30, "the webhook has stored its offset", 0.2)

@@ -269,8 +269,8 @@ class HowTo(Case):
         self.page.values["RESERVATION"] = self.book({"area": "bio"}, {"area": "bio-lab-a"}, {"area": "parking"}, event="term").reservation_id
 
     def languages(self):
-        event = "id: winter\nname: Winterkonzert\nstartsAt: 2030-12-02T19:30\ntimeZone: UTC\nidentity: trusted\n"
-                   "ticketTypes: [{name: Ermäßigt}]\n" \
+        event = "id: winter\nname: Winterkonzert\nstartsAt: 2030-12-02T19:30\ntimeZone: UTC\nidentity: trusted\n" \
+                "ticketTypes: [{name: Ermäßigt}]\n" \
                 "categories: [{id: a, name: Parkett, price: 9.00}]\nareas: [{id: hall, category: a, capacity: 9}]\n"
         self.write("winter.yaml", event + self.page.example("Languages"))
         self.write("swedish.yaml", event + self.page.example("Add a language"))

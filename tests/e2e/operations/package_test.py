@@ -377,7 +377,7 @@ class Booted(InstalledCase):
             shutil.rmtree(wants)  # of this machine, not of the one under test
         (folder / "trial.target").write_text("[Unit]\nRequires=sluiced.service\nAfter=sluiced.service\n")
         (folder / "sluiced.service.d").mkdir()
-        (folder / "sluiced.service.d/strict.conf").write_text("[Service]\nSystemCallErrorNumber=kill\n")
+        (folder / "sluiced.service.d/strict.conf").write_text("[Service]\nSystemCallErrorNumber=kill\nEnvironment=SLUICE_TEST=1\n")
         cls.machine.run("rm", "-f", "/bin/kill", "/usr/sbin/policy-rc.d")  # neither is on a minimal Debian
         cls.machine.boot("trial.target", cls.folder / "boot.log")
         cls.node.wait_ready()

@@ -128,7 +128,7 @@ class Outcomes(PaymentCase):
 
     def test_the_current_cancellation_deadline_decides(self):
         def publish(deadline, **settings):
-            self.node.put_event(definition("terms", price=PRICE, sale={"closesAt": "never"}, **settings))
+            self.node.put_event(definition("terms", price=PRICE, sale={"closesAt": "never"}, **settings), confirm=True)
             wait_for(lambda: self.node.client().get("/api/v1/events/terms").json.get("cancelUntil") == deadline, 10,
                      f"the event shows the deadline {deadline}")
 

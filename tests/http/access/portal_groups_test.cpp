@@ -36,6 +36,19 @@ TEST_CASE("portal: a buyer token gives its user the groups of the portal's token
   jwt = portal.sign(R"({"sub":"ann","exp":4000000000,"year":"3"})", "EdDSA");
   REQUIRE(node.post("/api/v1/events/term/buyer-token", "{}", {}, {{"X-User-Token", jwt}}).status == 200);
   CHECK(sell().text("/code") == "NOT_ELIGIBLE");
+
+  SECTION("a join may name the token's user, or as a gate does, its own key") {
+    const std::string key(32, 'k');
+    auto join = [&](const std::string& user) {
+      return node
+          .post("/api/v1/events/term/queue", R"({"userId":")" + user + "\"}", {},
+                {{"X-User-Token", jwt}, {"Idempotency-Key", key}})
+          .status;
+    };
+    CHECK(join("bob") == 422);
+    CHECK(join(key) < 300);
+    CHECK(join("ann") < 300);
+  }
 }
 
 } // namespace portal_groups_test

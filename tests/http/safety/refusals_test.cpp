@@ -72,6 +72,12 @@ TEST_CASE_METHOD(live_node, "live: an edit is refused only for a fault that it i
   CHECK(pointers_in(apply(careless), "/errors") == "/contact;/contact;");
 }
 
+TEST_CASE_METHOD(live_node, "live: the price of a ticket type needs a live account too", "[http][safety]") {
+  auto free = std::string{show}.replace(show.find("20.00"), 5, "0");
+  CHECK(pointers_in(apply(free), "/errors") == ";;");
+  CHECK(pointers_in(apply(free + "ticketTypes: [{id: child}, {id: adult, price: 25.00}]"), "/errors") == "/payment;;;");
+}
+
 TEST_CASE("live: every node that buyers can reach needs TLS", "[http][safety]") {
   const domain::node_setup secure{"a"}, local{"b", false, true, true}, exposed{"c", false, true, false};
   CHECK(domain::live_faults({.nodes = {secure, local}}).empty());
@@ -101,20 +107,25 @@ TEST_CASE_METHOD(booked_show, "mail: nothing is said to be sent without a mail s
   auto message = [this] {
     return post("/admin/v1/events/show/messages", R"({"subject":"s","text":"t"})", admin_key).status;
   };
+  auto is_promised = [this] { return !get("/api/v1/events/show").has("/mailUnavailable"); };
+  REQUIRE(apply(file + "contact: optional").status == 200);
+  CHECK_FALSE(is_promised());
   CHECK(resend() == 409);
   CHECK(message() == 409);
   CHECK(post("/api/v1/me/link", R"({"email":"a@example.org"})").status == 409);
   add_mail_server();
   CHECK(resend() == 204);
   CHECK(message() == 204);
+  pass(1s);
+  CHECK(is_promised());
 }
 
 TEST_CASE_METHOD(booked_show, "tests: pages say that they are one, and a test ticket stays marked", "[http][safety]") {
   for (const char* page : {"/", "/door", "/admin", "/plain/show"}) {
     services().node.is_test = true;
-    CHECK_THAT(get(page).body, Contains(R"(<p class="test-notice")"));
+    CHECK_THAT(get(page).body, Contains(R"(<aside class="banner test")"));
     services().node.is_test = false;
-    CHECK(get(page).body.find(R"(<p class="test-notice")") == std::string::npos);
+    CHECK(get(page).body.find(R"(<aside class="banner test")") == std::string::npos);
   }
   auto tickets = get(booking + "/tickets", ann.token);
   CHECK(tickets.has("/tickets/0/test"));
@@ -131,6 +142,7 @@ TEST_CASE_METHOD(booked_show, "risks: a doubt about money, access or seats is re
       {"05-01T20:00", "05-02T20:00", "/startsAt;"},
       {"tickets: true", "sale: {opensAt: 2026-01-01T10:00}", "/sale/opensAt;"},
       {"tickets: true", "raffle: true", "/raffle;"},
+      {"notices: en", "notices: off\ncontact: required", "/contact;"},
       {"tickets: true", "tax: 0.19", "/tax;"},
       {"tickets: true", "ticketTypes: [{id: child, price: 5.00}]", "/categories/0/price;"},
       {"tickets: true", "buyerGroups: [{id: b, codes: X}]\ngroups: [{id: g, eligible: b}]", "/groups/0;"},

@@ -197,9 +197,12 @@ void admin_api::refuse(const answer& a) const {
     throw failure{exit_code::refused, address().text() + " answered " + std::to_string(a.status) +
                                           ", but not like a Sluice node; check --url"};
   std::vector<mistake> mistakes;
+  bool has_advice = false; // in `detail`
   if (const auto* errors = a.body.find("errors"))
-    for (const auto& e : errors->items)
+    for (const auto& e : errors->items) {
       mistakes.push_back({{}, 0, text_of(e, "pointer"), text_of(e, "detail")});
+      has_advice |= cause_in(e) == error_cause::needs_confirmation || cause_in(e) == error_cause::not_for_live;
+    }
   std::string hint;
   if (a.status == 401 && cause_in(a.body) != error_cause::key_expired)
     hint = (key_.text.empty() ? "; " + key_.note : "; the key belongs to another cluster, or was deleted") +
@@ -207,8 +210,9 @@ void admin_api::refuse(const answer& a) const {
   else if (code == "EVENT_UNKNOWN")
     hint = "; see: sluicectl event list";
   // The mistakes are listed one by one, so the summary only counts them.
-  auto what =
-      mistakes.empty() ? detail : std::to_string(mistakes.size()) + (mistakes.size() == 1 ? " mistake" : " mistakes");
+  auto what = mistakes.empty() || has_advice
+                  ? detail
+                  : std::to_string(mistakes.size()) + (mistakes.size() == 1 ? " mistake" : " mistakes");
   throw failure{a.status == 503 || a.status == 429 ? exit_code::not_ready : exit_code::refused,
                 what + hint + " (" + code + (request.empty() ? "" : ", request " + request) + retry_hint(a.body) + ")",
                 std::move(mistakes), a.text};

@@ -220,7 +220,7 @@ void add_import(CLI::App& event, arguments& a, const std::string& word, const st
       ->type_name("TEXT");
   plan->add_option("--venue", o.venue, "Venue name")->type_name("TEXT");
   plan->add_option("--starts-at", a.plan.starts_at,
-                   "Start time of the event (default: a placeholder to edit in the file)")
+                   "Start time of the event; without it, set `startsAt` in the file or in one that includes it")
       ->type_name("TIME");
   auto sets = [&a](const char* field) {
     return [&a, field](const std::string&) { a.plan.explicit_settings.insert(field); };
@@ -282,7 +282,7 @@ void add_event_commands(CLI::App& app, arguments& a) {
   apply->add_flag("--force", a.force,
                   "Apply even if the file moves or removes held or sold seats; their owners keep them, and they are "
                   "not sold again");
-  add_files(add(event, a, "check", "Validate event files; contacts a node only to check a named payment account",
+  add_files(add(event, a, "check", "Validate event files; with a node, also list what a live sale still needs",
                 [&a] { check_events(a.common, a.files); }),
             a);
   auto* list =
@@ -298,12 +298,11 @@ void add_event_commands(CLI::App& app, arguments& a) {
   add_event(
       add(event, a, "show", "Print an event's definition as an event file", [&a] { show_event(a.common, a.event); }),
       a);
-  for (const auto& [word, what] :
-       {std::pair{"open", "Open the sale now"},
-        {"pause", "Pause admission from the queue; admitted buyers can continue"},
-        {"resume", "Resume a paused event; if it is not paused, stop draining it"},
-        {"drain", "Reject new joins; buyers already in the queue are still admitted"},
-        {"close", "Close the sale; without phases, it reopens at opensAt if that time is in the future"}})
+  for (const auto& [word, what] : {std::pair{"open", "Open the sale now"},
+                                   {"pause", "Pause admission from the queue; admitted buyers can continue"},
+                                   {"resume", "Resume a paused event; if it is not paused, stop draining it"},
+                                   {"drain", "Reject new joins; buyers already in the queue are still admitted"},
+                                   {"close", "Close the sale; it stays closed until `event open`"}})
     add_event_or_series(add(event, a, word, what,
                             [&a, action = std::string{word}] { act_on_event_or_series(a.common, a.event, action); }),
                         a);

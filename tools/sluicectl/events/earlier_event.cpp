@@ -37,7 +37,8 @@ earlier_event read_earlier_event(const std::string& path) {
   });
   if (!mistakes.empty())
     throw failure{exit_code::refused, "cannot read the ids in " + path + "; nothing was written", std::move(mistakes)};
-  return {std::move(file.definition), path, file.document.find("timeZone") != nullptr};
+  return {std::move(file.definition), path, file.document.find("timeZone") != nullptr,
+          file.document.find("startsAt") != nullptr};
 }
 
 domain::event_definition with_settings_of(const domain::event_definition& earlier, domain::event_definition imported) {

@@ -13,6 +13,7 @@ struct earlier_event {
   domain::event_definition definition;
   std::string source; // for messages: a path, or the node
   bool has_time_zone = true;
+  bool has_start = true;
 };
 
 /// Reads an event file, which may still lack prices. Throws if it has other errors.

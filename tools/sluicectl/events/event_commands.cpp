@@ -169,19 +169,29 @@ public:
 
   std::vector<domain::definition_error> doubts_about(const loaded_event& file) {
     try {
-      if (admin_api api{settings_}; obstacle_.empty() && api.has_key())
+      if (admin_api api{settings_}; is_reachable_ && api.has_key())
         return doubts_in(
             api.send(verb::post, path_of(file.definition.id) + "/plan", file.json(), "asking the node").body);
+      if (is_reachable_)
+        obstacle_ = "there is no admin key for a node";
     } catch (const failure& why) {
-      if (auto faults = with_cause(problem_of(why), "errors", error_cause::not_for_live); !faults.empty())
+      if (auto faults = with_cause(problem_of(why), "errors", error_cause::not_for_live); !faults.empty()) {
+        has_refused_ = true;
         return faults;
+      }
       obstacle_ = why.message();
+      is_reachable_ = !why.problem().empty();
     }
     if (file.definition.payment.empty() || file.definition.pays_externally())
       return {};
-    return {{"/payment", "was not checked against the account's currencies, minimum amount and rate limit: " +
-                             (obstacle_.empty() ? "there is no admin key for a node" : obstacle_)}};
+    return {{"/payment", "was not checked against the account's currencies, minimum amount and rate limit"}};
   }
+
+  /// Why the node gave no opinion on a file. Empty if it gave one on all.
+  const std::string& obstacle() const { return obstacle_; }
+
+  /// Whether it is live, and would refuse a file.
+  bool has_refused() const { return has_refused_; }
 
 private:
   static std::vector<domain::definition_error> with_cause(const json::document& answer, const char* list,
@@ -200,7 +210,9 @@ private:
   }
 
   settings settings_;
-  std::string obstacle_; // why the node is not asked again
+  std::string obstacle_;
+  bool is_reachable_ = true;
+  bool has_refused_ = false;
 };
 
 /// See sale_state.
@@ -417,6 +429,10 @@ void check_events(const settings& s, const std::vector<std::string>& files) {
   else
     for (auto of_file : by_file(events))
       put_check_summary(node, of_file);
+  if (!s.json && !node.obstacle().empty())
+    put_line("What a live sale needs was not checked: " + printable(node.obstacle()));
+  if (node.has_refused())
+    throw failure{exit_code::refused, "this cluster is live, and would refuse the sale"};
 }
 
 void apply_events(const settings& s, const std::vector<std::string>& files, const apply_options& options) {

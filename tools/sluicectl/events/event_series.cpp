@@ -124,15 +124,11 @@ void ask_postponements(admin_api& api, std::span<loaded_event> dates) {
 std::vector<mistake> dropped_dates(admin_api& api, std::span<const loaded_event> dates) {
   auto members = members_of(api, dates.front().definition.series.id);
   auto id_of = [](const loaded_event& date) { return date.definition.id; };
-  auto is_new = [&](const loaded_event& date) {
-    return !std::ranges::contains(members, id_of(date), &series_member::id);
-  };
   std::vector<mistake> risks;
-  if (std::ranges::any_of(dates, is_new))
-    for (const auto& member : members)
-      if (!member.has_started && !member.is_cancelled && !std::ranges::contains(dates, member.id, id_of))
-        risks.push_back({dates.front().path, 0, "/dates",
-                         domain::dropped_date_text(member.id) + "; to keep it on sale, add --confirm"});
+  for (const auto& member : members)
+    if (!member.has_started && !member.is_cancelled && !std::ranges::contains(dates, member.id, id_of))
+      risks.push_back({dates.front().path, 0, "/dates",
+                       domain::dropped_date_text(member.id) + "; to keep it on sale, add --confirm"});
   return risks;
 }
 

@@ -6,6 +6,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "domain/money.hpp"
+#include "formats/event_file/event_file_fields.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/cli/confirmation.hpp"
 #include "sluicectl/cli/private_file.hpp"
@@ -120,11 +121,12 @@ void complete(new_event& e) {
                      [](const std::string& typed) { return typed; });
   e.id = answer_to({"--id", "Id, for its link", id_for_name(e.name), "1 to 64 characters of A-Z a-z 0-9 . _ ~ -"}, e.id,
                    [](const std::string& typed) { return is_valid_name(typed) ? typed : ""; });
-  e.time_zone =
-      answer_to({"--time-zone", "Time zone", machine_time_zone(), "a zone such as Europe/Berlin or Asia/Seoul"},
-                e.time_zone, json::time_zone_named);
-  ask_times(e, answer_to);
   bool is_gate = e.kind == "gate";
+  auto zone = machine_time_zone();
+  e.time_zone = answer_to({"--time-zone", "Time zone", is_gate && zone.empty() ? "UTC" : zone,
+                           "a zone such as Europe/Berlin or Asia/Seoul"},
+                          e.time_zone, json::time_zone_named);
+  ask_times(e, answer_to);
   e.places = answer_to({"--places", is_gate ? "How many visitors at once?" : "How many places?",
                         is_gate ? "500" : "100", "a whole number"},
                        e.places, [](const std::string& typed) {
@@ -137,7 +139,8 @@ void complete(new_event& e) {
   if (is_free)
     return;
   e.currency = answer_to(
-      {"--currency", "Currency", "EUR", "a code such as EUR, USD or KRW"}, e.currency, [](const std::string& typed) {
+      {"--currency", "Currency", event_file::usual_currency(e.time_zone), "a code such as EUR, USD or KRW"}, e.currency,
+      [](const std::string& typed) {
         return typed.size() == 3 && std::ranges::all_of(typed, absl::ascii_isalpha) ? absl::AsciiStrToUpper(typed) : "";
       });
   e.price = answer_to({"--price", "Price in " + e.currency, {}, "an amount such as 25 or 19.50, or 0"}, e.price,

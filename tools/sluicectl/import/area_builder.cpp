@@ -81,7 +81,8 @@ public:
     d_.buyer_groups = earlier_.buyer_groups;
     d_.credit_decimals = earlier_.credit_decimals;
     domain::set_credit_decimals(d_, domain::credit_decimals_max); // the unit of the list
-    d_.identity = earlier_.identity;                              // its claims are valid only with these
+    if (!earlier_.id.empty())                                     // its claims are valid only with these
+      d_.identity = earlier_.identity;
     d_.identity_key = earlier_.identity_key;
     d_.provider = earlier_.provider;
     assign_all_ids();

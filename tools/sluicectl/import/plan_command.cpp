@@ -197,20 +197,22 @@ std::optional<earlier_event> identify_event(const settings& s, plan_command& c, 
 }
 
 /// Takes the name, venue, time zone and start from the event that is updated, unless the command line gives them.
-void keep_description(plan_command& c, const domain::event_definition& earlier, bool has_name, bool earlier_has_zone) {
+void keep_description(plan_command& c, const earlier_event& from, bool has_name) {
+  const auto& earlier = from.definition;
   auto& o = c.options;
   if (!has_name)
     o.name = earlier.name;
   if (o.venue.empty())
     o.venue = earlier.venue;
-  if (earlier_has_zone && c.explicit_settings.insert("timeZone").second)
+  if (from.has_time_zone && c.explicit_settings.insert("timeZone").second)
     o.time_zone = earlier.time_zone;
   if (!c.starts_at.empty()) {
     o.starts_at = json::time_from(c.starts_at, o.time_zone).value_or(o.starts_at);
     return;
   }
   o.starts_at = earlier.starts_at;
-  c.starts_at = json::to_text(o.starts_at);
+  if (from.has_start)
+    c.starts_at = json::to_text(o.starts_at);
 }
 
 std::size_t block_count(const domain::event_definition& d) {
@@ -299,8 +301,7 @@ void put_import_summary(const plan_command& c, const imported_event& made, const
   if (!c.explicit_settings.contains("timeZone"))
     tell("the event needs a time zone: give --time-zone, or set `timeZone` in the file or in one that includes it");
   if (c.starts_at.empty())
-    tell("startsAt was not given; change it in the file or set it in one that includes it; it is now " +
-         json::local_text(d.starts_at, d.time_zone));
+    tell("the event needs a start: give --starts-at, or set `startsAt` in the file or in one that includes it");
 }
 
 struct built_import {
@@ -384,7 +385,7 @@ void import_plan_file(const settings& s, plan_command c) {
     given.name.clear(); // it may be that of the other file
   given.name = described_event(given, source.name).name;
   if (is_update)
-    keep_description(c, earlier->definition, has_name, earlier->has_time_zone);
+    keep_description(c, *earlier, has_name);
   shown.show("importing …");
   auto [made, as_listed, stage] = earlier ? source.build(earlier->definition) : source.build({});
   if (!made.errors.empty())
@@ -398,11 +399,11 @@ void import_plan_file(const settings& s, plan_command c) {
                             ? "# Made from a list of seats by sluicectl event import-seats.\n"
                             : "# Made from a table by sluicectl event import-areas.\n";
   heading += "# Apply with: sluicectl event apply -f FILE\n";
-  if (c.starts_at.empty())
-    heading += "# startsAt was not given and is assumed: change it.\n";
   std::set<std::string> omitted; // a file that includes this one may set them
   if (!c.explicit_settings.contains("timeZone"))
     omitted.insert("timeZone");
+  if (c.starts_at.empty())
+    omitted.insert("startsAt");
   if (const auto& d = made.definition;
       !c.explicit_settings.contains("currency") && d.currency == import_options{}.currency &&
       std::ranges::all_of(d.categories, [](const auto& category) { return category.price == 0; }))

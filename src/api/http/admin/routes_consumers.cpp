@@ -176,7 +176,7 @@ std::string terms_json(bridge& b, const std::string& name, const domain::consume
     doubts.emplace_back("a live cluster accepts http:// only for the hosts in webhook-allow");
   if (!terms.sender.empty())
     doubts.emplace_back(
-        "mail goes out only for events with `notices`: to the address from the checkout (`contact`), or with identity keyed or signed to users whose id is an e-mail address");
+        "mail goes to the addresses of events with `contact`; with `notices` and identity keyed or signed, also to users whose id is an e-mail address");
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("name", name);
@@ -202,6 +202,18 @@ std::string receiver_of(const domain::consumer_terms& terms) {
   return terms.url.substr(0, terms.url.find_first_of("/?", terms.url.find("//") + 2));
 }
 
+/// The id of an event that promises mail, is not closed, and `matches`. Empty if there is none.
+std::string mailing_event(bridge& b, const std::function<bool(const std::string&)>& matches) {
+  auto is_closed = [](const views::serving_board& board) {
+    return board.figures().phase == domain::event_phase::closed;
+  };
+  for (const auto& event : b.services().models.all())
+    if (auto plan = event->summary(); plan && domain::promises_mail(plan->definition()) &&
+                                      !event->with_board(is_closed) && matches(plan->definition().id))
+      return plan->definition().id;
+  return {};
+}
+
 /// Goes on with the offset of the first notice that no webhook has sent or will send. A restored cluster's begin at its restore.
 void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& terms,
                   const std::function<void(feed_offset&)>& go_on) {
@@ -209,13 +221,19 @@ void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& te
     const auto* told = std::get_if<domain::consumers_reply>(&reply);
     if (told == nullptr)
       return answer_done(b, c, reply);
-    auto overlaps = [&terms](const domain::consumer& other) {
-      return other.terms.takes_notices() &&
+    auto others = domain::terms_of(told->consumers);
+    bool overlaps = std::ranges::any_of(others, [&terms](const auto& other) {
+      return other.takes_notices() &&
              (terms.events.empty() ||
-              std::ranges::any_of(terms.events, [&](const auto& event) { return other.terms.covers(event); }));
-    };
-    auto from = std::ranges::any_of(told->consumers, overlaps) ? wall_time::max()
-                                                               : b.services().models.catalogue()->restored_at;
+              std::ranges::any_of(terms.events, [&](const auto& event) { return other.covers(event); }));
+    });
+    auto is_unserved = [&](const std::string& id) { return terms.covers(id) && !domain::can_notify(others, id); };
+    if (auto id = overlaps ? mailing_event(b, is_unserved) : ""; !id.empty())
+      return b.fail(c, errc::action_not_allowed,
+                    "the unsent mail of " + id +
+                        " would be lost, or that of other events be sent twice. Limit this webhook to the events that "
+                        "have no mail server (--event), or send only new mail (--from now)");
+    auto from = overlaps ? wall_time::max() : b.services().models.catalogue()->restored_at;
     b.services().node.feed->locate(from,
                                    or_fail<feed_offset>(b, c, [go_on, sent = told->notified](feed_offset& offset) {
                                      advance(offset, sent);
@@ -255,32 +273,46 @@ void add_consumer(bridge& b, const call_ptr& c) {
   sends_backlog ? find_backlog(b, c, command.terms, add) : find_offset(b, c, from, add);
 }
 
-/// Goes on unless the command would take its mail server from a live sale that promises mail.
+/// Goes on unless the webhook, which is to be deleted, has mail for a sale that it has not sent.
+void keeping_backlog(bridge& b, const call_ptr& c, const domain::consumer& hook, const std::function<void()>& go_on) {
+  auto id = mailing_event(b, [&hook](const std::string& event) { return domain::can_notify({hook.terms}, event); });
+  if (id.empty())
+    return go_on();
+  auto check = [&b, c, id, has_letters = !hook.letters.empty(), go_on](const std::vector<milliseconds>& lags) {
+    if (!has_letters && lags.front() < std::chrono::seconds{10})
+      return go_on();
+    b.fail(c, errc::action_not_allowed,
+           "it may have unsent mail for the buyers of " + id +
+               ". Correct it with `sluicectl webhook set`, or first drop that mail with `webhook rewind --from now` "
+               "and `deadletter discard`");
+  };
+  b.services().node.feed->lags({hook.offset}, or_fail<std::vector<milliseconds>>(b, c, check));
+}
+
+/// Goes on unless the command would lose mail that a live sale promises.
 void keeping_mail(bridge& b, const call_ptr& c, const domain::control_consumer& command,
                   const std::function<void()>& go_on) {
   bool removes = command.action == domain::consumer_action::remove;
   if (b.services().node.is_test || (!removes && command.action != domain::consumer_action::change))
     return go_on();
   auto check = [&b, c, command, removes, go_on](const consumer_list& all) {
+    auto hook = std::ranges::find(all, command.name, &domain::consumer::name);
+    if (hook == all.end())
+      return go_on();
     auto before = domain::terms_of(all);
     auto after = before;
-    for (std::size_t i = 0; i < all.size(); ++i)
-      if (all[i].name == command.name)
-        after[i] = removes ? domain::consumer_terms{} : command.terms;
-    auto is_closed = [](const views::serving_board& board) {
-      return board.figures().phase == domain::event_phase::closed;
+    after[static_cast<std::size_t>(hook - all.begin())] = removes ? domain::consumer_terms{} : command.terms;
+    auto loses_server = [&](const std::string& id) {
+      return domain::can_notify(before, id) && !domain::can_notify(after, id);
     };
-    for (const auto& event : b.services().models.all())
-      if (auto plan = event->summary();
-          plan && domain::promises_mail(plan->definition()) && !event->with_board(is_closed))
-        if (const auto& id = plan->definition().id; domain::can_notify(before, id) && !domain::can_notify(after, id))
-          return b.fail(
-              c, errc::action_not_allowed,
-              "the buyers of " + id +
-                  " would get no mail. Add another mail server first, or change this one's URL with `sluicectl webhook set`");
-    go_on();
+    if (auto id = mailing_event(b, loses_server); !id.empty())
+      return b.fail(
+          c, errc::action_not_allowed,
+          "the buyers of " + id +
+              " would get no mail. To use another server, change this one's URL with `sluicectl webhook set`");
+    removes ? keeping_backlog(b, c, *hook, go_on) : go_on();
   };
-  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{}, or_refuse(b, c, check));
+  b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{{}, true}, or_refuse(b, c, check));
 }
 
 /// Goes on with a command for the consumer in the path, which has its present offset and terms.

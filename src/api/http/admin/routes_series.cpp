@@ -54,14 +54,14 @@ std::uint64_t fingerprint_of(const declared_events& dates) {
   return all;
 }
 
-/// Those of its dates, each once, and a date that the file may have moved by giving it a new id.
+/// Those of its dates, each once, and each coming date that the file lacks.
 std::vector<json::document_error> risks_of_series(bridge& b, const call_ptr& c, const declared_events& dates) {
   std::vector<json::document_error> risks;
   for (const auto& date : dates)
     for (auto& one : unconfirmed_risks(c, *date))
       if (!std::ranges::contains(risks, one.detail, &json::document_error::detail))
         risks.push_back(std::move(one));
-  if (is_confirmed(c) || std::ranges::all_of(dates, [](const auto& date) { return date->compared != nullptr; }))
+  if (is_confirmed(c))
     return risks;
   auto is_cancelled = [](const views::serving_board& board) { return board.figures().cancellation.has_value(); };
   auto catalogue = b.services().models.catalogue();

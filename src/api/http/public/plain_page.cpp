@@ -78,8 +78,7 @@ void plain_page::answer(bridge& b, std::string_view title, unsigned refresh_seco
     r.body += "<link rel=\"stylesheet\" href=\"" + root_for(*call_) + "pages/" + sheet + ".css\">";
   r.body += "</head><body>";
   if (b.services().node.is_test)
-    r.body +=
-        "<div class=\"banner test\">" + markup_escaped(say(msg("This is a test site."))) + "</div>";
+    r.body += "<aside class=\"banner test\">" + markup_escaped(say(msg("This is a test site."))) + "</aside>";
   r.body += "<main id=\"main\"><div class=\"view view-plain\"><h1>" + markup_escaped(title) +
             "</h1><section class=\"card\">" + body_ + "</section></div></main>" + footer() + "</body></html>";
   if (refresh_seconds > 0)

@@ -99,11 +99,12 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
   json::object_reader r{*body, "", mistakes};
   r.read("userId", j.user, d.identity != anonymous && d.identity != signed_);
   // A gate, which does not know the event's identity, sends its key as the user id too.
-  if (!j.user.empty() && d.identity == anonymous && j.user != c->req.idempotency_key)
+  bool names_user = !j.user.empty() && j.user != c->req.idempotency_key;
+  if (names_user && d.identity == anonymous)
     r.fail(
         "userId",
         "would be ignored, since the event's identity is anonymous: leave it out, or give the event `identity: keyed` and join with a key of role caller");
-  else if (!j.user.empty() && d.identity == signed_ && j.user != signed_user.user)
+  else if (names_user && d.identity == signed_ && j.user != signed_user.user)
     r.fail("userId", "would be ignored, since the token names the user: leave it out");
   if (!read_party(b, c, r, j))
     return std::nullopt;

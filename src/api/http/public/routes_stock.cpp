@@ -1,8 +1,10 @@
 // Events, availability, seat maps and the ranking, all answered from the read models.
+#include "api/http/feed_calls.hpp"
 #include "api/http/public/payment_request.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "base/json/times.hpp"
+#include "domain/going_live/requirements.hpp"
 #include "platform/views/gzip.hpp"
 #include "platform/views/json/catalogue_view.hpp"
 #include "platform/views/json/event_list.hpp"
@@ -56,10 +58,15 @@ void list_events(bridge& b, const call_ptr& c) {
                                              [&] { return views::event_list_json(models, *query); }}));
 }
 
+bool is_mail_unavailable(bridge& b, const domain::event_definition& d) {
+  return domain::promises_mail(d) && lacks_mail(b, d.id);
+}
+
 std::string description_revision(bridge& b, const call& c) {
   auto offer = offer_of(b.services().node.accounts, c.plan->definition());
   return std::to_string(b.services().models.catalogue()->feature_level) + (offer.is_test ? " test " : " live ") +
-         std::to_string(static_cast<int>(offer.method)) + views::event_revision(*c.event);
+         std::to_string(static_cast<int>(offer.method)) +
+         (is_mail_unavailable(b, c.plan->definition()) ? " no mail " : "") + views::event_revision(*c.event);
 }
 
 std::shared_ptr<const shared_body> description_body(bridge& b, const call& c) {
@@ -67,7 +74,9 @@ std::shared_ptr<const shared_body> description_body(bridge& b, const call& c) {
     std::string text;
     json::json_writer w{text};
     views::write_event(w, *c.event, *c.plan, true, offer_of(b.services().node.accounts, c.plan->definition()));
-    // The last member is the cluster's: pages must not offer what its level refuses.
+    // The last members are the cluster's: pages must not offer what it cannot do.
+    if (is_mail_unavailable(b, c.plan->definition()))
+      text.insert(text.size() - 1, R"(,"mailUnavailable":true)");
     text.insert(text.size() - 1,
                 R"(,"featureLevel":)" + std::to_string(b.services().models.catalogue()->feature_level));
     return text;

@@ -17,7 +17,7 @@
  * @typedef {{tag: string, queueOnly?: boolean, messages?: string, names?: Record<string, string>, descriptionUrl?: string}} Language
  * @typedef {{id: string, name: string, venue: string, startsAt: string, timeZone: string, currency: string, limitPerUser?: number,
  *   categories: Category[], blocks: (Named & {place?: string})[], areas: Area[], ticketTypes?: TicketType[], groups?: Group[],
- *   buyerGroups?: (Named & {byCode?: boolean, creditsPerUser?: number})[], creditsPerUser?: number, contact?: string, buyerName?: string, series?: Named, identity?: string, login?: string,
+ *   buyerGroups?: (Named & {byCode?: boolean, creditsPerUser?: number})[], creditsPerUser?: number, contact?: string, mailUnavailable?: boolean, buyerName?: string, series?: Named, identity?: string, login?: string,
  *   cancelled?: boolean, payment?: {method: string}, organiser?: {terms?: string}, wording?: string, pictureUrl?: string, descriptionUrl?: string,
  *   languages?: Language[], saleWindow?: Times & {currentPhase?: string, phases?: SalePhase[]}}} Sale
  * @typedef {{items?: Item[], seats?: (Item & {id: string})[], area?: string, quantity?: number}} Order a hold, reservation or refund

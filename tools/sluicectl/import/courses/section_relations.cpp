@@ -2,6 +2,9 @@
 
 #include "sluicectl/import/words.hpp"
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_split.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -61,12 +64,27 @@ void link_sections(area_list& list) {
                          std::to_string(firsts.front()->line) + ": " + std::to_string(firsts.size()));
 }
 
+/// Lines that name only each other, such as PH301 for CS301 and CS301 for PH301, would be classes of one section each.
+void refuse_lone_sections(area_list& list, const std::map<std::string, std::vector<listed_area*>>& classes) {
+  std::map<std::string, const listed_area*> by_code;
+  for (const auto& area : list.areas)
+    for (const auto& code : {area.key, area.family})
+      by_code.emplace(code_key(code), &area);
+  for (const auto& [key, members] : classes)
+    for (auto name : absl::StrSplit(members.front()->cross_list, ',', absl::SkipWhitespace{}))
+      if (auto other = by_code.find(code_key(std::string{absl::StripAsciiWhitespace(name)}));
+          members.size() == 1 && other != by_code.end() && other->second->family != members.front()->family)
+        return fail_beside(list, *members.front(), *other->second, "another cross-listing than",
+                           ", which it names: list all sections of the class in each of their lines");
+}
+
 void settle_cross_lists(area_list& list, const std::string& choice) {
   constexpr std::size_t errors_max = 3; // one option corrects them all
   std::map<std::string, std::vector<listed_area*>> classes;
   for (auto& area : list.areas)
     if (!area.cross_list.empty())
       classes[code_key(area.cross_list)].push_back(&area);
+  refuse_lone_sections(list, classes);
   std::size_t differing = 0;
   for (const auto& [key, members] : classes) {
     const auto& first = *members.front();

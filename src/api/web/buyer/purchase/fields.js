@@ -85,7 +85,7 @@ export function emailField(event, purpose) {
       { class: 'field' },
       el('label', { for: 'email', text: required ? t('E-mail address') : t('E-mail address (optional)') }),
       input,
-      el('p', { id: 'email-help', class: 'muted small', text: purpose }),
+      el('p', { id: 'email-help', class: 'muted small', text: event.mailUnavailable ? '' : purpose }),
     ),
     value: () => input.value.trim() || undefined,
     /** False, after saying so, if the address is missing or malformed, or if it is why the node `refused`. */
