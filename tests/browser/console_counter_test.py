@@ -37,6 +37,7 @@ class Day(ConsoleTest):
         series = "hamlet-" + languages[0]
         self.stack.admin("PUT", f"/series/{series}", season(series))
         self.friday, self.saturday = f"{series}-11", f"{series}-12"
+        self.addCleanup(self.stack.add_mail_server(self.friday, self.saturday))
         second = webdriver.Browser(free_port(), World.folder / f"profile-{series}", OUTPUT / "chromedriver-second.log")
         self.addCleanup(second.close)
         second.size(*DESKTOP)

@@ -80,8 +80,8 @@ class Organiser(PageTest):
     def test_from_the_date_to_the_receipt(self):
         self.event = f"run-{NEXT_YEAR}-06-12"
         hall = {name: SMALL[name] for name in ("name", "categories", "sections")}
-        self.stack.admin("PUT", "/series/run", {**hall, "id": "run", "dates": [f"{NEXT_YEAR}-06-12T19:30"], "organiser": ORGANISER, "tax": 7,
-                                                "bookingFee": 150, "buyerName": "required", "tickets": True})
+        self.stack.admin("PUT", "/series/run", {**hall, "id": "run", "timeZone": "Europe/Berlin", "dates": [f"{NEXT_YEAR}-06-12T19:30"],
+                                                "organiser": ORGANISER, "tax": 7, "bookingFee": 150, "buyerName": "required", "tickets": True})
         self.browser.open(f"{self.stack.url}/#/event/run")
         self.at_step("series")
         self.assert_is_organisers()

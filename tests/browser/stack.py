@@ -45,12 +45,12 @@ class Stack:
         definition = {"venue": "Harbour Hall", "currency": "EUR", "timeZone": "Europe/Berlin",
                       "startsAt": f"{NEXT_YEAR}-06-12T19:30", "limitPerUser": 6, "holdTtlSeconds": 300, "identity": "trusted",
                       "admission": {"usersPerMinute": 60000, "maxActiveUsers": 1000}, **event}
-        self.node.put_event(definition)
+        self.node.put_event(definition, confirm=True)
 
-    def add_mail_server(self, event):
+    def add_mail_server(self, *events):
         """Returns the function that removes it."""
         sink = MailSink()
-        self.admin("POST", "/webhooks", {"name": "mail", "url": sink.url, "sender": "box@tickets.example", "events": [event]})
+        self.admin("POST", "/webhooks", {"name": "mail", "url": sink.url, "sender": "box@tickets.example", "events": events})
 
         def remove():
             self.admin("DELETE", "/webhooks/mail")

@@ -75,8 +75,8 @@ TEST_CASE("upload: the demo files are read, with those that they name", "[consol
 }
 
 TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[console]") {
-  CHECK_THAT(first_mistake(talk + one_date + "colour: red\n"), Contains("/colour") && EndsWith("(line 8)"));
-  CHECK_THAT(first_mistake(talk + "id: again\n"), EndsWith("appears twice (line 7)"));
+  CHECK_THAT(first_mistake(talk + one_date + "colour: red\n"), Contains("/colour") && EndsWith("(line 9)"));
+  CHECK_THAT(first_mistake(talk + "id: again\n"), EndsWith("appears twice (line 8)"));
   CHECK_THAT(first_mistake(""), Contains("empty"));
   CHECK_THAT(first_mistake("row,seat\n1,2\n"), Contains("not an event file"));
   CHECK_THAT(first_mistake(talk + std::string(4'200'000, '\n')), Contains("4 MiB"));

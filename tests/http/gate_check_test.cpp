@@ -26,7 +26,7 @@ struct gated_site {
   /// An event that sells nothing. The arguments are JSON members.
   void put(const std::string& admission, const std::string& more = R"("identity":"anonymous")") {
     node.admin(
-        "PUT", "/events/shop",
+        "PUT", "/events/shop?confirm=true",
         R"({"id":"shop","name":"Shop","timeZone":"UTC","startsAt":"2031-05-01T20:00","gate":"renewed","admission":{)" +
             admission + "}," + more + "}");
     node.pass(1s);

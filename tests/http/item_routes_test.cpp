@@ -16,7 +16,7 @@ constexpr const char* settings = R"(
                  {"id":"member","price":2000,"eligible":["club"]}],
   "areas":[{"id":"talk","name":"Talk","category":"seat","capacity":9,"slots":["Mon 09:00-10:00"]},
            {"id":"tour","name":"Tour","category":"seat","capacity":9,"slots":["Mon 09:30-11:00"],"limitPerUser":1},
-           {"id":"parking","name":"Parking","category":"seat","capacity":1}])";
+           {"id":"terrace","name":"Terrace","category":"seat","capacity":1}])";
 
 struct item_sale {
   test_node node;
@@ -36,14 +36,14 @@ struct item_sale {
 
 TEST_CASE("items: a hold lists them beside the released fields, and one is refunded at its price", "[http][rules]") {
   item_sale s;
-  auto h = s.hold(R"({"items":[{"area":"parking"},{"seat":"A-1-2","ticketType":"child"},{"seat":"A-1-1"},
+  auto h = s.hold(R"({"items":[{"area":"terrace"},{"seat":"A-1-2","ticketType":"child"},{"seat":"A-1-1"},
                                {"area":"talk","ticketType":"child"},{"area":"talk","quantity":2}]})");
   REQUIRE(h.status == 201);
   CHECK(h.number("/amount") == 23'000);
   CHECK(h.text("/items/1/seat") == "A-1-2");
   CHECK(h.text("/items/1/ticketTypeName") == "Child");
   CHECK(h.number("/items/2/quantity") == 2);
-  CHECK(h.text("/items/4/area") == "parking");
+  CHECK(h.text("/items/4/area") == "terrace");
   CHECK(h.number("/seats/1/price") == 1'500);
   CHECK(h.text("/area") == "talk");
   CHECK(h.number("/quantity") == 3);
@@ -73,9 +73,9 @@ TEST_CASE("items: a refusal names the rule and the conflicting item", "[http][ru
   CHECK(clash.problem() == "422 TIME_CLASH");
   CHECK(clash.text("/item/area") == "tour");
   CHECK(clash.text("/conflictsWith/name") == "Talk");
-  auto full = s.hold(R"({"items":[{"seat":"A-1-1"},{"area":"parking","quantity":2}]})");
+  auto full = s.hold(R"({"items":[{"seat":"A-1-1"},{"area":"terrace","quantity":2}]})");
   CHECK(full.problem() == "409 SEAT_NOT_AVAILABLE");
-  CHECK(full.text("/item/area") == "parking");
+  CHECK(full.text("/item/area") == "terrace");
   CHECK_FALSE(full.has("/rule"));
   CHECK(s.hold(R"({"items":[{"seat":"A-1-1","ticketType":"member"}]})").problem() == "422 NOT_ELIGIBLE");
   CHECK(s.hold(R"({"best":{"quantity":4,"ticketTypes":{"child":4}}})").problem() == "409 TICKET_TYPE_SOLD_OUT");

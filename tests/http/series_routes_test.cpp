@@ -19,8 +19,8 @@ struct theatre {
            std::to_string(seats) + "}]}]}";
   }
 
-  http_response put(const std::string& body) {
-    return node.send("PUT", "/admin/v1/series/hamlet", body, test_node::admin_key);
+  http_response put(const std::string& body, const std::string& query = {}) {
+    return node.send("PUT", "/admin/v1/series/hamlet" + query, body, test_node::admin_key);
   }
 
   const std::string two_dates = R"("2031-05-01T20:00","2031-05-02T20:00")";
@@ -38,7 +38,8 @@ TEST_CASE_METHOD(theatre, "series: applying is idempotent, and a dropped date is
   CHECK(put(file(two_dates)).number("/dates/1/revision") == 1);
   CHECK_THAT(put(file(two_dates)).body, !Contains(R"("changed":true)"));
   node.pass(200ms);
-  CHECK(put(file(R"("2031-05-02T20:00")")).text("/dropped/0") == "hamlet-2031-05-01");
+  CHECK(put(file(R"("2031-05-02T20:00")")).text("/errors/0/cause") == "NEEDS_CONFIRMATION");
+  CHECK(put(file(R"("2031-05-02T20:00")"), "?confirm=true").text("/dropped/0") == "hamlet-2031-05-01");
   auto listed = node.get("/api/v1/events?series=hamlet");
   CHECK(listed.text("/events/1/series/name") == "Hamlet");
   CHECK_FALSE(listed.has("/events/2"));
@@ -64,8 +65,9 @@ TEST_CASE_METHOD(theatre, "series: a matinee that would rename the evening does 
   CHECK(refused.problem() == "422 DEFINITION_INVALID");
   CHECK(refused.text("/errors/0/pointer") == "/dates/1");
   CHECK_THAT(refused.text("/errors/0/detail"), Contains("add `id: hamlet-2031-05-02`"));
-  auto applied = put(file(R"({"startsAt":"2031-05-02T20:00","id":"hamlet-2031-05-02"},"2031-05-02T15:00")"));
-  CHECK(applied.text("/dates/1/id") == "hamlet-2031-05-02-1500");
+  auto applied =
+      put(file(R"({"startsAt":"2031-05-02T20:00","id":"hamlet-2031-05-02"},"2031-05-02T15:00","2031-05-01T20:00")"));
+  CHECK_THAT(applied.body, Contains(R"("id":"hamlet-2031-05-02-1500")"));
 }
 
 TEST_CASE("sale settings: buyers see prices and rules, but no codes", "[http][series]") {
@@ -118,8 +120,8 @@ TEST_CASE("sale settings: buyer groups can be reordered and removed after people
   CHECK(file.text("/buyerGroups/0/id") + file.text("/buyerGroups/1/id") + file.text("/buyerGroups/2/id") == "cba");
   auto renamed = file.body;
   renamed.replace(renamed.find(R"("id":"b")"), 8, R"("id":"x")");
-  CHECK_THAT(node.admin("POST", "/events/show/plan", renamed).body, !Contains("refusal"));
-  CHECK(node.send("PUT", "/admin/v1/events/show", renamed, test_node::admin_key).status == 200);
+  CHECK_THAT(node.admin("POST", "/events/show/plan?confirm=true", renamed).body, !Contains("refusal"));
+  CHECK(node.send("PUT", "/admin/v1/events/show?confirm=true", renamed, test_node::admin_key).status == 200);
 }
 
 TEST_CASE_METHOD(theatre, "series: a date that is over is left alone, and admits only on request", "[http][series]") {
@@ -147,7 +149,7 @@ TEST_CASE_METHOD(theatre, "series: a date that is over is left alone, and admits
   CHECK(node.post(door + "/check-ins?unlessOver=true", scan, test_node::admin_key).problem() == "409 EVENT_CLOSED");
   CHECK(node.post(door + "/check-ins", scan, test_node::admin_key).status == 200);
 
-  CHECK_FALSE(put(season(R"("venue":"New",)", "2031-05-01T20:00")).has("/dates/0/over")); // postponed
+  CHECK_FALSE(put(season(R"("venue":"New",)", "2031-05-01T20:00"), "?confirm=true").has("/dates/0/over")); // postponed
   CHECK(node.admin("GET", "/events/first").text("/venue") == "New");
 }
 

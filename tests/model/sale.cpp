@@ -12,7 +12,7 @@ sale::sale(dice d, std::uint32_t feature_level) : node{feature_level}, show{d, n
     on[date] = {};
   if (level >= domain::group_rules_level && d.chance(35))
     show.add_group_rules(d);
-  expect(api.send({"PUT", "/admin/v1/series/play", show.file()}).is_ok(), "the series file is accepted");
+  expect(api.send({"PUT", "/admin/v1/series/play?confirm=true", show.file()}).is_ok(), "the series file is accepted");
   node.add_mail_server();
   node.machines().delays_notes = d.chance(50);
 }

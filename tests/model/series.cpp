@@ -20,7 +20,7 @@ std::string areas_of(const series& s) {
     areas["tour"] = {{"credits", "2"}, {"slots", R"(["Mon 10:00-11:30"])"}, {"eligible", R"(["members"])"}};
   }
   if (s.has_group_rules) {
-    areas["park"] = {{"groups", R"(["extras"])"}};
+    areas["park"] = {{"groups", R"(["extras"])"}, {"limitPerUser", R"("none")"}};
     areas["floor"]["groups"] = areas["talk"]["groups"] = R"(["room"])";
     if (areas["tour"].erase("eligible") > 0)
       areas["tour"]["groups"] = R"(["club"])";

@@ -79,7 +79,7 @@ TEST_CASE("restore: without a payment list, the sale waits for an operator", "[r
   w.provider.list_habit = [is](const list_query& q) {
     return q.sale.empty() ? std::nullopt : std::optional{list_page{.is = is, .failure = "answered 401"}};
   };
-  w.restore();
+  w.restore({.is_brief = true}); // which needs no operator if there is a list
   bool has_no_list = is == list_page::outcome::not_offered;
   CHECK(w.is_secured == has_no_list);
   w.pass(1min);

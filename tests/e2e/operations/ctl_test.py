@@ -252,7 +252,8 @@ class Plans(CtlCase):
         self.assertEqual((done["seats"], [(c["name"], c["price"]) for c in done["categories"]]), (2, [("R석", 8900)]))
 
     def test_a_new_import_keeps_the_ids_of_sold_seats(self):
-        self.write("old.yaml", EVENT.replace("id: show", "id: again").replace("- id: s\n", "- id: zone-1\n    name: 나\n"))
+        self.write("old.yaml", EVENT.replace("id: show", "id: again").replace("- id: s\n", "- id: zone-1\n    name: 나\n")
+                   .replace("identity: trusted\n", ""))
         self.ctl("event", "apply", "-f", "old.yaml")
         Customer(self.node, "again").enter().buy("A-1-1")
         self.write("again.csv", "구역|열|좌석 번호\n가|1|1-10\n나|1|1-11\n")

@@ -63,7 +63,10 @@ class NewEvents(CtlCase):
                 event = self.node.admin("GET", "/events/" + {"series": "series-2031-05-01"}.get(kind, kind))
                 self.assertEqual((event["name"], event["fairShare"], event["startsAt"]), (f"봄: {kind} #1", True, "2031-05-01T11:00:00.000Z"))
                 self.assertNotEqual(event["identity"], "trusted")
-        self.assertEqual(self.node.admin("GET", "/events/concert")["categories"][0]["price"], 2500)
+        concert = self.node.admin("GET", "/events/concert")
+        self.assertEqual((concert["categories"][0]["price"], concert["currency"]), (25, "KRW"))
+        self.new("concert", "--currency", "EUR", "-o", "euro.yaml")
+        self.assertIn("price: 25.00", (self.files / "euro.yaml").read_text())
         self.assertIn("exists", self.new("concert", code=1).stderr)
 
     def test_a_mistake_names_its_option_and_leaves_no_file(self):

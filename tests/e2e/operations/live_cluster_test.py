@@ -37,9 +37,11 @@ class Modes(Case):
     def test_a_live_cluster_names_every_fix_and_a_test_cluster_the_same(self):
         live = self.node("live").start(env=LIVE)
         refused = live.ctl("event", "apply", "-f", self.file)
-        checked = self.node("test", "--test").start(env=LIVE).ctl("event", "check", "-f", self.file)
+        test = self.node("test", "--test").start(env=LIVE)
+        checked = test.ctl("event", "check", "-f", self.file)
         self.assertEqual((refused.returncode, checked.returncode), (1, 0), (refused, checked))
         self.assertEqual(live.ctl("event", "check", "-f", self.file).returncode, 1)
+        self.assertEqual([b'class="banner test"' in node.client().get("/admin").body for node in (live, test)], [False, True])
         for fix in FIXES:
             self.assertIn(fix, refused.stderr)
             self.assertIn(fix, checked.stdout + checked.stderr)
@@ -94,6 +96,7 @@ class Modes(Case):
         node.put_event(definition("show", price=0, identity="anonymous", tickets=True, contact="required"))
         for seat, email in (("A-1-1", "ann@example.org"), ("A-1-2", "bob@example.org")):
             self.book(node, seat, email)
+            wait_for(lambda: node.client().get("/api/v1/events/show").json.get("mailUnavailable"), 20, "pages promise no mail")
             self.add_mail_server(node)
             wait_for(lambda: self.sink.mail and self.sink.mail[-1]["To"] == email, 30, "the mail")
             wait_for(lambda: node.admin("GET", "/webhooks")["webhooks"][0]["lagMs"] == 0, 30, "the webhook has stored its offset", 0.2)

@@ -304,7 +304,7 @@ class HowTo(Case):
     def exchanges(self):
         self.node.put_event(definition(
             "spring", areas=[{"id": area, "category": "seat", "capacity": 9} for area in ("maths-a", "maths-b", "parking")],
-            ticketTypes=[{"id": "adult", "name": "Adult"}, {"id": "child", "name": "Child", "price": 1000}]))
+            ticketTypes=[{"id": "adult", "name": "Adult"}, {"id": "child", "name": "Child", "price": 1000}]), confirm=True)
         buyer = self.book("A-1-1", "A-1-2", {"area": "maths-a"}, {"area": "parking"}, event="spring")
         self.book({"area": "maths-a"}, event="spring")
         self.page.values |= {"TOKEN": buyer.token, "RESERVATION": buyer.reservation_id}

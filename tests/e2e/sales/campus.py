@@ -49,7 +49,7 @@ class Campus(University):
                  "buyerGroups": [{"id": year, "codes": [year]} for year in YEARS], "areas": self.sections,
                  "groups": [{"id": s["groups"][0], "limitPerUser": 1} for s in self.sections[::2]]}
         (self.folder / "campus.yaml").write_text("".join(f"{name}: {json.dumps(value)}\n" for name, value in event.items()))
-        self.apply("campus.yaml", [EVENT])
+        self.apply("campus.yaml", [EVENT], options=["--confirm"])  # a past phase has lost its pre-queue
         self.full = set()
 
     def status(self):

@@ -38,7 +38,7 @@ class Sale:
         assert done.returncode == 0, done
         return done.stdout
 
-    def apply(self, demo, events, changes=()):
+    def apply(self, demo, events, changes=(), options=()):
         """Applies the demo with `keyed` identity, so that buyers have names, and with other texts replaced."""
         file = self.folder / demo
         text = re.sub(r"(?m)^identity:.*\n", "", file.read_text()) + "identity: keyed\n"
@@ -46,7 +46,7 @@ class Sale:
             assert old in text, f"{demo} has no {old}"
             text = text.replace(old, new)
         file.write_text(text)
-        self.ctl("event", "apply", "-f", file)
+        self.ctl("event", "apply", "-f", file, *options)
         for event in events:
             self.cluster.homes[event] = self.cluster.any().admin("GET", f"/events/{event}/place")["partition"]
 

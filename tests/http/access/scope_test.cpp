@@ -30,7 +30,9 @@ std::string event_file_of(const std::string& id, const std::string& more = {}) {
 std::string body_for(std::string_view pattern) {
   static const std::vector<std::pair<std::string, std::string>> bodies{
       {"/events/{event}", event_file_of("gala", R"(,"series":{"id":"guests","name":"Guests"})")},
-      {"/series/{series}", std::string{R"({"id":"guests","dates":["2031-06-01T20:00"],)"} + hall + "}"},
+      {"/series/{series}",
+       std::string{R"({"id":"guests","dates":["2031-06-01T20:00",{"id":"gala","startsAt":"2031-05-01T20:00"}],)"} +
+           hall + "}"},
       {"/seats/release", R"({"seats":["A-1-9"]})"},
       {"/seats/withhold", R"({"seats":["A-1-9"]})"},
       {"/admission", R"({"maxActiveUsers":5})"},

@@ -45,7 +45,7 @@ std::string file_of(const std::string& id, int size, const std::string& dates) {
     blocks += start + "B" + std::to_string(i) + R"(","rows":2,"seatsPerRow":10})";
     areas += start + "a" + std::to_string(i) + R"(","capacity":9})";
   }
-  return R"({"id":")" + id + R"(","name":"Show","timeZone":"UTC",)" + dates +
+  return R"({"id":")" + id + R"(","name":"Show","timeZone":"UTC","identity":"trusted",)" + dates +
          R"(,"categories":[{"id":"a","price":100}],"areas":[)" + areas + R"(],"sections":[{"id":"s","blocks":[)" +
          blocks + "]}]}";
 }

@@ -31,7 +31,7 @@ struct sale {
                    "admission":{"usersPerMinute":600000,"maxActiveUsers":100},
                    "sections":[{"id":"s","blocks":[{"id":"A","category":"free","rows":1,"seatsPerRow":5},
                                                    {"id":"B","category":"seat","rows":1,"seatsPerRow":5}]}])" +
-            std::string{more.contains("identity") ? "" : R"(,"identity":"trusted")"} + more + '}');
+            std::string{more.contains(R"("identity":)") ? "" : R"(,"identity":"trusted")"} + more + '}');
   }
 
   http_response buy(const std::string& body, const std::string& key = "k") {

@@ -3,7 +3,7 @@ const retryEvery = 3_000;
 const stalledAfter = 15_000;
 const copyWithin = 60_000;
 
-const isWhole = () => document.getElementById('alarm'); // the last element
+const isWhole = () => document.getElementById('language'); // the last element
 let isRetrying = false;
 
 /** Reloads only when a whole copy has arrived: a reload without a connection ends on the browser's error page. */
@@ -15,7 +15,7 @@ function retry() {
   fetch(location.origin + location.pathname + location.search, { cache: 'reload', signal: giveUp.signal })
     .then((response) => (clearTimeout(stalled), response.text()))
     .then((html) => {
-      if (!/id="alarm"/.test(html.slice(-500))) throw new Error('not this page');
+      if (!/id="language"/.test(html.slice(-500))) throw new Error('not this page');
       if (!isWhole()) location.reload();
     })
     .catch(() => setTimeout(retry, retryEvery * (0.5 + Math.random())));
