@@ -118,7 +118,7 @@ private:
     auto plan = models_.find(request.event)->plan();
     audit::archive all{shelf_, feed_of(request.event)};
     if (request.task == rpc::sale_task::report)
-      done(audit::report_page(all, plan->placed(), request));
+      done(audit::report_page(all, plan->placed(), request, {}, node_.services().node.is_test));
     else if (request.task == rpc::sale_task::search)
       done(audit::search_reservations(all, *plan, request));
     else if (request.task == rpc::sale_task::cancellation_refund)

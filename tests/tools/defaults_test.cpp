@@ -48,6 +48,8 @@ TEST_CASE_METHOD(event_files, "defaults: a whole price is refused in YAML, unles
     CHECK_THAT(mistakes(shortest + more), Contains("write 2.00 for 2 EUR, or 0.02"));
   CHECK(definition(with(shortest, "30.00", "0")).categories[0].price == 0);
   CHECK(definition(with(with(shortest, "30.00", "30000"), "EUR", "KRW")).categories[0].price == 30'000);
+  CHECK_THAT(mistakes(with(with(shortest, "30.00", "30000"), "EUR", "WON")),
+             Contains("/currency") && !Contains("decimals: write"));
   CHECK(read(with(shortest, "30.00", "0.50")).at(0).doubts.empty());
   auto json = read(shortest).at(0).json();
   auto from_json = [&](const char* price) {

@@ -138,7 +138,8 @@ std::int64_t price_reader::read(json::object_reader& r, const json::document& ob
     amount = is_digits ? std::strtoll(d->text.c_str(), nullptr, 10) : d->integer; // quotes make no difference
   else if (d->is == value_kind::string || (d->is == value_kind::real && has_all_decimals(d->text)))
     amount = domain::amount_from(d->text, currency_);
-  if (is_whole && d->is_yaml && units > 1 && *amount > 0)
+  if (is_whole && d->is_yaml && domain::decimals_of(currency_) > 0U &&
+      *amount > 0) // an unknown currency has its own error
     r.fail(name, domain::complaint_about_whole_amount(*amount, currency_));
   else if (is_whole && *amount > 0 && *amount * (name == "amount" || name == "bookingFee" ? 10 : 1) < units)
     doubts_.push_back({r.pointer_to(name), "is " + domain::amount_text(*amount, currency_) + " " + currency_ +

@@ -1,4 +1,5 @@
 // sellout: many users buy an event empty, and then everything is counted twice.
+#include "formats/event_file/event_file_merge.hpp"
 #include "sluice-bench/results/seat_book.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 #include "sluice-bench/scenarios/stages.hpp"
@@ -38,6 +39,12 @@ std::string put_event(node_under_test& node, const sellout_wish& w) {
   }
   auto file = ctl::read_events({w.file}).front();
   auto id = file.definition.id;
+  if (file.definition.identity == domain::identity_mode::anonymous) { // the visitors have user ids
+    json::document trusted;
+    trusted.is = json::document::kind::string;
+    trusted.text = "trusted";
+    event_file::set_field(file.document, "identity", std::move(trusted));
+  }
   node.admin().must("PUT", "/admin/v1/events/" + id, file.json());
   if (w.users_per_minute > 0)
     node.admin().must("PATCH", "/admin/v1/events/" + id + "/admission",

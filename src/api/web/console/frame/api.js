@@ -47,6 +47,6 @@ export async function download(target, fileName, options = {}) {
     after = page.next;
   } while (after);
   const url = URL.createObjectURL(new Blob(pages, { type: 'application/octet-stream' }));
-  el('a', { href: url, download: fileName }).click();
+  el('a', { href: url, download: document.querySelector('.banner.test') ? `test-${fileName}` : fileName }).click();
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
