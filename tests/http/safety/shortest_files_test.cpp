@@ -116,7 +116,10 @@ TEST_CASE("shortest files: a stranger gets nothing, the price is as typed, mail 
   CHECK(node.get(booking, stranger.token).status == 404);
   CHECK(node.send("DELETE", booking, {}, stranger.token).status == 404);
 
-  domain::consumer_terms server{.types = {"notice"}, .url = "smtp://mail.example", .sender = "tickets@example.org"};
+  domain::consumer_terms server;
+  server.types = {"notice"};
+  server.url = "smtp://mail.example";
+  server.sender = "tickets@example.org";
   auto plan = node.services().models.find(event)->plan();
   auto is_mailed = [&](const domain::fact& record) {
     delivery::feed_line line{{}, event, {}, {}, {}, delivery::notice_of(record, plan->placed())};
