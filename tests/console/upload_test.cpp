@@ -15,9 +15,12 @@ using Catch::EndsWith;
 
 namespace {
 
-const std::string talk = "id: talk\nname: Talk #2\nvenue: Library\ncurrency: EUR\ntimeZone: UTC\n"
-                         "categories: [{id: all, name: All, price: 49.00}]\n"
-                         "areas: [{id: room, name: Room, category: all, capacity: 40}]\n";
+std::string talk() {
+  return "id: talk\nname: Talk #2\nvenue: Library\ncurrency: EUR\ntimeZone: UTC\n"
+         "categories: [{id: all, name: All, price: 49.00}]\n"
+         "areas: [{id: room, name: Room, category: all, capacity: 40}]\n";
+}
+
 const std::string one_date = "startsAt: 2099-06-21T19:30\n";
 
 http::converted_file converted(const std::string& text) {
@@ -44,7 +47,7 @@ std::string demo(const std::string& name) {
 } // namespace
 
 TEST_CASE("upload: YAML and JSON give the same event, and prices keep their notation", "[console]") {
-  auto file = converted("\xEF\xBB\xBF" + talk + one_date);
+  auto file = converted("\xEF\xBB\xBF" + talk() + one_date);
   CHECK(file.id == "talk");
   CHECK_FALSE(file.is_series);
   CHECK_THAT(file.json, Contains(R"("price":49.00)"));
@@ -54,14 +57,14 @@ TEST_CASE("upload: YAML and JSON give the same event, and prices keep their nota
 }
 
 TEST_CASE("upload: a series is known by its own id", "[console]") {
-  auto file = converted(talk + "dates: [{startsAt: 2099-06-21T19:30}, {startsAt: 2099-06-22T19:30}]\n");
+  auto file = converted(talk() + "dates: [{startsAt: 2099-06-21T19:30}, {startsAt: 2099-06-22T19:30}]\n");
   CHECK(file.is_series);
   CHECK(file.id == "talk");
 }
 
 TEST_CASE("upload: the demo files are read, with those that they name", "[console]") {
   CHECK_THAT(first_mistake(demo("theatre.yaml")), Contains("/picture") && Contains("theatre.svg"));
-  CHECK_THAT(first_mistake(talk + "include: hall.yaml\n"), Contains("/include") && Contains("hall.yaml"));
+  CHECK_THAT(first_mistake(talk() + "include: hall.yaml\n"), Contains("/include") && Contains("hall.yaml"));
   http::uploaded_files files{{"opera-house.yaml", demo("imported/opera-house.yaml")}};
   for (std::string name : {"concert", "festival", "flash-sale", "theatre", "university"})
     files[name + ".svg"] = demo("pictures/" + name + ".svg");
@@ -70,16 +73,16 @@ TEST_CASE("upload: the demo files are read, with those that they name", "[consol
     CHECK_FALSE(http::convert_event_text(name, demo(name), mistakes, files).id.empty());
   CHECK(http::convert_event_text("theatre.yaml", demo("theatre.yaml"), mistakes, files).is_series);
   CHECK(mistakes.empty());
-  CHECK_THAT(first_mistake(talk + one_date + "organiser: {name: Us, logo: us.png}\n"),
+  CHECK_THAT(first_mistake(talk() + one_date + "organiser: {name: Us, logo: us.png}\n"),
              Contains("/organiser/logo") && Contains("choose that file too"));
 }
 
 TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[console]") {
-  CHECK_THAT(first_mistake(talk + one_date + "colour: red\n"), Contains("/colour") && EndsWith("(line 9)"));
-  CHECK_THAT(first_mistake(talk + "id: again\n"), EndsWith("appears twice (line 8)"));
+  CHECK_THAT(first_mistake(talk() + one_date + "colour: red\n"), Contains("/colour") && EndsWith("(line 9)"));
+  CHECK_THAT(first_mistake(talk() + "id: again\n"), EndsWith("appears twice (line 8)"));
   CHECK_THAT(first_mistake(""), Contains("empty"));
   CHECK_THAT(first_mistake("row,seat\n1,2\n"), Contains("not an event file"));
-  CHECK_THAT(first_mistake(talk + std::string(4'200'000, '\n')), Contains("4 MiB"));
+  CHECK_THAT(first_mistake(talk() + std::string(4'200'000, '\n')), Contains("4 MiB"));
   CHECK_THAT(first_mistake(std::string(100, '[') + std::string(100, ']')), Contains("too deeply"));
   std::string repeated = "a: &a " + std::string(500'000, 'x') + "\nb: &b [*a, *a, *a, *a, *a, *a]\n";
   CHECK_THAT(first_mistake(repeated + "c: [*b, *b, *b, *b, *b, *b]\n"), Contains("too much text"));
@@ -87,7 +90,7 @@ TEST_CASE("upload: mistakes name their lines, and the work is bounded", "[consol
 
 TEST_CASE("an upload that is refused for its size is not searched for warnings") {
   std::vector<json::document_error> mistakes;
-  CHECK(http::convert_event_text("event", talk + std::string(4'200'000, '\n'), mistakes).doubts.empty());
+  CHECK(http::convert_event_text("event", talk() + std::string(4'200'000, '\n'), mistakes).doubts.empty());
   CHECK(mistakes.size() == 1);
 }
 

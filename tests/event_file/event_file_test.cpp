@@ -206,7 +206,7 @@ TEST_CASE("event_file: times for editing have no offset, and a stale offset is a
 
 TEST_CASE("event_file: a price in won with a point says what to write", "[codec][event_file]") {
   std::vector<document_error> errors;
-  read(replaced(replaced(small, "1000}", "30.000}"), R"("name")", R"("currency": "KRW", "name")"), errors);
+  read(replaced(replaced(small, "1000}", "30.000}"), "EUR", "KRW"), errors);
   REQUIRE(errors.size() == 1);
   CHECK_THAT(errors[0].detail, Catch::EndsWith("write 30000"));
 }

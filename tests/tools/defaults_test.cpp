@@ -12,24 +12,26 @@ using test::event_files;
 
 namespace {
 
-const std::string header = "id: show\nname: Show\nstartsAt: \"2030-04-12T20:00\"\ntimeZone: Asia/Seoul\n";
-const std::string shortest = header + R"(currency: EUR
+struct short_files : event_files {
+  const std::string header = "id: show\nname: Show\nstartsAt: \"2030-04-12T20:00\"\ntimeZone: Asia/Seoul\n";
+  const std::string shortest = header + R"(currency: EUR
 categories:
   - {id: a, price: 30.00}
 areas:
   - {id: floor, category: a, capacity: 5}
 )";
 
-const std::string with_parking = header + R"(currency: EUR
+  const std::string with_parking = header + R"(currency: EUR
 limitPerUser: 4
 categories: [{id: a, price: 30.00}, {id: car, price: 8.00}]
 groups: [{id: cars, extra: true}]
 areas: [{id: floor, category: a, capacity: 5}, {id: parking, category: car, capacity: 90, groups: cars}]
 )";
+};
 
 } // namespace
 
-TEST_CASE_METHOD(event_files, "defaults: buyers are anonymous, and the sale closes at the start", "[tools][defaults]") {
+TEST_CASE_METHOD(short_files, "defaults: buyers are anonymous, and the sale closes at the start", "[tools][defaults]") {
   auto d = definition(shortest);
   CHECK(d.identity == domain::identity_mode::anonymous);
   CHECK(d.sale_closes_at == d.starts_at);
@@ -41,7 +43,7 @@ TEST_CASE_METHOD(event_files, "defaults: buyers are anonymous, and the sale clos
   CHECK_THAT(mistakes(shortest + "identityKey: x"), Contains("only used with `identity: signed`"));
 }
 
-TEST_CASE_METHOD(event_files, "defaults: a whole price is refused in YAML, unless it has one meaning",
+TEST_CASE_METHOD(short_files, "defaults: a whole price is refused in YAML, unless it has one meaning",
                  "[tools][defaults]") {
   for (const char* more : {"bookingFee: 2", "bookingFee: {amount: 2}", "ticketTypes: [{id: t, price: 2}]",
                            "ticketTypes: [{id: t, prices: {a: 2}}]"})
@@ -59,7 +61,7 @@ TEST_CASE_METHOD(event_files, "defaults: a whole price is refused in YAML, unles
   CHECK_THAT(lines(from_json("50").doubts), Contains("is 0.50 EUR"));
 }
 
-TEST_CASE_METHOD(event_files, "defaults: prices are not taken for euros where the euro is foreign",
+TEST_CASE_METHOD(short_files, "defaults: prices are not taken for euros where the euro is foreign",
                  "[tools][defaults]") {
   auto silent = with(shortest, "currency: EUR\n", "");
   auto told = mistakes(with(silent, "30.00", "55000"));
@@ -70,7 +72,7 @@ TEST_CASE_METHOD(event_files, "defaults: prices are not taken for euros where th
     CHECK(definition(file).currency == "EUR");
 }
 
-TEST_CASE_METHOD(event_files, "defaults: an extra has the event's limit, unless it sets its own", "[tools][defaults]") {
+TEST_CASE_METHOD(short_files, "defaults: an extra has the event's limit, unless it sets its own", "[tools][defaults]") {
   auto limit = [&](const char* from, const char* to) {
     return definition(with(with_parking, from, to)).areas[1].limit_per_user;
   };
@@ -80,7 +82,7 @@ TEST_CASE_METHOD(event_files, "defaults: an extra has the event's limit, unless 
   CHECK(limit("extra: true", "extra: true, limitPerUser: 9") == 0);
 }
 
-TEST_CASE_METHOD(event_files, "defaults: an event with the defaults of version 1.1 is shown with its meaning",
+TEST_CASE_METHOD(short_files, "defaults: an event with the defaults of version 1.1 is shown with its meaning",
                  "[tools][defaults]") {
   auto stored = definition(with_parking + GENERATE("", "sale: {phases: [{id: all, opensAt: 30d}]}"));
   stored.identity = domain::identity_mode::trusted;

@@ -35,6 +35,7 @@ void doubt_unused_categories(const event_definition& d, std::vector<definition_e
         for (const auto& seat : row.seats)
           used.insert(seat.category);
   std::vector<std::string_view> used_ids;
+  used_ids.reserve(used.size());
   for (auto i : used)
     used_ids.push_back(d.categories.at(i).id);
   for (std::size_t i = 0; i < d.categories.size(); ++i) {

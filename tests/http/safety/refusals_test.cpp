@@ -10,11 +10,13 @@ using Catch::Contains;
 
 namespace {
 
-const std::string header = "id: show\nname: Show\ntimeZone: UTC\n";
-const std::string stock =
-    "categories: [{id: c, price: 20.00}]\nsections: [{id: s, blocks: [{id: A, category: c, rows: 1, seatsPerRow: 9}]}]\n";
-const std::string show = header + "startsAt: 2031-05-01T20:00\n" + stock;
-const std::string careless = show + "identity: trusted\ncontact: required\n";
+struct live_shows : live_node {
+  const std::string header = "id: show\nname: Show\ntimeZone: UTC\n";
+  const std::string stock =
+      "categories: [{id: c, price: 20.00}]\nsections: [{id: s, blocks: [{id: A, category: c, rows: 1, seatsPerRow: 9}]}]\n";
+  const std::string show = header + "startsAt: 2031-05-01T20:00\n" + stock;
+  const std::string careless = show + "identity: trusted\ncontact: required\n";
+};
 
 std::string pointers_in(const http_response& r, const std::string& list) {
   std::string all;
@@ -24,7 +26,7 @@ std::string pointers_in(const http_response& r, const std::string& list) {
 }
 
 /// Ann has booked A-1-1, and a place in the area `floor`.
-struct booked_show : live_node {
+struct booked_show : live_shows {
   booked_show() {
     services().node.is_test = true;
     REQUIRE(apply(file).status == 201);
@@ -47,7 +49,7 @@ struct booked_show : live_node {
 
 } // namespace
 
-TEST_CASE_METHOD(live_node, "live: everything that is missing is named at once, and a test cluster lists the same",
+TEST_CASE_METHOD(live_shows, "live: everything that is missing is named at once, and a test cluster lists the same",
                  "[http][safety]") {
   const std::string all = "/identity;/payment;/contact;/contact;;;";
   for (const char* suffix : {"", "?confirm=true&force=true", "/plan"}) {
@@ -64,7 +66,7 @@ TEST_CASE_METHOD(live_node, "live: everything that is missing is named at once, 
   CHECK(pointers_in(apply(careless, "/plan"), "/liveFaults") == all);
 }
 
-TEST_CASE_METHOD(live_node, "live: an edit is refused only for a fault that it introduces", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "live: an edit is refused only for a fault that it introduces", "[http][safety]") {
   services().node.is_test = true;
   REQUIRE(apply(show + "identity: trusted").status == 201);
   services().node.is_test = false;
@@ -72,7 +74,7 @@ TEST_CASE_METHOD(live_node, "live: an edit is refused only for a fault that it i
   CHECK(pointers_in(apply(careless), "/errors") == "/contact;/contact;");
 }
 
-TEST_CASE_METHOD(live_node, "live: the price of a ticket type needs a live account too", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "live: the price of a ticket type needs a live account too", "[http][safety]") {
   auto free = std::string{show}.replace(show.find("20.00"), 5, "0");
   CHECK(pointers_in(apply(free), "/errors") == ";;");
   CHECK(pointers_in(apply(free + "ticketTypes: [{id: child}, {id: adult, price: 25.00}]"), "/errors") == "/payment;;;");
@@ -85,7 +87,7 @@ TEST_CASE("live: every node that buyers can reach needs TLS", "[http][safety]") 
   CHECK_THAT(domain::live_faults({.nodes = {secure, local, exposed}}).at(0).detail, Contains("reach c without TLS"));
 }
 
-TEST_CASE_METHOD(live_node, "live: a sale keeps its mail server, and a webhook needs TLS", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "live: a sale keeps its mail server, and a webhook needs TLS", "[http][safety]") {
   complete_setup();
   REQUIRE(apply(show + "contact: required").status == 201);
   auto remove = [this] { return send("DELETE", "/admin/v1/webhooks/mail", {}, admin_key); };
@@ -154,7 +156,7 @@ TEST_CASE_METHOD(booked_show, "risks: a doubt about money, access or seats is re
   CHECK(apply(risky + "holdTtlSeconds: 100").status == 200);
 }
 
-TEST_CASE_METHOD(live_node, "risks: a prerequisite that another section or code avoids", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "risks: a prerequisite that another section or code avoids", "[http][safety]") {
   complete_setup();
   auto term =
       header +
@@ -166,7 +168,7 @@ TEST_CASE_METHOD(live_node, "risks: a prerequisite that another section or code 
   CHECK(apply(term + ", eligible: passed}]").status == 201);
 }
 
-TEST_CASE_METHOD(live_node, "risks: a date of a series that moves without its id", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "risks: a date of a series that moves without its id", "[http][safety]") {
   complete_setup();
   auto series = header + stock + "dates: [2031-05-01T20:00, ";
   REQUIRE(apply(series + "2031-05-02T20:00]").status == 200);
@@ -175,7 +177,7 @@ TEST_CASE_METHOD(live_node, "risks: a date of a series that moves without its id
   CHECK(apply(series + "{id: show-2031-05-02, startsAt: 2031-05-09T20:00}]").status == 200);
 }
 
-TEST_CASE_METHOD(live_node, "admin: a key is refused if a proxy says that its client used no TLS", "[http][safety]") {
+TEST_CASE_METHOD(live_shows, "admin: a key is refused if a proxy says that its client used no TLS", "[http][safety]") {
   auto status = [this](const char* name, const char* value) {
     return get("/admin/v1/keys", admin_key, {{name, value}}).status;
   };
