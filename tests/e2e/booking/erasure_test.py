@@ -95,6 +95,9 @@ class OnOneNode(Case):
         node.put_event(definition("closed", history="day"))
         node.act("closed", "close")
         wait_for(lambda: node.log_text().count("history.began") == 2, 30, "the histories begin")
+        book(Customer(node, "gone", user).enter(), email, "A-1-1")
+        node.admin("DELETE", "/events/gone?force=true")
+        wait_for(lambda: [e["state"] for e in node.admin("GET", "/erasures")["erasures"]] == ["FINISHED"], 90, "its buyers are erased", 0.2)
 
         other = Customer(node, "show", bystander).enter()
         other.await_state(other.pay(other.hold_area("floor", 1)), "CONFIRMED")
@@ -118,9 +121,6 @@ class OnOneNode(Case):
         leader.token = post(node, leader.base + "/queue", {"userId": bystander, "party": [user]}).json["token"]
         leader.claim()
         leader.buy("A-1-1", "A-1-2")
-        book(Customer(node, "gone", user).enter(), email, "A-1-1")
-        node.admin("DELETE", "/events/gone?force=true")
-        wait_for(lambda: [e["state"] for e in node.admin("GET", "/erasures")["erasures"]] == ["FINISHED"], 90, "its buyers are erased", 0.2)
         self.assertEqual(node.client().post("/api/v1/events/closed/queue", {"userId": user}).code, "EVENT_CLOSED")
         node.admin("POST", "/consumers/shop/actions/rewind", {"from": "start"})
         node.admin("POST", "/blocklist", {"client": "user:" + user, "reason": "resells"})
