@@ -227,6 +227,8 @@ constexpr std::uint32_t lasting_close_level = 9;
 constexpr std::uint32_t erasing_deletion_level = 9;
 /// A new mail webhook sends the notices that no earlier webhook has sent.
 constexpr std::uint32_t mail_backlog_level = 9;
+/// After a restore, a sale also waits for its payments if only its ticket types have prices.
+constexpr std::uint32_t type_prices_level = 9;
 
 /// The level that a program needs to execute this command.
 template <class Command>

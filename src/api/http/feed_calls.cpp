@@ -37,7 +37,7 @@ void with_mail(bridge& b, const call_ptr& c, std::function<void()> go_on) {
 
 bool lacks_mail(bridge& b, const std::string& event) {
   const auto* mail = b.services().node.mail;
-  auto all = mail != nullptr ? mail->known_terms() : std::nullopt;
+  auto all = mail != nullptr ? mail->known_terms() : nullptr;
   return all && !domain::can_notify(*all, event);
 }
 

@@ -12,7 +12,7 @@ bool is_past_date(const event_definition& event, wall_time now);
 /// True: something was reset.
 bool leave_past_date(event_definition& date, const event_definition& current, wall_time now);
 
-/// The risk of a file that adds dates, and lacks this upcoming one.
+/// The risk of a series file that lacks this upcoming date.
 std::string dropped_date_text(const std::string& id);
 
 } // namespace sluice::domain

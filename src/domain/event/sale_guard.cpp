@@ -38,7 +38,6 @@ void sale_guard::follow_definition(event_context& ctx, const define_event& c, co
   if (!ctx.is_active(accounts_level))
     return;
   const auto& d = ctx.definition();
-  constexpr std::uint32_t type_prices_level = 9; // before it, only the prices of categories count
   auto is_paid = [&ctx](const event_definition& of) {
     auto has_price = [](const auto& category) { return category.price > 0; };
     return of.pays_externally() ||

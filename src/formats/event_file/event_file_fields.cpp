@@ -5,11 +5,11 @@
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
 
-#include <array>
 #include <unicode/timezone.h>
 #include <unicode/ucurr.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 namespace sluice::event_file {

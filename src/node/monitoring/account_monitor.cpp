@@ -64,8 +64,7 @@ void account_monitor::find_users(actors::job_scheduler::time_point now) {
   account_users found;
   for (const auto& event : events) {
     auto plan = event->summary();
-    auto is_closed = [](const views::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
-    if (plan && payments::uses_account(plan->definition()) && !event->with_board(is_closed))
+    if (plan && payments::uses_account(plan->definition()) && !event->is_closed())
       found[plan->definition().payment].push_back(plan->definition().id);
   }
   // The more events there are, the longer the pause, so that an idle node stays idle.

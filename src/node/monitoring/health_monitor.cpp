@@ -260,15 +260,14 @@ void health_monitor::find_live_faults() {
   if (!consumers)
     return;
   auto cluster = setup();
-  cluster.consumers = std::move(*consumers);
+  cluster.consumers = *consumers;
   for (auto& node : cluster.nodes)
     node.lacks_backup = false; // that is BACKUP_NOT_CONTINUOUS
   auto shared = domain::live_faults(cluster);
-  auto is_closed = [](const views::serving_board& b) { return b.figures().phase == domain::event_phase::closed; };
   diagnosis::live_faults found;
   for (const auto& event : parts_.models.all()) {
     auto plan = event->summary();
-    if (!plan || is_rehearsal(event->number()) || event->with_board(is_closed))
+    if (!plan || is_rehearsal(event->number()) || event->is_closed())
       continue;
     auto faults = domain::live_faults(cluster, plan->definition());
     faults.append_range(shared);

@@ -165,6 +165,14 @@ public:
     return look(std::as_const(board_));
   }
 
+  bool is_closed() const {
+    return with_board([](const serving_board& board) { return board.figures().phase == domain::event_phase::closed; });
+  }
+
+  bool is_cancelled() const {
+    return with_board([](const serving_board& board) { return board.figures().cancellation.has_value(); });
+  }
+
   /// Runs `look(block)` under the lock; false if the block is not known yet.
   template <class Look>
   bool with_block(block_number number, Look&& look) const {

@@ -126,12 +126,13 @@ std::optional<std::vector<domain::consumer>> consumer_watch::ask_consumers(bool 
   auto* told = std::get_if<domain::consumers_reply>(&reply);
   if (told == nullptr)
     return std::nullopt;
+  auto terms = std::make_shared<const std::vector<domain::consumer_terms>>(domain::terms_of(told->consumers));
   std::lock_guard lock{lock_};
-  terms_ = domain::terms_of(told->consumers);
+  terms_.swap(terms);
   return std::move(told->consumers);
 }
 
-std::optional<std::vector<domain::consumer_terms>> consumer_watch::known_terms() const {
+std::shared_ptr<const std::vector<domain::consumer_terms>> consumer_watch::known_terms() const {
   std::lock_guard lock{lock_};
   return terms_;
 }

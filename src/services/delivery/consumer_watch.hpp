@@ -49,7 +49,7 @@ public:
   warning_list warnings() const;
 
   void send(direct_mail mail) override;
-  std::optional<std::vector<domain::consumer_terms>> known_terms() const override;
+  std::shared_ptr<const std::vector<domain::consumer_terms>> known_terms() const override;
 
   webhook_dispatcher& senders() { return senders_; }
 
@@ -72,7 +72,7 @@ private:
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   warning_list warnings_;
-  std::optional<std::vector<domain::consumer_terms>> terms_;
+  std::shared_ptr<const std::vector<domain::consumer_terms>> terms_;
   actors::task_queue queue_{parts_.pools->requests};
   actors::task_queue retries_{parts_.pools->requests}; // of `pass_on`
 };

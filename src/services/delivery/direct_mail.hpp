@@ -2,9 +2,9 @@
 #pragma once
 
 #include "domain/catalogue/consumers_messages.hpp"
-
 #include "platform/rpc/delivery_calls.hpp"
-#include <optional>
+
+#include <memory>
 
 namespace sluice::delivery {
 
@@ -22,8 +22,8 @@ public:
   virtual ~mail_port() = default;
   /// Passes it to the sender of its event's mail webhook. Never blocks, and logs a failure.
   virtual void send(direct_mail mail) = 0;
-  /// The terms of all consumers, as of a second ago. Empty: this node has not learnt them yet.
-  virtual std::optional<std::vector<domain::consumer_terms>> known_terms() const = 0;
+  /// The terms of all consumers, as of a second ago. Null: this node has not learnt them yet.
+  virtual std::shared_ptr<const std::vector<domain::consumer_terms>> known_terms() const = 0;
 };
 
 } // namespace sluice::delivery

@@ -98,11 +98,11 @@ bool is_mail_address(std::string_view text) {
 }
 
 std::string mail_text(const mail_message& mail, const std::string& sender, const std::string& sender_name,
-                      const std::string& id, std::string_view date) {
+                      const std::string& id, std::string_view date, const std::string& subject_prefix) {
   return "Date: " + std::string{date} +
          "\r\nFrom: " + mailbox_text(sender_name.empty() ? mail.sender_name : sender_name, sender) +
          "\r\nTo: " + mail.to + (mail.reply_to.empty() ? "" : "\r\nReply-To: " + mail.reply_to) + "\r\nMessage-ID: <" +
-         id + sender.substr(sender.find('@')) + ">\r\nSubject: " + encoded_words(mail.subject) +
+         id + sender.substr(sender.find('@')) + ">\r\nSubject: " + encoded_words(subject_prefix + mail.subject) +
          "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n" + body_entity(mail);
 }
 

@@ -29,6 +29,6 @@ bool is_mail_address(std::string_view text);
 
 /// `id` makes the Message-ID, so that a mail that is sent twice is known as the same.
 std::string mail_text(const mail_message& mail, const std::string& sender, const std::string& sender_name,
-                      const std::string& id, std::string_view date);
+                      const std::string& id, std::string_view date, const std::string& subject_prefix = {});
 
 } // namespace sluice::delivery

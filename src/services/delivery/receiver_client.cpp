@@ -172,9 +172,8 @@ void receiver_client::send_mail(const domain::consumer_terms& terms, const std::
   request.needs_tls = !login.empty() || route.may_connect;
   request.from = terms.sender;
   request.to = mail.to;
-  auto marked = mail;
-  marked.subject.insert(0, settings_.is_test ? "[TEST] " : "");
-  request.text = mail_text(marked, terms.sender, terms.sender_name, id, net::http_date());
+  request.text =
+      mail_text(mail, terms.sender, terms.sender_name, id, net::http_date(), settings_.is_test ? "[TEST] " : "");
   auto finish = [done, host = route.host](const net::mail_response& response) { done(attempt_of(response, host)); };
   if (!client_.send_mail(routed(std::move(request), terms.url, route, settings_, group), finish))
     done(overloaded_attempt());

@@ -323,10 +323,8 @@ private:
       to_.provider = list_outcome::away;
     else if (to_.lacks_a_list && to_.provider != list_outcome::listed)
       to_.provider = list_outcome::not_offered;
-    const auto& d = sale_.placed->definition;
-    bool is_over = d.sale_closes_at && std::max(*d.sale_closes_at, d.starts_at) < in_.now;
     to_.needs_operator =
-        sale_.found.awaits_list && to_.lacks_a_list && !is_over && in_.feature_level >= domain::freeze_level;
+        sale_.found.awaits_list && to_.lacks_a_list && !in_.is_over && in_.feature_level >= domain::freeze_level;
     to_.awaits_list = sale_.found.awaits_list && (!has_caught_up || to_.provider == list_outcome::away);
   }
 

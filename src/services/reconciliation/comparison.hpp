@@ -43,6 +43,7 @@ struct comparison_input {
   wall_time now{};
   std::uint32_t feature_level = 0;
   wall_time restored_at{}; // zero: the cluster was never restored
+  bool is_over = false;    // see `sale_status`
 
   bool is_restored() const { return restored_at != wall_time{}; }
 };

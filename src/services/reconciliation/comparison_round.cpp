@@ -284,7 +284,8 @@ comparison_input comparison_round::input_of(const context& c) const {
           sale_name(c.sale.id(), c.sale.status.sale_key),
           c.now.wall,
           c.node.catalogue->feature_level,
-          c.node.catalogue->restored_at};
+          c.node.catalogue->restored_at,
+          c.sale.status.is_over(c.now.wall)};
 }
 
 } // namespace sluice::reconciliation

@@ -109,10 +109,9 @@ std::string same_performance(bridge& b, const domain::event_definition& d) {
   if (d.series.id.empty() || b.services().models.exists(d.id))
     return {};
   auto catalogue = b.services().models.catalogue();
-  auto is_cancelled = [](const views::serving_board& board) { return board.figures().cancellation.has_value(); };
   for (const auto& entry : catalogue->events)
     if (entry.series == d.series.id && entry.starts_at == d.starts_at && entry.venue == d.venue)
-      if (auto event = b.services().models.find(entry.slug); !event || !event->with_board(is_cancelled))
+      if (auto event = b.services().models.find(entry.slug); !event || !event->is_cancelled())
         return entry.slug;
   return {};
 }

@@ -204,12 +204,9 @@ std::string receiver_of(const domain::consumer_terms& terms) {
 
 /// The id of an event that promises mail, is not closed, and `matches`. Empty if there is none.
 std::string mailing_event(bridge& b, const std::function<bool(const std::string&)>& matches) {
-  auto is_closed = [](const views::serving_board& board) {
-    return board.figures().phase == domain::event_phase::closed;
-  };
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->summary(); plan && domain::promises_mail(plan->definition()) &&
-                                      !event->with_board(is_closed) && matches(plan->definition().id))
+    if (auto plan = event->summary();
+        plan && domain::promises_mail(plan->definition()) && !event->is_closed() && matches(plan->definition().id))
       return plan->definition().id;
   return {};
 }

@@ -63,13 +63,12 @@ std::vector<json::document_error> risks_of_series(bridge& b, const call_ptr& c, 
         risks.push_back(std::move(one));
   if (is_confirmed(c))
     return risks;
-  auto is_cancelled = [](const views::serving_board& board) { return board.figures().cancellation.has_value(); };
   auto catalogue = b.services().models.catalogue();
   for (const auto& entry : catalogue->events) {
     if (entry.series != c->parameters.front() || entry.starts_at <= b.clock().wall() ||
         std::ranges::any_of(dates, [&](const auto& d) { return d->definition.id == entry.slug; }))
       continue;
-    if (auto event = b.services().models.find(entry.slug); !event || !event->with_board(is_cancelled))
+    if (auto event = b.services().models.find(entry.slug); !event || !event->is_cancelled())
       risks.push_back({errc::definition_invalid, "/dates", domain::dropped_date_text(entry.slug), 0,
                        error_cause::needs_confirmation});
   }
@@ -92,7 +91,8 @@ void begin_series_answer(json::json_writer& w, bridge& b, const call_ptr& c, con
 }
 
 /// Writes the dry run of every date. Returns the first refusal.
-std::optional<error> write_series_plan(std::string& text, bridge& b, const call_ptr& c, const declared_events& dates) {
+std::optional<error> write_series_plan(std::string& text, bridge& b, const call_ptr& c, const declared_events& dates,
+                                       bool has_risks) {
   std::optional<error> first;
   json::json_writer w{text};
   begin_series_answer(w, b, c, dates);
@@ -103,7 +103,7 @@ std::optional<error> write_series_plan(std::string& text, bridge& b, const call_
     w.end_object();
   }
   w.end_array();
-  if (!risks_of_series(b, c, dates).empty())
+  if (has_risks)
     w.field("needsConfirmation", true);
   w.field("expect", views::expectation_text(fingerprint_of(dates))).end_object();
   return first;
@@ -156,7 +156,7 @@ void put_series(bridge& b, const call_ptr& c) {
     if (auto risks = risks_of_series(b, c, dates); !risks.empty())
       return refuse_risks(b, c, risks);
     std::string unused;
-    if (auto why = write_series_plan(unused, b, c, dates))
+    if (auto why = write_series_plan(unused, b, c, dates, false))
       return b.fail(c, *why);
     std::make_shared<series_run>(b, c, dates)->apply_next();
   });
@@ -168,7 +168,7 @@ void plan_series(bridge& b, const call_ptr& c) {
     return;
   review_files(b, c, dates, [&b, c, dates] {
     std::string text;
-    write_series_plan(text, b, c, dates);
+    write_series_plan(text, b, c, dates, !risks_of_series(b, c, dates).empty());
     b.answer_json(c, 200, std::move(text));
   });
 }

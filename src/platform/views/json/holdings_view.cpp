@@ -49,8 +49,7 @@ void write_selection(json::json_writer& w, const plan_view& plan, const std::str
 } // namespace
 
 bool keep_current(domain::buyer_holdings& own, const event_view& event, wall_time now) {
-  bool is_closed =
-      event.with_board([](const serving_board& board) { return board.figures().phase == domain::event_phase::closed; });
+  bool is_closed = event.is_closed();
   std::erase_if(own.entries, [&](const domain::waiting_entry_moved& entry) {
     return entry.state == domain::waiting_state::offered ? entry.expires <= now : is_closed;
   });

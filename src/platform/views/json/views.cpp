@@ -413,7 +413,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
   w.field("startsAt", json::to_text(d.starts_at)).field("timeZone", d.time_zone).field("localDate", d.local_date);
   w.field("phase", event.with_board([](const serving_board& b) { return word_of(b.figures().phase); }));
   w.field("currency", d.currency).field("capacity", plan.capacity());
-  if (event.with_board([](const serving_board& b) { return b.figures().cancellation.has_value(); }))
+  if (event.is_cancelled())
     w.field("cancelled", true);
   if (event.with_board([](const serving_board& b) { return b.is_suspended(); }))
     w.field("suspended", true);
