@@ -217,8 +217,8 @@ struct joined_reply {
 };
 
 struct consumers_reply {
-  std::vector<consumer> consumers; // by name
-  feed_offset notified = {};       // see consumers_state
+  std::vector<consumer> consumers;         // by name
+  std::vector<sent_notices> notified = {}; // see consumers_state
 
   static constexpr std::uint32_t wire_number = 11;
 

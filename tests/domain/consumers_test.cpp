@@ -1,5 +1,6 @@
 // Groups, their leases and commits; webhooks, their retries and rests.
 #include "domain/catalogue/consumers.hpp"
+#include "domain/going_live/mail_backlog.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -155,7 +156,26 @@ TEST_CASE("consumers: how far a deleted webhook has sent notices is remembered",
   for (const char* name : {"notices", "c"})
     REQUIRE(r.run(control_consumer{name, consumer_action::remove, name, {}, {}}) == errc::ok);
   CHECK(std::get<consumers_reply>(r.machine.ask(r.now, ask_consumers{})).notified ==
-        (r.now.level >= mail_backlog_level ? sent : feed_offset{}));
+        std::vector<sent_notices>(r.now.level >= mail_backlog_level ? 1 : 0, {terms.events, sent}));
+}
+
+TEST_CASE("consumers: a new mail server repeats no notice of a deleted one, and skips none", "[domain][consumers]") {
+  readers r{true};
+  r.now.level = mail_backlog_level;
+  auto terms = r.it().terms;
+  terms.types = {"notice"};
+  terms.events = {"a"};
+  const feed_offset sent{{{1}, upto(7)}};
+  REQUIRE(r.run(add_consumer{"of-a", terms, sent, "second"}) == errc::ok);
+  REQUIRE(r.run(control_consumer{"of-a", consumer_action::remove, "third", {}, {}}) == errc::ok);
+  auto backlog = [&](std::vector<std::string> filter, const std::vector<std::string>& mailing) {
+    terms.events = std::move(filter);
+    return backlog_of(terms, std::get<consumers_reply>(r.machine.ask(r.now, ask_consumers{})), mailing);
+  };
+  CHECK(backlog({"a"}, {"a", "b"})->sent == sent);
+  CHECK(backlog({"b"}, {"a", "b"})->sent.empty());
+  CHECK(backlog({}, {"a"})->sent == sent);
+  CHECK(backlog({}, {"a", "b"}).why().detail.starts_with("the unsent mail of b would be lost"));
 }
 
 TEST_CASE("consumers: a receiver that is away is left in peace", "[domain][consumers]") {

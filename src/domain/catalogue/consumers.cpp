@@ -247,6 +247,19 @@ reply consumers::add(const add_consumer& c) {
   return done{};
 }
 
+void consumers::remember_sent(const consumer& deleted) {
+  sent_notices sent{deleted.terms.events, deleted.offset};
+  std::erase_if(state_.notified, [&](const sent_notices& earlier) {
+    bool is_replaced = sent.events.empty() || earlier.events == sent.events;
+    if (is_replaced)
+      advance(sent.offset, earlier.offset);
+    return is_replaced;
+  });
+  if (state_.notified.size() == consumers_max)
+    state_.notified.erase(state_.notified.begin());
+  state_.notified.push_back(std::move(sent));
+}
+
 reply consumers::on(const moment& at, consumer& of, const control_consumer& c, effects&) {
   std::set<std::string> facts{c.facts.begin(), c.facts.end()};
   switch (c.action) {
@@ -260,8 +273,8 @@ reply consumers::on(const moment& at, consumer& of, const control_consumer& c, e
     std::erase_if(of.letters, [&](const letter& l) { return facts.contains(l.last.fact); });
     return done{};
   case consumer_action::remove:
-    if (at.now.level >= mail_backlog_level && of.terms.takes_notices() && of.terms.events.empty())
-      advance(state_.notified, of.offset);
+    if (at.now.level >= mail_backlog_level && of.terms.takes_notices())
+      remember_sent(of);
     state_.all.erase(c.name);
     return done{};
   case consumer_action::pause:

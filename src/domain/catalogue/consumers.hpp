@@ -15,7 +15,7 @@ struct consumers_state {
   std::map<std::string, consumer> all; // by name
   std::uint64_t generations = 0;       // one count for all: a name that is used again repeats no generation
   request_memory requests;             // of operators
-  feed_offset notified;                // how far deleted webhooks had sent notices; since `mail_backlog_level`
+  std::vector<sent_notices> notified;  // oldest first, at most `consumers_max`; since `mail_backlog_level`
 
   static void fields(auto& m, auto& f) {
     f.values(1, m.all, &consumer::name)(2, m.generations).unless(request_memory{}, 3, m.requests)(4, m.notified);
@@ -61,6 +61,7 @@ public:
 
 private:
   reply add(const add_consumer& c);
+  void remember_sent(const consumer& deleted);
   reply on(const moment& at, consumer& of, const control_consumer& c, effects& out);
   reply on(const moment& at, consumer& of, const change_member& c, effects& out);
   reply on(const moment& at, consumer& of, const commit_offset& c, effects& out);

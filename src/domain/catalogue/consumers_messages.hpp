@@ -74,6 +74,16 @@ inline bool can_notify(const std::vector<consumer_terms>& all, std::string_view 
   return std::ranges::any_of(all, [event](const auto& terms) { return terms.takes_notices() && terms.covers(event); });
 }
 
+/// How far a deleted webhook had sent notices.
+struct sent_notices {
+  std::vector<std::string> events; // its filter; empty: all
+  feed_offset offset;
+
+  static void fields(auto& m, auto& f) { f(1, m.events)(2, m.offset); }
+
+  friend bool operator==(const sent_notices&, const sent_notices&) = default;
+};
+
 struct consumer_member {
   log_time lease_ends{};
   log_time next_commit{};  // not before then

@@ -33,7 +33,7 @@ void check_live_account(const cluster_setup& cluster, const std::string& name, s
     fail("names an account that is not live, so test cards could buy tickets: give " + section +
          (account->redirects ? " a live key" : " a provider that charges real money, and mode = \"live\""));
   if (account->redirects && !cluster.has_public_url)
-    fail(std::string{"needs an address to which buyers return: "} + public_url_advice);
+    fail(std::string{"needs an HTTPS address to which buyers return: "} + public_url_advice);
 }
 
 } // namespace
@@ -56,6 +56,11 @@ std::vector<definition_error> live_faults(const cluster_setup& cluster) {
                    "there is no backup of " + nodes +
                        ": set backup-destination and backup-recipient in the nodes' configuration, or "
                        "backup-destination = \"none\" to sell without one");
+  for (const auto& node : cluster.nodes)
+    if (!node.backup_failure.empty())
+      add_live_fault(faults, "",
+                     "the backup of " + node.name +
+                         " does not work, so correct its backup-destination: " + node.backup_failure);
   // A node on a loopback address serves only operators, unless buyers have no other.
   bool has_entrance = !std::ranges::all_of(cluster.nodes, &node_setup::is_unprotected);
   if (auto nodes = names([=](const node_setup& n) { return n.is_unprotected && !(n.listens_locally && has_entrance); });
@@ -79,7 +84,8 @@ std::vector<definition_error> live_faults(const cluster_setup& cluster, const ev
     add_live_fault(faults, "/contact",
                    "asks for e-mail addresses, but the event has no mail server" + std::string{mail_server_advice});
   if (promises_mail(event) && !cluster.has_public_url)
-    add_live_fault(faults, "/contact", std::string{"needs an address for the links in its mail: "} + public_url_advice);
+    add_live_fault(faults, "/contact",
+                   std::string{"needs an HTTPS address for the links in its mail: "} + public_url_advice);
   return faults;
 }
 

@@ -21,14 +21,15 @@ struct account_setup {
 
 struct node_setup {
   std::string name;
-  bool lacks_backup = false;    // a member with neither a destination nor an explicit `none`
-  bool is_unprotected = false;  // it has neither a certificate nor a trusted proxy
-  bool listens_locally = false; // only on a loopback address
+  bool lacks_backup = false;       // a member with neither a destination nor an explicit `none`
+  bool is_unprotected = false;     // it has neither a certificate nor a trusted proxy
+  bool listens_locally = false;    // only on a loopback address
+  std::string backup_failure = {}; // why nothing has reached its destination since it started
 };
 
 struct cluster_setup {
   std::vector<account_setup> accounts = {};
-  bool has_public_url = false;
+  bool has_public_url = false; // one with https://
   std::vector<node_setup> nodes = {};
   std::vector<consumer_terms> consumers = {};
 };

@@ -244,13 +244,20 @@ diagnosis::observation health_monitor::observe() const {
 }
 
 domain::cluster_setup health_monitor::setup() const {
-  domain::cluster_setup s{.has_public_url = !parts_.settings.payment.public_url.empty(), .nodes = {own_setup_}};
+  auto failure_of = [](const proto::NodeStatus::Backup& backup) {
+    return backup.copied_until_ms() == 0 && backup.failures_size() > 0 ? backup.failures(0) : std::string{};
+  };
+  domain::cluster_setup s{.has_public_url = parts_.settings.payment.public_url.starts_with("https://"),
+                          .nodes = {own_setup_}};
+  proto::NodeStatus::Backup own_backup;
+  parts_.log_backup.report(own_backup);
+  s.nodes.front().backup_failure = failure_of(own_backup);
   for (const auto& account : payment_accounts(parts_.settings))
     s.accounts.push_back({account.settings.name, account.settings.mode, account.settings.redirects()});
   for (const auto& [id, status] : parts_.peers.observer().fresh_statuses())
     if (id != parts_.who.self)
       s.nodes.push_back({parts_.peers.observer().name_of(id), status->lacks_backup(), status->is_unprotected(),
-                         status->listens_locally()});
+                         status->listens_locally(), failure_of(status->backup())});
   return s;
 }
 
@@ -261,8 +268,10 @@ void health_monitor::find_live_faults() {
     return;
   auto cluster = setup();
   cluster.consumers = *consumers;
-  for (auto& node : cluster.nodes)
-    node.lacks_backup = false; // that is BACKUP_NOT_CONTINUOUS
+  for (auto& node : cluster.nodes) { // backups have their own findings
+    node.lacks_backup = false;
+    node.backup_failure.clear();
+  }
   auto shared = domain::live_faults(cluster);
   diagnosis::live_faults found;
   for (const auto& event : parts_.models.all()) {

@@ -34,16 +34,19 @@ void check_test_accounts(const config& settings) {
 
 /// A clone that reached its original's provider would cancel and refund real payments. `source` is where its backup was.
 void check_clone(const config& settings, const std::string& source) {
+  std::string fixes;
   for (const auto& account : payment_accounts(settings))
     if (const auto& a = account.settings;
         a.mode != domain::account_mode::test &&
         (a.mode == domain::account_mode::live || a.url != provider_url(config{}.payment_provider)))
-      throw control::start_failure{
-          "this cluster is a clone, so it needs payment accounts for tests. " +
-          (a.name.empty() ? "If payment-provider charges no real money, set payment-mode = \"test\""
-                          : "Give [payment." + a.name + "] a test key or a test provider with mode = \"test\"")};
+      fixes += a.name.empty() ? " If payment-provider charges no real money, set payment-mode = \"test\"."
+                              : " Give [payment." + a.name + "] a test key or a test provider with mode = \"test\".";
+  if (!fixes.empty())
+    fixes.insert(0, " It needs payment accounts for tests.");
   if (const auto& own = settings.backup_destination.location; !own.empty() && (source + '/').starts_with(own + '/'))
-    throw control::start_failure{"this cluster is a clone, so it needs another backup-destination than its original"};
+    fixes += " It needs another backup-destination than its original.";
+  if (!fixes.empty())
+    throw control::start_failure{"this cluster is a clone." + fixes};
 }
 
 } // namespace
@@ -136,6 +139,8 @@ std::string data_folder::restore() {
                   settings_.restore.empty() ? settings_.restore_in_file : settings_.restore, decision.message);
   if (decision.what != action::restore)
     return {};
+  if (settings_.restore_purpose == control::restore_purpose::clone && !settings_.exit_after_restore)
+    check_clone(settings_, settings_.restore_source.location);
   // Tells sluicectl that this folder belongs to no node yet, although it is not empty.
   std::ofstream{settings_.data / control::restore_begun} << settings_.restore << '\n';
   try {

@@ -28,9 +28,10 @@ std::string without_noncharacters(std::string text) {
 
 class sheet_writer {
 public:
-  sheet_writer(lxw_workbook* book, const report& r)
-      : book_{book}, sheet_{workbook_add_worksheet(book, std::string{word_of(r.kind)}.c_str())}, report_{r},
-        currency_at_{currency_column(r.columns)} {}
+  sheet_writer(lxw_workbook* book, const report& r, bool is_test)
+      : book_{book}, sheet_{workbook_add_worksheet(book,
+                                                   ((is_test ? "TEST " : "") + std::string{word_of(r.kind)}).c_str())},
+        report_{r}, currency_at_{currency_column(r.columns)} {}
 
   /// False: there is no temporary file.
   bool write(const text_options& options) {
@@ -136,7 +137,7 @@ result<std::string> xlsx_of(const report& r, const text_options& options) {
   auto* book = workbook_new_opt(path.c_str(), &settings);
   if (book == nullptr)
     return unwritten;
-  bool is_written = sheet_writer{book, r}.write(options);
+  bool is_written = sheet_writer{book, r, options.is_test}.write(options);
   if (workbook_close(book) != LXW_NO_ERROR || !is_written)
     return unwritten;
   std::ostringstream bytes;

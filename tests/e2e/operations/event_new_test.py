@@ -93,6 +93,7 @@ class NewEvents(CtlCase):
         self.assertIn("{id: run-2031-05-02, startsAt: 2031-05-09T20:00}", screen)
         self.assertEqual(dates, {"run-2031-05-01": "2031-05-01", "run-2031-05-02": "2031-05-09"})
         self.assertEqual(len(apply("16", "no")[1]), 3)
+        self.assertIn("lacks run-2031-05-02, ", apply("16", "yes")[0])  # also if the file adds no date
 
     def test_the_schema_takes_every_demo_and_every_example_of_the_manual(self):
         self.assertEqual(event_schema.OUTPUT.read_text(), event_schema.schema_text(), "run tools/event_schema.py")

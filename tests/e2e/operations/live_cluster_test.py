@@ -1,5 +1,6 @@
 """Live and test clusters as an operator meets them: refusals, the restore's purpose, and mail that waited for a server."""
 import subprocess
+import zipfile
 
 from harness import LIVE, PROGRAMS, Case, Customer, definition, main, wait_for
 from readers import MailSink
@@ -57,6 +58,23 @@ class Modes(Case):
         wait_for(lambda: "SALE_UNSAFE" in [f["code"] for f in live.admin("GET", "/cluster")["findings"]], 40, "the alert", 0.2)
         Customer(live, "show").enter().hold_area("floor", 1)
 
+    def test_a_backup_must_work_and_links_need_tls(self):
+        store = self.folder / "store"
+        store.write_text("a file, where the backup needs a folder")
+        subprocess.run(["age-keygen", "-o", self.folder / "age.key"], check=True, capture_output=True)
+        recipient = subprocess.check_output(["age-keygen", "-y", self.folder / "age.key"], text=True).strip()
+        node = self.node("failing", "--backup-destination", store / "backups", "--backup-recipient", recipient, "--trusted-proxy", "127.0.0.1",
+                         "--public-url", "http://tickets.example", "--payment-mode", "live").start(env=LIVE)
+        wait_for(lambda: "does not work" in node.ctl("event", "apply", "-f", self.file).stderr, 30, "the backup is refused", 0.3)
+        self.assertIn("needs an HTTPS address", node.ctl("event", "apply", "-f", self.file).stderr)
+
+    def test_a_saved_report_of_a_test_cluster_says_so(self):
+        node = self.node("reports").start()
+        node.put_event(definition("show"))
+        for name in ("sales.csv", "sales.xlsx"):
+            self.assertIn("test cluster", node.ctl("report", "sales", "show", "-o", self.folder / name).stderr)
+        self.assertIn(b'name="TEST sales"', zipfile.ZipFile(self.folder / "sales.xlsx").read("xl/workbook.xml"))
+
     def test_a_mail_server_with_unsent_mail_is_not_deleted(self):
         node = self.node("unsent", *SAFE).start(env=LIVE)
         self.add_mail_server(node)
@@ -86,6 +104,9 @@ class Modes(Case):
                                    "--exit-after-restore"], env=LIVE, capture_output=True, text=True, timeout=60)
         clone, successor = self.node("clone", "--payment-mode", "test"), self.node("successor", *SAFE)
         self.assertRegex(restore(clone).stderr, "--clone.*--take-over|--take-over.*--clone")
+        refused = subprocess.run([PROGRAMS / "sluiced", "--data", clone.data, "--listen", "127.0.0.1:0", "--restore", backup, "--clone", *SAFE],
+                                 env=LIVE, capture_output=True, text=True, timeout=60)
+        self.assertIn("payment accounts for tests", refused.stderr)  # before it fills the folder
         for node, purpose, mode, webhooks in ((clone, "--clone", "test", 0), (successor, "--take-over", "live", 1)):
             self.assertEqual(restore(node, purpose).returncode, 0)
             self.assertRegex(node.start(env=LIVE).admin("GET", "/cluster")["clusterId"], f"^sluice-{mode}-")

@@ -47,10 +47,18 @@ public:
     auto page = read();
     after_ = format_ == "json" ? text_in(page.body, "next") : page.fields["sluice-next"];
     is_done_ = after_.empty();
+    is_test_ = flag_in(page.body, "test") ||
+               page.fields["content-disposition"].contains("\"test-" + (a_.subject.empty() ? "all" : a_.subject) + '-' +
+                                                           a_.report);
     return page;
   }
 
   bool is_series() const { return is_series_ || a_.subject.empty(); }
+
+  void say_if_test() const {
+    if (is_test_)
+      say("This is a test cluster: no real money has moved.");
+  }
 
 private:
   admin_api::answer read() {
@@ -92,6 +100,7 @@ private:
   std::string format_;
   bool is_series_ = false;
   bool is_done_ = false;
+  bool is_test_ = false;
   std::string after_;
 };
 
@@ -197,11 +206,10 @@ void print_report_table(const settings& s, const report_arguments& a) {
   for (; page; page = pages.next()) {
     for (const auto& row : list_in(page->body, "rows"))
       shown.add(cells_to_show(row, columns));
-    if (flag_in(page->body, "test") && page->body.find("next") == nullptr)
-      say("This is a test cluster: no real money has moved.");
     for (const auto& total : list_in(page->body, "totals"))
       add_total(totals, total);
   }
+  pages.say_if_test();
   for (const auto& total : totals) {
     auto cells = cells_to_show(total, columns);
     cells.front() = i18n::translator::for_staff(a.language)(msg("Total"));
@@ -226,7 +234,9 @@ void run_report(const settings& s, const report_arguments& a) {
   if (a.output.ends_with(".xlsx")) {
     if (s.json || a.is_csv || !a.separator.empty())
       throw failure{exit_code::usage, "--json, --csv and --separator are not for a workbook"};
-    return save_private_file(a.output, report_pages{s, a, "xlsx"}.next().value().text);
+    report_pages workbook{s, a, "xlsx"};
+    save_private_file(a.output, workbook.next().value().text);
+    return workbook.say_if_test();
   }
   bool is_csv = !s.json && (a.is_csv || !a.output.empty());
   if (!is_csv && !a.separator.empty())
@@ -249,6 +259,8 @@ void run_report(const settings& s, const report_arguments& a) {
       put(text);
     }
   }
+  if (is_csv)
+    pages.say_if_test();
   if (file) {
     file->keep();
     say("wrote " + printable(a.output));

@@ -445,7 +445,7 @@ void apply_events(const settings& s, const std::vector<std::string>& files, cons
   bool asks = !dry_run && !options.yes && !s.json && !reads_input && is_interactive();
   for (auto of_file : by_file(events))
     if (admin_api api{s}; asks && expect.empty() && of_file.front().is_date)
-      ask_postponements(
+      ask_about_dropped_dates(
           api, std::span{events}.subspan(static_cast<std::size_t>(of_file.data() - events.data()), of_file.size()));
   if (!asks || !expect.empty())
     for (auto of_file : by_file(events))

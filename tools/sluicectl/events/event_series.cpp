@@ -87,7 +87,7 @@ void report_series(const settings& s, admin_api& api, std::span<const loaded_eve
                               member.id + "`")));
 }
 
-void ask_postponements(admin_api& api, std::span<loaded_event> dates) {
+void ask_about_dropped_dates(admin_api& api, std::span<loaded_event> dates) {
   auto members = members_of(api, dates.front().definition.series.id);
   auto id_of = [](const loaded_event& date) { return date.definition.id; };
   for (const auto& member : members) {
@@ -102,8 +102,13 @@ void ask_postponements(admin_api& api, std::span<loaded_event> dates) {
         question += "  " + std::to_string(added.size()) + "  " +
                     json::local_text(date.definition.starts_at, date.definition.time_zone) + '\n';
       }
-    if (added.empty())
-      return;
+    if (added.empty()) {
+      confirm("event apply",
+              printable("The file lacks " + member.id + ", " + member.start +
+                        ", which stays on sale. If it is off, cancel it first."),
+              "yes");
+      continue;
+    }
     auto typed =
         ask(question + "Type its number to postpone the date and tell the holders, or 'no' to leave both on sale");
     std::size_t number = 0;

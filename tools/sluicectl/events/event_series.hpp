@@ -20,10 +20,10 @@ std::string series_summary(std::span<const loaded_event> dates);
 /// After a dry run or an apply: prints the total admission rate, and the node's dates that the file no longer has.
 void report_series(const settings& s, admin_api& api, std::span<const loaded_event> dates);
 
-/// A date without an id gets a new one when its day changes. Asks on the terminal whether one of the file's new dates replaces one
-/// that it lacks, and gives it that id.
-void ask_postponements(admin_api& api, std::span<loaded_event> dates);
-/// Without a terminal, each of those questions is a reason to refuse the file.
+/// Asks on the terminal about each upcoming date that the file lacks. A date without an id gets a new one when its day changes,
+/// so one of the file's new dates may replace it, and then gets its id.
+void ask_about_dropped_dates(admin_api& api, std::span<loaded_event> dates);
+/// Without a terminal, each such date is a reason to refuse the file.
 std::vector<mistake> dropped_dates(admin_api& api, std::span<const loaded_event> dates);
 
 /// A date of a series on a node.

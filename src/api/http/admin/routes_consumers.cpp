@@ -4,6 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
 #include "domain/catalogue/consumers.hpp"
+#include "domain/going_live/mail_backlog.hpp"
 #include "domain/going_live/requirements.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
@@ -202,13 +203,20 @@ std::string receiver_of(const domain::consumer_terms& terms) {
   return terms.url.substr(0, terms.url.find_first_of("/?", terms.url.find("//") + 2));
 }
 
-/// The id of an event that promises mail, is not closed, and `matches`. Empty if there is none.
-std::string mailing_event(bridge& b, const std::function<bool(const std::string&)>& matches) {
+/// The ids of the events that promise mail, and are not closed.
+std::vector<std::string> mailing_events(bridge& b) {
+  std::vector<std::string> ids;
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->summary();
-        plan && domain::promises_mail(plan->definition()) && !event->is_closed() && matches(plan->definition().id))
-      return plan->definition().id;
-  return {};
+    if (auto plan = event->summary(); plan && domain::promises_mail(plan->definition()) && !event->is_closed())
+      ids.push_back(plan->definition().id);
+  return ids;
+}
+
+/// The first of them that `matches`. Empty if there is none.
+std::string mailing_event(bridge& b, const std::function<bool(const std::string&)>& matches) {
+  auto ids = mailing_events(b);
+  auto found = std::ranges::find_if(ids, matches);
+  return found == ids.end() ? std::string{} : *found;
 }
 
 /// Goes on with the offset of the first notice that no webhook has sent or will send. A restored cluster's begin at its restore.
@@ -218,21 +226,11 @@ void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& te
     const auto* told = std::get_if<domain::consumers_reply>(&reply);
     if (told == nullptr)
       return answer_done(b, c, reply);
-    auto others = domain::terms_of(told->consumers);
-    bool overlaps = std::ranges::any_of(others, [&terms](const auto& other) {
-      return other.takes_notices() &&
-             (terms.events.empty() ||
-              std::ranges::any_of(terms.events, [&](const auto& event) { return other.covers(event); }));
-    });
-    auto is_unserved = [&](const std::string& id) { return terms.covers(id) && !domain::can_notify(others, id); };
-    if (auto id = overlaps ? mailing_event(b, is_unserved) : ""; !id.empty())
-      return b.fail(c, errc::action_not_allowed,
-                    "the unsent mail of " + id +
-                        " would be lost, or that of other events be sent twice. Limit this webhook to the events that "
-                        "have no mail server (--event), or send only new mail (--from now)");
-    auto from = overlaps ? wall_time::max() : b.services().models.catalogue()->restored_at;
-    b.services().node.feed->locate(from,
-                                   or_fail<feed_offset>(b, c, [go_on, sent = told->notified](feed_offset& offset) {
+    auto backlog = domain::backlog_of(terms, *told, mailing_events(b));
+    if (!backlog)
+      return b.fail(c, backlog.why());
+    auto from = backlog->is_taken ? wall_time::max() : b.services().models.catalogue()->restored_at;
+    b.services().node.feed->locate(from, or_fail<feed_offset>(b, c, [go_on, sent = backlog->sent](feed_offset& offset) {
                                      advance(offset, sent);
                                      go_on(offset);
                                    }));
