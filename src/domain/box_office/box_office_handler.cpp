@@ -1,10 +1,10 @@
 #include "domain/box_office/box_office_handler.hpp"
 
 #include "domain/billing/tax_statement.hpp"
-#include "domain/changes/change_rules.hpp"
+#include "domain/changes/return_steps.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/hold_placer.hpp"
 

@@ -1,12 +1,12 @@
 #include "domain/exchange/item_exchanger.hpp"
 
 #include "domain/billing/tax_statement.hpp"
-#include "domain/changes/change_rules.hpp"
+#include "domain/changes/return_steps.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/open_money/unassigned_money.hpp"
 #include "domain/payment/refund_ledger.hpp"
 #include "domain/rebooking/moved_value.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "base/core/text/comma_list.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/billing/tax_statement.hpp"
-#include "domain/rebooking/moved_value.hpp"
+#include "domain/rebooking/settlement.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "base/core/text/comma_list.hpp"
 #include "domain/billing/tax_statement.hpp"
-#include "domain/changes/change_rules.hpp"
+#include "domain/changes/return_steps.hpp"
 #include "domain/idempotency/request_keys.hpp"
 #include "domain/money.hpp"
 #include "domain/open_money/unassigned_money.hpp"

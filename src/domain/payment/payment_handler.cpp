@@ -2,7 +2,7 @@
 
 #include "base/core/assert.hpp"
 #include "domain/idempotency/request_keys.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "domain/payment/charge_course.hpp"
 #include "domain/payment/provider_calls.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #include "domain/payment/refund_handler.hpp"
 
 #include "domain/billing/tax_statement.hpp"
-#include "domain/changes/change_rules.hpp"
+#include "domain/changes/return_steps.hpp"
 #include "domain/definition/cancel_policy.hpp"
 #include "domain/exchange/exchange_rules.hpp"
 #include "domain/idempotency/request_keys.hpp"
@@ -12,7 +12,7 @@
 #include "domain/payment/refund_rules.hpp"
 #include "domain/payment/restores.hpp"
 #include "domain/rebooking/moved_value.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/rules/return_dependants.hpp"
 #include "domain/session/session_context.hpp"
 

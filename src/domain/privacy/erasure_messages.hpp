@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -163,12 +164,15 @@ struct release_session {};
 
 struct session_released {
   std::string user;
-  std::shared_ptr<const session_state> state; // null: something is open
+  std::shared_ptr<const session_state> state; // anonymised; null: something is open
+  std::set<std::string> partners = {}; // the users with whom it shares seats or a visit
+  bool is_empty = false;
 };
 
 /// Tell of the event, to the session of an alias.
 struct adopt_session {
   std::shared_ptr<const session_state> state;
+  std::shared_ptr<const alias_table> aliases; // for its partners
 };
 
 /// Tell of the event, to a session that shares seats with erased users.

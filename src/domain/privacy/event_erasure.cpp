@@ -1,9 +1,7 @@
 #include "domain/privacy/event_erasure.hpp"
 
 #include "domain/event/deferral.hpp"
-#include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/retention.hpp"
-#include "domain/session/session.hpp"
 
 #include <algorithm>
 #include <set>
@@ -37,17 +35,14 @@ alias_table not_yet_erased(const erase_users& c, const owner_directory& director
 void move_sessions(event_context& ctx, const waiting_room& room, const std::vector<session_released>& released,
                    const std::shared_ptr<const alias_table>& aliases) {
   std::set<std::string> partners;
-  for (const auto& [user, state] : released) {
-    if (!state)
+  for (const auto& one : released) {
+    if (!one.state)
       continue;
-    partners.merge(partners_in(*state));
-    if (auto party = room.together().ticket_of(user))
+    partners.insert_range(one.partners);
+    if (auto party = room.together().ticket_of(one.user))
       partners.emplace(room.book().user_of(party));
-    auto moved = std::make_shared<session_state>(*state);
-    anonymise(*moved);
-    replace_partners(*moved, *aliases);
-    if (!moved->empty())
-      ctx.send_to_session(aliases->at(user), adopt_session{std::move(moved)});
+    if (!one.is_empty)
+      ctx.send_to_session(aliases->at(one.user), adopt_session{one.state, aliases});
   }
   for (const auto& partner : partners)
     if (!aliases->contains(partner))
@@ -111,9 +106,10 @@ void event_erasure::finish(event_context& ctx, const targets& in) {
   erasure_reply result{attempt->blocked, keeps_marks};
   users_erased record{.event = ctx.number(), .round = attempt->round, .by = attempt->by, .keeps_marks = keeps_marks};
   auto aliases = std::make_shared<alias_table>();
-  for (const auto& [user, state] : released) {
+  for (const auto& one : released) {
+    const auto& user = one.user;
     const auto& alias = attempt->aliases.at(user);
-    if (!state) {
+    if (!one.state) {
       result.blocked.push_back(alias);
       continue;
     }

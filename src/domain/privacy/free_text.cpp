@@ -2,7 +2,6 @@
 
 #include "base/core/overloaded.hpp"
 #include "domain/privacy/record_fields.hpp"
-#include "domain/session/session_state.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,12 +23,11 @@ std::size_t status_codes_size(std::string_view reply) {
   return is_enhanced ? basic_size + 1 + code.size() : basic_size;
 }
 
-/// False: nothing changed.
+} // namespace
+
 bool erase_text(std::string& text) {
   return !text.empty() && std::exchange(text, std::string{erased_text}) != erased_text;
 }
-
-} // namespace
 
 std::string without_server_reply(std::string_view reason) {
   auto start = std::string_view::npos;
@@ -51,15 +49,6 @@ bool drop_free_text(fact& record) {
   for (auto* text : personal_fields_of(record).texts)
     has_changed = erase_text(*text) || has_changed;
   return has_changed;
-}
-
-void drop_free_text(session_state& state) {
-  state.reservations.redact_each([](reservation& r) {
-    for (auto& refund : r.refunds)
-      erase_text(refund.reason);
-    if (r.box_office)
-      erase_text(r.box_office->reason);
-  });
 }
 
 void drop_free_text(consumer& c) {

@@ -12,7 +12,6 @@
 namespace sluice::domain {
 
 struct consumer;
-struct session_state;
 
 constexpr std::string_view erased_text = "(erased)";
 
@@ -24,13 +23,15 @@ constexpr std::string_view server_said_text = "; the server said: ";
 /// The audit entry whose detail is a webhook's last failure.
 constexpr std::string_view webhook_paused_text = "webhook paused";
 
+/// Replaces a text that is not empty. False: nothing changed.
+bool erase_text(std::string& text);
+
 /// Keeps only the status codes of a mail server's reply in the reason of a webhook's failure.
 std::string without_server_reply(std::string_view reason);
 
 /// Replaces the record's free text. That includes a refund for a cancelled event, since its retry has an operator's reason.
 /// False: nothing changed.
 bool drop_free_text(fact& record);
-void drop_free_text(session_state& state);
 /// Of all letters, since the text about one record can name anybody.
 void drop_free_text(consumer& c);
 

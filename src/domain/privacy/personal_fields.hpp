@@ -1,11 +1,10 @@
-// Where feed records, sessions and dead letters name people, and how they stop doing so.
+// Where feed records and dead letters name people, and how they stop doing so.
 #pragma once
 
 #include "domain/facts.hpp"
 #include "domain/privacy/erasure_messages.hpp"
 
 #include <functional>
-#include <set>
 #include <string>
 #include <string_view>
 
@@ -29,13 +28,6 @@ bool anonymise(fact& record, const alias_lookup& alias_of);
 bool drop_client_list(cluster_changed& entry);
 /// Whether this audit entry is about one user.
 bool names_user(const cluster_changed& entry);
-
-obstacles_reply obstacles_in(const session_state& state);
-/// The users with whom the session shares seats or a visit; it may be one of them.
-std::set<std::string> partners_in(const session_state& state);
-void replace_partners(session_state& state, const alias_table& aliases);
-/// Deletes addresses, names, card tokens, links and idempotency keys. Needs a state without obstacles.
-void anonymise(session_state& state);
 
 /// See redact_letters.
 void anonymise(consumer& c, std::string_view user);

@@ -4,21 +4,10 @@
 
 #include "domain/payment/refund_messages.hpp"
 #include "domain/rebooking/rebooking_messages.hpp"
+#include "domain/rebooking/settlement.hpp"
 #include "domain/session/reservation_table.hpp"
 
 namespace sluice::domain {
-
-/// Whether a provider or a shop has the money that has moved to this booking.
-bool has_original_payment(const reservation& r);
-
-/// How staff can settle a refund that is OWED.
-enum class settlement : std::uint8_t { payout, retry, retry_or_payout, retry_or_confirm };
-
-/// Only the old booking knows whether a dispute or a refund at the provider has returned the money already. So it is paid by hand
-/// only if that booking has answered with a `failure` that lasts.
-settlement settlement_of(const std::optional<box_office_sale>& sale, std::string_view failure = {});
-
-std::optional<refusal> why_no_payout(const reservation& r, std::string_view failure = {});
 
 /// Asks the old booking to pay a refund, which nobody can pay out meanwhile. A repeat asks again, since a restore can lose the
 /// message.

@@ -3,7 +3,7 @@
 #include "domain/box_office/receivables.hpp"
 #include "domain/idempotency/refusal_memory.hpp"
 #include "domain/payment/refund_ledger.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>

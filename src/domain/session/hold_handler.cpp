@@ -1,6 +1,6 @@
 #include "domain/session/hold_handler.hpp"
 
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/buyer_view.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "domain/session/hold_placer.hpp"
 
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/rules/group_membership.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/purchase_limit.hpp"

@@ -12,8 +12,6 @@
 
 namespace sluice::domain {
 
-struct session_context;
-
 /// Command to a session.
 struct save_selection {
   std::string selection; // the body of a hold, as canonical JSON; empty: none
@@ -73,25 +71,6 @@ struct book_selection {
   static void fields(auto& m, auto& f) { f(1, m.reservation)(2, m.hold)(3, m.parts)(4, m.areas)(5, m.by); }
 
   static std::uint32_t level() { return selection_booking_level; }
-};
-
-/// Bounds what one buyer can add to the feed.
-class selection_limit {
-public:
-  static constexpr std::uint32_t saves_max = 200; // in one `period`
-  static constexpr std::chrono::hours period{24};
-
-  bool empty() const { return saves_ == 0; }
-
-  void on(const session_context& ctx, const save_selection& c);
-
-  static void fields(auto& m, auto& f) { f(1, m.since_)(2, m.saves_); }
-
-  bool operator==(const selection_limit&) const = default;
-
-private:
-  log_time since_{};
-  std::uint32_t saves_ = 0;
 };
 
 } // namespace sluice::domain

@@ -13,11 +13,10 @@
 #include "domain/payment/refund_handler.hpp"
 #include "domain/payment/refund_ledger.hpp"
 #include "domain/payment/shop_handler.hpp"
-#include "domain/privacy/personal_fields.hpp"
 #include "domain/privacy/session_transfer.hpp"
 #include "domain/rebooking/moved_value.hpp"
 #include "domain/rebooking/rebooking_handler.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/rebooking/replaced_booking.hpp"
 #include "domain/session/entry_stock.hpp"
 #include "domain/session/hold_handler.hpp"
@@ -186,7 +185,7 @@ private:
   void on(const deliver_message& t) { state_.announcements.on(ctx_, t, state_.reservations); }
   void on(const prepare_erasure&) { wake_partners(ctx_, state_); }
   void on(const release_session&) { release_state(ctx_, state_, !requests_.empty()); }
-  void on(const adopt_session& t) { adopt_state(ctx_, state_, *t.state); }
+  void on(const adopt_session& t) { adopt_state(ctx_, state_, t); }
   void on(const rename_partners& t) { replace_partners(state_, *t.aliases); }
 
   // clang-format on

@@ -1,6 +1,6 @@
 #include "domain/session/session_holds.hpp"
 
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/reservation.hpp"
 #include "domain/session/session_context.hpp"
 

@@ -11,7 +11,7 @@
 #include "domain/session/active_visit.hpp"
 #include "domain/session/purchase_limit.hpp"
 #include "domain/session/reservation_table.hpp"
-#include "domain/session/saved_selection.hpp"
+#include "domain/session/selection_limit.hpp"
 #include "domain/session/session_holds.hpp"
 #include "domain/tickets/contact_store.hpp"
 #include "domain/waitlist/offer_table.hpp"

@@ -1,7 +1,7 @@
 #include "domain/tickets/ticket_handler.hpp"
 
 #include "base/core/text/ascii.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/session_context.hpp"
 #include "domain/tickets/check_in.hpp"
 #include "domain/tickets/contact_store.hpp"

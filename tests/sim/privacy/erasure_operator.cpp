@@ -3,6 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "domain/privacy/free_text.hpp"
 #include "domain/privacy/personal_fields.hpp"
+#include "domain/privacy/session_transfer.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/session.hpp"

@@ -1,4 +1,4 @@
-#include "domain/session/saved_selection.hpp"
+#include "domain/session/selection_limit.hpp"
 
 #include "domain/session/session_context.hpp"
 
