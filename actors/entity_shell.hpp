@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/partition/types.hpp"
-#include "domain/publications.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/publications.hpp"
+#include "domain/model/replies.hpp"
 
 #include <memory>
 #include <string>

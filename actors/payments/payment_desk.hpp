@@ -1,10 +1,10 @@
-// The actor that makes leaders' calls to the payment provider. domain/payment/charge_course.hpp decides each next call.
+// The actor that makes leaders' calls to the payment provider. domain/model/payment/charge_course.hpp decides each next call.
 #pragma once
 
 #include "actors/local_router.hpp"
 #include "actors/messages.hpp"
 #include "actors/payments/provider_port.hpp"
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 
 #include <caf/all.hpp>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/messages.hpp"
-#include "domain/payment/charge_course.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/messages.hpp"
+#include "domain/model/payment/charge_course.hpp"
+#include "domain/model/replies.hpp"
 
 #include <functional>
 

@@ -1,6 +1,6 @@
 #include "actors/payments/settlement.hpp"
 
-#include "domain/payment/charge_course.hpp"
+#include "domain/model/payment/charge_course.hpp"
 #include "formats/codec/message.hpp"
 
 namespace sluice::actors {

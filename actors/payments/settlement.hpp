@@ -4,7 +4,7 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
-#include "domain/messages.hpp"
+#include "domain/model/messages.hpp"
 
 #include <cstdint>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "actors/runtime.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "node/config/config.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/monitoring/idle_monitor.hpp"

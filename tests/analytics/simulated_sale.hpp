@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analytics/recorded_timeline.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "services/analytics/forecast.hpp"
 #include "support/property.hpp"
 

@@ -1,7 +1,7 @@
 // The recount of requirements, on feeds in which a buyer keeps her parking without a ticket.
 #include "services/audit/verify/group_recount.hpp"
 
-#include "domain/definition/sale_settings.hpp"
+#include "domain/model/definition/sale_settings.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
 // What the reports make of refunds: totals, recounts, the archive's indexes, lists and audit entries.
 #include "base/core/text/text_id.hpp"
 #include "base/storage/rocks_store.hpp"
-#include "domain/definition/placement.hpp"
+#include "domain/model/definition/placement.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "services/audit/archive/sale_history.hpp"

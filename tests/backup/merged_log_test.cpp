@@ -3,7 +3,7 @@
 
 #include "base/core/wire/packed_bytes.hpp"
 #include "cluster/partition/entry.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "services/backup/engine/entry_buffer.hpp"
 #include "services/backup/engine/restore_error.hpp"
 #include "services/backup/engine/restore_source.hpp"

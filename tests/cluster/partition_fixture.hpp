@@ -7,7 +7,7 @@
 #include "base/core/slot.hpp"
 #include "cluster/partition/activation.hpp"
 #include "cluster/partition/core.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 

@@ -1,4 +1,4 @@
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "support/any_message.hpp"
 #include "support/damage.hpp"

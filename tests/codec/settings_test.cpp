@@ -1,6 +1,6 @@
 // What is written about settings for people and programs says what their tables say. A test that fails prints the line to
 // write.
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "support/source_tree.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,7 +1,7 @@
 #include "services/support/history.hpp"
 
 #include "base/core/slot.hpp"
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 #include "services/support/customer_view.hpp"
 
 #include <catch2/catch.hpp>

@@ -2,7 +2,7 @@
 
 #include "base/core/slot.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 #include "support/written_feed.hpp"
 

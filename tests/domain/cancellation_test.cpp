@@ -1,5 +1,5 @@
 // The cancellation deadline (`cancelUntil`), from feature level 5 on.
-#include "domain/definition/cancel_policy.hpp"
+#include "domain/model/definition/cancel_policy.hpp"
 #include "support/group.hpp"
 
 namespace cancellation_test {

@@ -1,6 +1,6 @@
 // Payments on the provider's page.
-#include "domain/payment/checkout_handler.hpp"
-#include "domain/payment/provider_calls.hpp"
+#include "domain/session/payment/checkout_handler.hpp"
+#include "domain/session/payment/provider_calls.hpp"
 #include "support/paid_sale.hpp"
 
 namespace checkout_test {

@@ -1,7 +1,7 @@
 // Log entries in which edits, holds, removals and erasures of one event meet.
 #include "support/ruled_sale.hpp"
 
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 namespace long_entry_test {
 

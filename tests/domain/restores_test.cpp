@@ -2,7 +2,7 @@
 #include "base/core/slot.hpp"
 #include "domain/catalogue/catalogue.hpp"
 #include "domain/catalogue/lost_event.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "support/group.hpp"
 
 namespace restores_test {

@@ -1,5 +1,5 @@
 #include "base/json/times.hpp"
-#include "domain/event/event_messages.hpp"
+#include "domain/model/event/event_messages.hpp"
 #include "formats/event_file/event_file.hpp"
 
 #include <catch2/catch.hpp>

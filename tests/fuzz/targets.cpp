@@ -5,7 +5,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/i18n/catalogue_file.hpp"
 #include "base/net/web_socket.hpp"
-#include "domain/definition/slot_text.hpp"
+#include "domain/model/definition/slot_text.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/publication.hpp"

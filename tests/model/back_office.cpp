@@ -2,7 +2,7 @@
 
 #include "api/http/bridge_services.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 #include "formats/codec/fact.hpp"
 #include "model/memory_feed.hpp"
 #include "model/violation.hpp"

@@ -2,7 +2,7 @@
 // production code on a feed in memory, without threads.
 #pragma once
 
-#include "domain/payment/charge_course.hpp"
+#include "domain/model/payment/charge_course.hpp"
 #include "model/api_client.hpp"
 #include "support/test_node.hpp"
 

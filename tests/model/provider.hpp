@@ -1,7 +1,7 @@
 // The payment provider's own record of the money that has moved.
 #pragma once
 
-#include "domain/payment/charge_course.hpp"
+#include "domain/model/payment/charge_course.hpp"
 #include "support/test_node.hpp"
 
 #include <map>

@@ -1,5 +1,5 @@
 #include "base/storage/rocks_store.hpp"
-#include "domain/request_memory.hpp"
+#include "domain/model/request_memory.hpp"
 #include "node/replicas/key_recovery.hpp"
 #include "services/control/key_request.hpp"
 #include "support/machine_host.hpp"

@@ -2,7 +2,7 @@
 #include "base/storage/rocks_store.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/raft/types.hpp"
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/message.hpp"
 #include "platform/history/stretch.hpp"

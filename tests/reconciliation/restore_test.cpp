@@ -1,5 +1,5 @@
 // Reconciliation after a restore from an older backup.
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "reconciliation/sale_world.hpp"
 #include "services/reconciliation/repair_stock.hpp"
 

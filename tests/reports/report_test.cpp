@@ -3,7 +3,7 @@
 #include "base/core/wire/wire_format.hpp"
 #include "base/json/times.hpp"
 #include "base/storage/rocks_store.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "formats/codec/fact.hpp"
 #include "reports/box_office_group.hpp"
 #include "services/audit/archive/archive_reports.hpp"

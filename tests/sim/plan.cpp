@@ -1,7 +1,7 @@
 #include "sim/plan.hpp"
 
 #include "base/core/time/wall_correction.hpp"
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/payment/payment_types.hpp"
 #include "formats/codec/message.hpp"
 
 #include <algorithm>

@@ -7,8 +7,8 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/feature_level.hpp"
+#include "domain/model/payment/payment_types.hpp"
 
 #include <algorithm>
 #include <cstdio>

@@ -1,10 +1,10 @@
 #include "sim/wording.hpp"
 
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "sim/sales/sale_wording.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/payment/charge_course.hpp"
+#include "domain/model/payment/charge_course.hpp"
 
 namespace sluice::simulation {
 

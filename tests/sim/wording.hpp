@@ -3,8 +3,8 @@
 
 #include "base/core/text/text_id.hpp"
 #include "cluster/raft/types.hpp"
-#include "domain/facts.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/replies.hpp"
 #include "support/any_message.hpp"
 
 #include <string>

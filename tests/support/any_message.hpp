@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/core/assert.hpp"
-#include "domain/messages.hpp"
+#include "domain/model/messages.hpp"
 
 #include <boost/mp11.hpp>
 

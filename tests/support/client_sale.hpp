@@ -1,7 +1,7 @@
 // A sale of free places whose buyers come from known addresses, for tests of allowances.
 #pragma once
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "support/group.hpp"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/text/text_id.hpp"
-#include "domain/effects.hpp"
-#include "domain/session/session_messages.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/model/session/session_messages.hpp"
 
 #include <algorithm>
 #include <functional>

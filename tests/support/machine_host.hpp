@@ -4,7 +4,7 @@
 #include "actors/entity_shell.hpp"
 #include "actors/router.hpp"
 #include "base/core/time/clock_source.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 
 #include <deque>

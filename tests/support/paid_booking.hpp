@@ -1,7 +1,7 @@
 // A booking at feature level 8, with what staff and the provider do to its money.
 #pragma once
 
-#include "domain/open_money/open_money.hpp"
+#include "domain/model/open_money/open_money.hpp"
 #include "support/paid_sale.hpp"
 
 namespace sluice::test {

@@ -1,7 +1,7 @@
 // A sale of free places at the newest feature level, for tests of the queue's rules.
 #pragma once
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "support/group.hpp"
 
 #include <string>

@@ -3,7 +3,7 @@
 #include "api/http/bridge.hpp"
 #include "api/http/push/push_hub.hpp"
 #include "base/json/times.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "support/fake_provider.hpp"
 #include "support/fake_services.hpp"
 #include "support/machine_host.hpp"

@@ -1,7 +1,7 @@
 // Codes, short codes, booking keys and calendar files. tests/browser/ticket_stories.py reads the QR code with zbarimg.
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "formats/tickets/calendar.hpp"
 #include "formats/tickets/qr_code.hpp"
 #include "formats/tickets/ticket_codes.hpp"

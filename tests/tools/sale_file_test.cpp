@@ -1,8 +1,8 @@
 // Ticket types, rules and special seats in event files.
 #include "base/core/wire/wire_format.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/sale_checks.hpp"
-#include "domain/event/event_messages.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/sale_checks.hpp"
+#include "domain/model/event/event_messages.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_summary.hpp"
 #include "tools/event_files.hpp"

@@ -1,7 +1,7 @@
 // Refunds and payment notes in the feed: their types and fields, and the notices that buyers get.
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/placement.hpp"
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/definition/placement.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/viewer_redaction.hpp"

@@ -1,5 +1,5 @@
 // A draw in steps, as the event and a node's read model have it, against the same draw in one log entry.
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "formats/codec/event.hpp"
 #include "platform/views/far_back.hpp"
 #include "platform/views/read_models.hpp"

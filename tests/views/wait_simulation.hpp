@@ -2,7 +2,7 @@
 #pragma once
 
 #include "analytics/recorded_timeline.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/views/serving_board.hpp"
 #include "platform/views/site_use.hpp"
 #include "services/analytics/forecast.hpp"

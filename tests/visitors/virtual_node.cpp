@@ -3,7 +3,7 @@
 #include "base/core/hash/sha256.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/admission/presence_watch.hpp"
 #include "support/machine_host.hpp"

@@ -21,7 +21,8 @@ WATCHED = {
     "cluster": ("cluster/", "actors/", "src/base/storage/", "src/node/", "src/services/control/"),
     "gate": ("src/api/gate/", "tools/gate/"),
     "operations": ("docs/", "tools/packaging/", "tools/sluicectl/", "src/services/alerts/", "src/services/backup/"),
-    "payments": ("src/domain/payment/", "src/services/payments/", "src/services/reconciliation/", "tools/sandbox-provider/"),
+    "payments": ("src/domain/model/payment/", "src/domain/session/payment/", "src/services/payments/",
+                 "src/services/reconciliation/", "tools/sandbox-provider/"),
     "sim": ("tests/sim/",),
 }
 

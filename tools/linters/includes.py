@@ -31,6 +31,9 @@ PURE_FOLDERS = {
                                    "actors/entity_shell.hpp", "actors/partition_codec.hpp", "sluice/"),
 }
 
+# The top folders of the domain. Each may include itself and the first.
+DOMAIN_FOLDERS = ["model", "event", "session", "stock", "catalogue"]
+
 Uses = dict[str, dict[str, str]]  # for each module, the modules that it includes and one place where it does
 
 
@@ -45,6 +48,10 @@ def module_of(file: pathlib.Path) -> Optional[Module]:
         if len(file.parts) > depth and pathlib.Path("/", *file.parts[:depth]).match(f"/{layer}"):
             return Module(number, file.parts[depth - 1])
     return None
+
+
+def domain_folder_of(file: pathlib.Path) -> Optional[str]:
+    return file.parts[2] if file.parts[:2] == ("src", "domain") else None
 
 
 def include_faults(root: pathlib.Path, file: pathlib.Path, lines: list[str], uses: Uses) -> Iterator[str]:
@@ -70,6 +77,8 @@ def include_faults(root: pathlib.Path, file: pathlib.Path, lines: list[str], use
                 yield f"{place}: {module.name} may include only {', '.join(RESTRICTED[module.name])}, not {name}"
             else:
                 uses.setdefault(module.name, {}).setdefault(used.name, place)
+        elif (own := domain_folder_of(file)) and domain_folder_of(header) not in (own, DOMAIN_FOLDERS[0]):
+            yield f"{place}: domain/{own} must not depend on {name}, a part of a machine; move what both need into domain/model"
 
 
 def namespace_faults(file: pathlib.Path, lines: list[str], module: str) -> Iterator[str]:
@@ -108,6 +117,8 @@ def faults_in(root: pathlib.Path) -> Iterator[str]:
             yield from include_faults(root, file, lines, uses)
             if module := module_of(file):
                 yield from namespace_faults(file, lines, module.name)
+                if domain_folder_of(file) not in (None, *DOMAIN_FOLDERS):
+                    yield f"{file}: is in none of the domain's folders: {', '.join(DOMAIN_FOLDERS)}"
             elif file.parts[0] == "src":
                 yield f"{file}: is in no module of the layers in tools/linters/includes.py"
     yield from cycle_faults(uses)

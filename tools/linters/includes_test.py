@@ -33,8 +33,14 @@ class Rules(unittest.TestCase):
         self.assertEqual(faults_with({}), [])
 
     def test_a_later_layer(self) -> None:
-        self.assert_fault({"src/domain/a.cpp": '#include "services/audit/audit.hpp"'}, "later layer")
+        self.assert_fault({"src/domain/event/a.cpp": '#include "services/audit/audit.hpp"'}, "later layer")
         self.assert_fault({"src/node/a.cpp": '#include "support/fixture.hpp"'}, "later layer")
+
+    def test_the_parts_of_another_machine(self) -> None:
+        for folder in ("model", "session/payment"):
+            self.assert_fault({f"src/domain/{folder}/a.cpp": '#include "domain/event/event.hpp"'}, "part of a machine")
+        self.assert_fault({"src/domain/payment/a.cpp": ""}, "none of the domain's folders")
+        self.assertEqual(faults_with({"src/domain/model/a.hpp": "", "src/domain/event/queue/a.cpp": '#include "domain/model/a.hpp"'}), [])
 
     def test_a_cycle(self) -> None:
         self.assert_fault({"src/base/core/a.cpp": '#include "base/net/socket.hpp"'}, "core includes net at src/base/core/a.cpp:1")
@@ -58,7 +64,7 @@ class Rules(unittest.TestCase):
         self.assert_fault({f"tests/e2e/{n}.py": "" for n in range(51)}, "51 files")
 
     def test_a_pure_module(self) -> None:
-        self.assert_fault({"src/domain/a.cpp": "#include <spdlog/spdlog.h>"}, "does I/O")
+        self.assert_fault({"src/domain/event/a.cpp": "#include <spdlog/spdlog.h>"}, "does I/O")
 
     def test_a_pure_folder(self) -> None:
         self.assert_fault({"src/services/control/policy/a.cpp": '#include "base/net/socket.hpp"'}, "is pure")

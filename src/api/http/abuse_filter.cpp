@@ -3,7 +3,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "platform/views/issuers.hpp"
 
 #include <boost/asio/post.hpp>

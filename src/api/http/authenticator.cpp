@@ -2,7 +2,7 @@
 
 #include "api/http/login/revocation.hpp"
 #include "api/http/requests/request_parsing.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "services/login/oidc_client.hpp"
 
 #include <utility>

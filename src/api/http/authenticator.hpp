@@ -5,7 +5,7 @@
 #include "api/http/call.hpp"
 #include "api/http/login/key_access.hpp"
 #include "api/http/route.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "platform/auth/admin_session.hpp"
 #include "platform/auth/gate_pass.hpp"
 #include "platform/auth/order_proof.hpp"

@@ -7,7 +7,7 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 
 #include <boost/asio/post.hpp>

@@ -13,7 +13,7 @@
 #include "api/http/request_recorder.hpp"
 #include "api/http/requests/request_parsing.hpp"
 #include "api/http/router.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "platform/rpc/requester.hpp"
 
 #include <map>

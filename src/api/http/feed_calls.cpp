@@ -1,7 +1,7 @@
 #include "api/http/feed_calls.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 #include "services/delivery/direct_mail.hpp"
 
 #include <algorithm>

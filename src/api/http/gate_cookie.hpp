@@ -3,7 +3,7 @@
 
 #include "api/http/bridge.hpp"
 #include "api/http/login/revocation.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 namespace sluice::http {
 

@@ -1,6 +1,6 @@
 #include "api/http/long_polls.hpp"
 
-#include "domain/payment/payment_outcome.hpp"
+#include "domain/model/payment/payment_outcome.hpp"
 
 #include <boost/asio/post.hpp>
 

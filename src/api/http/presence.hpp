@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/net/request.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/rpc/requester.hpp"
 #include "platform/views/read_models.hpp"

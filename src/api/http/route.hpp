@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/net/request.hpp"
-#include "domain/catalogue/catalogue_messages.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/catalogue/catalogue_messages.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -4,7 +4,7 @@
 #include "base/core/hash/sha256.hpp"
 #include "base/core/slot.hpp"
 #include "domain/catalogue/lost_event.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What the whole cluster shares: its identity, its nodes, the admin keys, and which events there are. Lives in placement group 0.
 #pragma once
 
-#include "domain/effects.hpp"
-#include "domain/request_memory.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/model/request_memory.hpp"
 
 #include <map>
 #include <optional>

@@ -3,8 +3,8 @@
 #include "base/core/overloaded.hpp"
 #include "base/core/time/earliest.hpp"
 #include "base/core/time/wall_correction.hpp"
-#include "domain/privacy/free_text.hpp"
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/free_text.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,8 +2,8 @@
 // Lives in a placement group of its own, so that commits never touch the catalogue.
 #pragma once
 
-#include "domain/effects.hpp"
-#include "domain/request_memory.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/model/request_memory.hpp"
 
 #include <map>
 #include <optional>

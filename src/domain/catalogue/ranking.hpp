@@ -1,7 +1,7 @@
 // Which concert dates sell fastest: seats paid for, by date, over all events. Lives in placement group 0.
 #pragma once
 
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 
 #include <map>
 #include <optional>

@@ -1,7 +1,7 @@
 // Decides when an event publishes its serving board.
 #pragma once
 
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 
 #include <cstdint>
 

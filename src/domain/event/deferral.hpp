@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/event/event_context.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <utility>
 

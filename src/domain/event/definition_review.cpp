@@ -1,10 +1,10 @@
 #include "domain/event/definition_review.hpp"
 
 #include "base/core/assert.hpp"
-#include "domain/definition/issuer.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/sale_checks.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/definition/issuer.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/sale_checks.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <string>
 #include <utility>

@@ -2,12 +2,12 @@
 // first asked what has an owner. Their replies, the decision and its effects are supersteps of one log entry.
 #pragma once
 
-#include "domain/cancellation/area_cancellation.hpp"
-#include "domain/definition/placement.hpp"
+#include "domain/event/cancellation/area_cancellation.hpp"
 #include "domain/event/event_context.hpp"
-#include "domain/queue/queue_raffle.hpp"
-#include "domain/queue/waiting_room.hpp"
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/queue/queue_raffle.hpp"
+#include "domain/event/queue/waiting_room.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
+#include "domain/model/definition/placement.hpp"
 
 #include <memory>
 #include <optional>

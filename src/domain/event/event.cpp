@@ -2,8 +2,8 @@
 
 #include "base/core/overloaded.hpp"
 #include "base/core/time/earliest.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/queue/client_control.hpp"
+#include "domain/event/queue/client_control.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 #include <utility>

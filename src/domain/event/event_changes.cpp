@@ -2,9 +2,9 @@
 #include "domain/event/event.hpp"
 
 #include "base/core/assert.hpp"
-#include "domain/definition/sale_checks.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/seating/off_sale.hpp"
+#include "domain/model/definition/sale_checks.hpp"
+#include "domain/model/feature_level.hpp"
+#include "domain/model/seating/off_sale.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // The input and output that all components of an event share.
 #pragma once
 
-#include "domain/effects.hpp"
 #include "domain/event/board_publisher.hpp"
+#include "domain/model/effects.hpp"
 
 #include <memory>
 #include <string>

@@ -3,13 +3,13 @@
 
 #include "base/core/overloaded.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/issuer.hpp"
-#include "domain/definition/lookups.hpp"
 #include "domain/event/deferral.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/queue/client_control.hpp"
-#include "domain/queue/join_rules.hpp"
-#include "domain/rebooking/rebooking_relay.hpp"
+#include "domain/event/queue/client_control.hpp"
+#include "domain/event/queue/join_rules.hpp"
+#include "domain/event/rebooking/rebooking_relay.hpp"
+#include "domain/model/definition/issuer.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 #include <concepts>

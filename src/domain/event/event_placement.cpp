@@ -1,10 +1,10 @@
 #include "domain/event/event_placement.hpp"
 
-#include "domain/billing/receipt_texts.hpp"
-#include "domain/changes/change_rules.hpp"
-#include "domain/definition/area_edits.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/billing/receipt_texts.hpp"
+#include "domain/model/changes/change_rules.hpp"
+#include "domain/model/definition/area_edits.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 #include <set>

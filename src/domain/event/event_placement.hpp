@@ -1,9 +1,9 @@
 // An event's current definition, with the numbers of its blocks and seats, and the ways to change it.
 #pragma once
 
-#include "domain/definition/placement.hpp"
 #include "domain/event/event_context.hpp"
-#include "domain/stock/inventory.hpp"
+#include "domain/event/stock/inventory.hpp"
+#include "domain/model/definition/placement.hpp"
 
 #include <memory>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "domain/event/owner_directory.hpp"
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 

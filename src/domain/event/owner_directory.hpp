@@ -3,9 +3,9 @@
 
 #include "domain/event/event_context.hpp"
 #include "domain/event/owner_index.hpp"
+#include "domain/event/queue/ticket_book.hpp"
 #include "domain/event/sale_guard.hpp"
-#include "domain/privacy/alias.hpp"
-#include "domain/queue/ticket_book.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 #include <functional>
 #include <map>

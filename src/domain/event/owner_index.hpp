@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "domain/event/sale_guard.hpp"
 
-#include "domain/feature_level.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/feature_level.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

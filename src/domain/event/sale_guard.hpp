@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/event/event_context.hpp"
-#include "domain/stock/inventory.hpp"
+#include "domain/event/stock/inventory.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,8 +1,8 @@
 // The user's current visit: the time between claiming a turn and leaving, in which they may hold seats.
 #pragma once
 
+#include "domain/model/session/session_messages.hpp"
 #include "domain/session/party_shares.hpp"
-#include "domain/session/session_messages.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,12 +1,12 @@
 // A read-only view of what a buyer has, for the questions that span several tables.
 #pragma once
 
-#include "domain/payment/pending_pins.hpp"
 #include "domain/session/active_visit.hpp"
+#include "domain/session/payment/pending_pins.hpp"
 #include "domain/session/pending_holds.hpp"
 #include "domain/session/reservation_table.hpp"
 #include "domain/session/session_holds.hpp"
-#include "domain/waitlist/offer_table.hpp"
+#include "domain/session/waitlist/offer_table.hpp"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 // Tells the event what a user holds and has bought with each queue entry, which counts for that entry's client.
 #pragma once
 
-#include "domain/queue/client_messages.hpp"
+#include "domain/model/queue/client_messages.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "domain/session/hold_handler.hpp"
 
-#include "domain/rebooking/pin_rules.hpp"
 #include "domain/session/buyer_view.hpp"
+#include "domain/session/rebooking/pin_rules.hpp"
 
 #include <algorithm>
 #include <utility>

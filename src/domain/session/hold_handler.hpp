@@ -1,8 +1,8 @@
 // A buyer's commands about holds, and the other ways in which a hold ends.
 #pragma once
 
-#include "domain/idempotency/key_store.hpp"
 #include "domain/session/hold_placer.hpp"
+#include "domain/session/idempotency/key_store.hpp"
 
 #include <optional>
 

@@ -1,10 +1,10 @@
 #include "domain/session/hold_placer.hpp"
 
-#include "domain/rebooking/pin_rules.hpp"
-#include "domain/rules/group_membership.hpp"
+#include "domain/model/stock/parts.hpp"
 #include "domain/session/buyer_view.hpp"
 #include "domain/session/purchase_limit.hpp"
-#include "domain/stock/parts.hpp"
+#include "domain/session/rebooking/pin_rules.hpp"
+#include "domain/session/rules/group_membership.hpp"
 
 #include <algorithm>
 #include <utility>

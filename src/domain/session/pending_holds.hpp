@@ -1,8 +1,8 @@
 // The holds whose blocks have not all answered. Empty between log entries.
 #pragma once
 
-#include "domain/replies.hpp"
-#include "domain/session/session_messages.hpp"
+#include "domain/model/replies.hpp"
+#include "domain/model/session/session_messages.hpp"
 
 #include <map>
 #include <optional>

@@ -1,8 +1,8 @@
 // What counts against a user's limit, alone or in a party, and the messages by which a party's sessions agree on that.
 #pragma once
 
+#include "domain/model/session/session_messages.hpp"
 #include "domain/session/party_shares.hpp"
-#include "domain/session/session_messages.hpp"
 
 #include <set>
 #include <string>

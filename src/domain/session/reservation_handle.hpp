@@ -1,8 +1,8 @@
 // One reservation while a message is handled, with the steps that payments, refunds, exchanges and the box office share.
 #pragma once
 
-#include "domain/replies.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/replies.hpp"
+#include "domain/model/session/reservation.hpp"
 
 #include <string>
 #include <vector>

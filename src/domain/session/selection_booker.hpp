@@ -1,7 +1,7 @@
 // Books a saved selection for its buyer: a routed hold that is pinned and confirmed in one entry. Feature level 8.
 #pragma once
 
-#include "domain/session/saved_selection.hpp"
+#include "domain/model/session/saved_selection.hpp"
 
 #include <map>
 

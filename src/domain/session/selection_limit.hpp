@@ -1,7 +1,7 @@
 // Bounds what one buyer can add to the feed.
 #pragma once
 
-#include "domain/session/saved_selection.hpp"
+#include "domain/model/session/saved_selection.hpp"
 
 namespace sluice::domain {
 

@@ -1,16 +1,16 @@
 // One user at one event: the visit, the holds and the reservations. README.md describes the components.
 #pragma once
 
-#include "domain/box_office/box_office_handler.hpp"
-#include "domain/effects.hpp"
-#include "domain/exchange/exchange_handler.hpp"
-#include "domain/payment/late_order_handler.hpp"
-#include "domain/payment/pending_pins.hpp"
-#include "domain/payment/restore_handler.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/session/box_office/box_office_handler.hpp"
+#include "domain/session/exchange/exchange_handler.hpp"
+#include "domain/session/payment/late_order_handler.hpp"
+#include "domain/session/payment/pending_pins.hpp"
+#include "domain/session/payment/restore_handler.hpp"
 #include "domain/session/pending_holds.hpp"
 #include "domain/session/selection_booker.hpp"
 #include "domain/session/session_state.hpp"
-#include "domain/waitlist/offer_handler.hpp"
+#include "domain/session/waitlist/offer_handler.hpp"
 
 #include <optional>
 #include <string>

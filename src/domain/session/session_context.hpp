@@ -1,8 +1,8 @@
 // What every component of a session gets with a message: whose session it is, the log's time, and where effects go.
 #pragma once
 
-#include "domain/effects.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <string>
 #include <utility>

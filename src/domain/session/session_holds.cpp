@@ -1,7 +1,7 @@
 #include "domain/session/session_holds.hpp"
 
-#include "domain/rebooking/pin_rules.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/session/reservation.hpp"
+#include "domain/session/rebooking/pin_rules.hpp"
 #include "domain/session/session_context.hpp"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/rebooking/rebooking_types.hpp"
-#include "domain/stock/parts.hpp"
+#include "domain/model/rebooking/rebooking_types.hpp"
+#include "domain/model/stock/parts.hpp"
 
 #include <cstdint>
 #include <map>

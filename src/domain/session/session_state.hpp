@@ -1,21 +1,21 @@
 // The components of a session that are stored. Each owns its fields of `SessionRecord`.
 #pragma once
 
-#include "domain/announcements/announcement_inbox.hpp"
-#include "domain/exchange/area_removals.hpp"
-#include "domain/exchange/exchange_history.hpp"
-#include "domain/idempotency/key_store.hpp"
-#include "domain/idempotency/refusal_memory.hpp"
-#include "domain/rules/group_membership.hpp"
-#include "domain/rules/quota_usage.hpp"
 #include "domain/session/active_visit.hpp"
+#include "domain/session/announcements/announcement_inbox.hpp"
+#include "domain/session/exchange/area_removals.hpp"
+#include "domain/session/exchange/exchange_history.hpp"
+#include "domain/session/idempotency/key_store.hpp"
+#include "domain/session/idempotency/refusal_memory.hpp"
 #include "domain/session/purchase_limit.hpp"
 #include "domain/session/reservation_table.hpp"
+#include "domain/session/rules/group_membership.hpp"
+#include "domain/session/rules/quota_usage.hpp"
 #include "domain/session/selection_limit.hpp"
 #include "domain/session/session_holds.hpp"
-#include "domain/tickets/contact_store.hpp"
-#include "domain/waitlist/offer_table.hpp"
-#include "domain/waitlist/standing_reporter.hpp"
+#include "domain/session/tickets/contact_store.hpp"
+#include "domain/session/waitlist/offer_table.hpp"
+#include "domain/session/waitlist/standing_reporter.hpp"
 
 namespace sluice::domain {
 

@@ -1,7 +1,7 @@
 // A general-admission area: places without numbers, and the holds on them.
 #pragma once
 
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 #include "domain/stock/hold_book.hpp"
 #include "domain/stock/hold_deadlines.hpp"
 #include "domain/stock/share_ledger.hpp"

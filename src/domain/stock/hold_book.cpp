@@ -1,7 +1,7 @@
 #include "domain/stock/hold_book.hpp"
 
 #include "base/core/assert.hpp"
-#include "domain/unshared.hpp"
+#include "domain/model/unshared.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The seats of one block of a section, and the holds on them.
 #pragma once
 
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 #include "domain/stock/hold_deadlines.hpp"
 
 #include <map>

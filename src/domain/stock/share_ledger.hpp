@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/definition/area_share.hpp"
+#include "domain/model/definition/area_share.hpp"
 
 #include <cstdint>
 #include <map>

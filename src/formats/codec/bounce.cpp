@@ -1,6 +1,6 @@
 #include "formats/codec/bounce.hpp"
 
-#include "domain/rebooking/rebooking_relay.hpp"
+#include "domain/event/rebooking/rebooking_relay.hpp"
 #include "formats/codec/message.hpp"
 
 #include <type_traits>

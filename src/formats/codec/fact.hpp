@@ -1,7 +1,7 @@
 // Facts and the feed records that carry them.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <optional>
 #include <string>

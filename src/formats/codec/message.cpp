@@ -1,6 +1,6 @@
 #include "formats/codec/message.hpp"
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/json_of.hpp"
 
 #include <google/protobuf/io/coded_stream.h>

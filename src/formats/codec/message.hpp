@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/wire/wire_format.hpp"
-#include "domain/effects.hpp"
-#include "domain/messages.hpp"
+#include "domain/model/effects.hpp"
+#include "domain/model/messages.hpp"
 
 #include <optional>
 #include <string>

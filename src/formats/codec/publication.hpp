@@ -1,7 +1,7 @@
 // Publications as bytes: what a leader's node pushes to the bridges of all others.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <optional>
 #include <string>

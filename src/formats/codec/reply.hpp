@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/wire/wire_format.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 
 #include <optional>
 #include <string>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/wire/wire_types.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <vector>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/wire/wire_types.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <string>
 #include <utility>

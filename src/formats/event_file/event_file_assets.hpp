@@ -1,7 +1,7 @@
 // The description and the images of an event file.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 
 namespace sluice::event_file {

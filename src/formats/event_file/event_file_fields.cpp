@@ -1,7 +1,7 @@
 #include "formats/event_file/event_file_fields.hpp"
 
 #include "base/core/text/edited_text.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/made_id.hpp"
 

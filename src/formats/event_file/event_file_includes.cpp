@@ -1,7 +1,7 @@
 #include "formats/event_file/event_file_includes.hpp"
 
 #include "base/core/text/ascii.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "formats/event_file/event_file_merge.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 #include <utility>

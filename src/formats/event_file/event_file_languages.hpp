@@ -1,7 +1,7 @@
 // An event file's `languages` and `translations`.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 
 namespace sluice::event_file {

@@ -1,6 +1,6 @@
 #include "formats/event_file/event_file_phases.hpp"
 
-#include "domain/definition/json_pointer.hpp"
+#include "domain/model/definition/json_pointer.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 

@@ -2,9 +2,9 @@
 
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
-#include "domain/definition/json_pointer.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/slot_text.hpp"
+#include "domain/model/definition/json_pointer.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/slot_text.hpp"
 #include "formats/event_file/made_id.hpp"
 
 #include <algorithm>

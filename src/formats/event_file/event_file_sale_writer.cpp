@@ -1,6 +1,6 @@
 #include "formats/event_file/event_file_sale_writer.hpp"
 
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_rules.hpp"
 #include "formats/event_file/event_file_shapes.hpp"

@@ -1,7 +1,7 @@
 #include "formats/event_file/event_file_seats.hpp"
 
 #include "base/core/text/edited_text.hpp"
-#include "domain/definition/json_pointer.hpp"
+#include "domain/model/definition/json_pointer.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 #include "formats/event_file/seat_numbers.hpp"
 

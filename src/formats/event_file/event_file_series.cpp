@@ -2,7 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/json_pointer.hpp"
+#include "domain/model/definition/json_pointer.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 #include "formats/event_file/event_file_merge.hpp"

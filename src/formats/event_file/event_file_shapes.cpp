@@ -1,6 +1,6 @@
 #include "formats/event_file/event_file_shapes.hpp"
 
-#include "domain/definition/json_pointer.hpp"
+#include "domain/model/definition/json_pointer.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/made_id.hpp"
 

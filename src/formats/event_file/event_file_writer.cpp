@@ -1,6 +1,6 @@
 // Writes an event's definition as the JSON that read_event_file reads.
 #include "base/json/times.hpp"
-#include "domain/privacy/retention.hpp"
+#include "domain/model/privacy/retention.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "formats/event_file/event_file_assets.hpp"
 #include "formats/event_file/event_file_billing.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/yaml.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string_view>
 #include <vector>

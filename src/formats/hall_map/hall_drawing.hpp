@@ -1,8 +1,8 @@
 // What a map of the hall shows.
 #pragma once
 
-#include "domain/seating/hall_layout.hpp"
-#include "domain/seating/places.hpp"
+#include "domain/model/seating/hall_layout.hpp"
+#include "domain/model/seating/places.hpp"
 
 #include <string>
 #include <vector>

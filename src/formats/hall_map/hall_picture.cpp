@@ -1,7 +1,7 @@
 #include "formats/hall_map/hall_picture.hpp"
 
 #include "base/core/text/markup.hpp"
-#include "domain/definition/placement.hpp"
+#include "domain/model/definition/placement.hpp"
 #include "formats/hall_map/hall_drawing.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // A picture of a hall, for an operator to compare with the original plan.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 
 #include <algorithm>
 #include <set>

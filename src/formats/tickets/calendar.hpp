@@ -1,8 +1,8 @@
 // A booking as iCalendar (RFC 5545).
 #pragma once
 
-#include "domain/publications.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/publications.hpp"
+#include "domain/model/replies.hpp"
 #include "formats/tickets/document_words.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
 #include "formats/tickets/document_words.hpp"
 
-#include "domain/definition/lookups.hpp"
-#include "domain/seating/places.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/seating/places.hpp"
 #include "formats/event_file/event_file_assets.hpp"
 #include "formats/languages/event_languages.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/i18n/translator.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "formats/tickets/locale_format.hpp"
 
 #include <functional>

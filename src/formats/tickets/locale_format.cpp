@@ -1,7 +1,7 @@
 #include "formats/tickets/locale_format.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 
 #include <unicode/datefmt.h>
 #include <unicode/numberformatter.h>

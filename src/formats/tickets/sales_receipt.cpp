@@ -1,9 +1,9 @@
 #include "formats/tickets/sales_receipt.hpp"
 
-#include "domain/billing/booking_number.hpp"
-#include "domain/billing/ledger.hpp"
-#include "domain/billing/receipt_texts.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/billing/booking_number.hpp"
+#include "domain/model/billing/ledger.hpp"
+#include "domain/model/billing/receipt_texts.hpp"
+#include "domain/model/session/reservation.hpp"
 #include "formats/tickets/pdf_writer.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // The receipts of a booking: one for its payment, and one for each refund.
 #pragma once
 
-#include "domain/billing/tax_statement.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/billing/tax_statement.hpp"
+#include "domain/model/replies.hpp"
 #include "formats/tickets/document_words.hpp"
 
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <algorithm>
 #include <span>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/crypto/crypto.hpp"
-#include "domain/tickets/ticket_ledger.hpp"
+#include "domain/model/tickets/ticket_ledger.hpp"
 
 #include <optional>
 #include <string>

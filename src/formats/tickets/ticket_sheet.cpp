@@ -1,7 +1,7 @@
 #include "formats/tickets/ticket_sheet.hpp"
 
-#include "domain/billing/booking_number.hpp"
-#include "domain/tickets/entrance.hpp"
+#include "domain/model/billing/booking_number.hpp"
+#include "domain/model/tickets/entrance.hpp"
 #include "formats/tickets/pdf_writer.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // A booking's valid tickets as they are printed and mailed.
 #pragma once
 
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "formats/tickets/document_words.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 

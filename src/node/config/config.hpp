@@ -3,7 +3,7 @@
 
 #include "api/gate/settings.hpp"
 #include "base/net/limits.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 #include "node/config/config_accounts.hpp"
 #include "services/abuse/challenge_provider.hpp"
 #include "services/alerts/alert_settings.hpp"

@@ -1,7 +1,7 @@
 // The node's OpenID Connect clients, on one HTTP client.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "node/config/config.hpp"
 #include "platform/diagnosis/observation.hpp"
 #include "services/login/oidc_client.hpp"

@@ -3,7 +3,7 @@
 
 #include "base/core/time/time.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/auth/credentials.hpp"
 
 #include <optional>

@@ -1,6 +1,6 @@
 #include "platform/auth/claim_groups.hpp"
 
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/payment/payment_types.hpp"
 
 #include <algorithm>
 #include <optional>

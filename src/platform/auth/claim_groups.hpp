@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/identity_provider.hpp"
-#include "domain/definition/sale_settings.hpp"
+#include "domain/model/definition/identity_provider.hpp"
+#include "domain/model/definition/sale_settings.hpp"
 
 #include <span>
 #include <string>

@@ -1,7 +1,7 @@
 // The keys that verify user tokens on this node: those of the event files, parsed once, and those that identity providers publish.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "platform/auth/key_set_schedule.hpp"
 #include "platform/auth/verification_key.hpp"
 

@@ -3,7 +3,7 @@
 #include "base/core/hash/sha256.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <charconv>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/crypto/crypto.hpp"
-#include "domain/session/session_messages.hpp"
+#include "domain/model/session/session_messages.hpp"
 
 #include <cstdint>
 #include <string>

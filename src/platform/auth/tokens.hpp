@@ -73,7 +73,7 @@ struct login_ref {
   std::uint64_t id = 0; // 0: none
   wall_time expires{};
   bool is_for_one_event = false; // the key that named the user does not reach the other dates of the series
-  std::uint32_t serial = 0;      // see domain/catalogue/revocations.hpp
+  std::uint32_t serial = 0;      // see domain/model/catalogue/revocations.hpp
   std::uint64_t key = 0;         // `key_entry::subject` of the key that named the user
   bool is_of_provider = false;   // the user has signed in at the event's login
 

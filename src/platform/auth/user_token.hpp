@@ -3,8 +3,8 @@
 
 #include "base/core/time/time.hpp"
 #include "base/json/document.hpp"
-#include "domain/definition/identity_provider.hpp"
-#include "domain/definition/sale_settings.hpp"
+#include "domain/model/definition/identity_provider.hpp"
+#include "domain/model/definition/sale_settings.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/auth/verification_key.hpp"
 

@@ -1,6 +1,6 @@
 // The rules for what follows from the statuses of all nodes.
 #include "base/core/account_setting.hpp"
-#include "domain/definition/cancel_policy.hpp"
+#include "domain/model/definition/cancel_policy.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "platform/diagnosis/wording.hpp"
 

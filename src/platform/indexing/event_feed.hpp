@@ -5,7 +5,7 @@
 #include "base/core/time/time.hpp"
 #include "base/storage/log_store.hpp"
 #include "cluster/partition/slots.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "platform/rpc/sale_reports_calls.hpp"
 
 #include <functional>

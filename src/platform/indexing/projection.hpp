@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/storage/shelf.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <cstdint>
 #include <functional>

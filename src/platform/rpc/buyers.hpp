@@ -1,7 +1,7 @@
 // What buyers have in all events, read from the index, without asking an entity.
 #pragma once
 
-#include "domain/session/buyer_holdings.hpp"
+#include "domain/model/session/buyer_holdings.hpp"
 
 #include <functional>
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/result.hpp"
-#include "domain/catalogue/catalogue_messages.hpp"
+#include "domain/model/catalogue/catalogue_messages.hpp"
 
 #include <cstdint>
 #include <functional>

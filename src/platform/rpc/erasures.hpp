@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/result.hpp"
-#include "domain/privacy/erasure_ledger.hpp"
-#include "domain/privacy/erasure_messages.hpp"
+#include "domain/model/privacy/erasure_ledger.hpp"
+#include "domain/model/privacy/erasure_messages.hpp"
 
 #include <functional>
 #include <string>

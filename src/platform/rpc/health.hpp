@@ -4,7 +4,7 @@
 #include "base/core/event_filter.hpp"
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 #include "platform/diagnosis/finding.hpp"
 
 #include <cstdint>

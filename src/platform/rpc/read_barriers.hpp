@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster_router.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 
 #include <chrono>
 #include <functional>

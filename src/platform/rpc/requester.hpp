@@ -3,7 +3,7 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "formats/codec/message.hpp"
 
 #include <boost/asio/io_context.hpp>

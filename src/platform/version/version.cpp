@@ -1,6 +1,6 @@
 #include "platform/version/version.hpp"
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 namespace sluice::version {
 

@@ -1,7 +1,7 @@
 #include "platform/views/ban_list.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/catalogue/client_name.hpp"
+#include "domain/model/catalogue/client_name.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/net/client_address.hpp"
-#include "domain/catalogue/catalogue_messages.hpp"
-#include "domain/queue/client_id.hpp"
+#include "domain/model/catalogue/catalogue_messages.hpp"
+#include "domain/model/queue/client_id.hpp"
 
 #include <map>
 #include <optional>

@@ -1,7 +1,7 @@
 // What a node knows of an event's clients, for its findings.
 #pragma once
 
-#include "domain/queue/client_messages.hpp"
+#include "domain/model/queue/client_messages.hpp"
 
 #include <atomic>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // This node's copy of the sign-outs and revocations.
 #pragma once
 
-#include "domain/catalogue/revocations.hpp"
+#include "domain/model/catalogue/revocations.hpp"
 
 #include <atomic>
 #include <mutex>

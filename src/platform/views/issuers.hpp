@@ -1,7 +1,7 @@
 // The issuers of the events' user ids.
 #pragma once
 
-#include "domain/definition/issuer.hpp"
+#include "domain/model/definition/issuer.hpp"
 #include "platform/views/read_models.hpp"
 
 namespace sluice::views {

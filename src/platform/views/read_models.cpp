@@ -2,7 +2,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "base/core/overloaded.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "platform/views/json/hall_view.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Finds a seat by its id.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <bit>
 #include <functional>

@@ -4,7 +4,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/views/estimates/wait_estimator.hpp"
 
 #include <array>

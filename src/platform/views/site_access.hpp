@@ -1,7 +1,7 @@
 // When a request without a visit may reach the site behind a gate. Pure functions of the serving board.
 #pragma once
 
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
 #include "platform/views/serving_board.hpp"
 
 #include <chrono>

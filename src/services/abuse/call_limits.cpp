@@ -1,7 +1,7 @@
 #include "services/abuse/call_limits.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/catalogue/client_name.hpp"
+#include "domain/model/catalogue/client_name.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <array>

@@ -3,7 +3,7 @@
 
 #include "base/crypto/crypto.hpp"
 #include "base/net/client_address.hpp"
-#include "domain/queue/client_id.hpp"
+#include "domain/model/queue/client_id.hpp"
 
 #include <string>
 #include <string_view>

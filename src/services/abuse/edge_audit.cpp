@@ -1,7 +1,7 @@
 #include "services/abuse/edge_audit.hpp"
 
 #include "base/core/text/letters.hpp"
-#include "domain/privacy/erasure_progress.hpp"
+#include "domain/model/privacy/erasure_progress.hpp"
 
 #include <utility>
 

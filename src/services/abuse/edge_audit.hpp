@@ -1,7 +1,7 @@
 // Sums up for the audit whom this node limited, challenged or blocked. A flood of refusals must not become a flood of log entries.
 #pragma once
 
-#include "domain/privacy/erasure_ledger.hpp"
+#include "domain/model/privacy/erasure_ledger.hpp"
 #include "services/abuse/edge_book.hpp"
 
 #include <map>

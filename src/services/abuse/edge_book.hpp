@@ -3,7 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/catalogue/client_name.hpp"
+#include "domain/model/catalogue/client_name.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // How much of its limits each client has used, in a table of fixed size.
 #pragma once
 
-#include "domain/definition/call_limit.hpp"
+#include "domain/model/definition/call_limit.hpp"
 
 #include <array>
 #include <chrono>

@@ -1,6 +1,6 @@
 #include "services/admission/cap_controller.hpp"
 
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

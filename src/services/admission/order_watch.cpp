@@ -3,7 +3,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "services/admission/decisions.hpp"

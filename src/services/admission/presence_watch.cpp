@@ -1,6 +1,6 @@
 #include "services/admission/presence_watch.hpp"
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>

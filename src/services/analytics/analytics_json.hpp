@@ -1,7 +1,7 @@
 // The responses of `GET …/timeline` and `GET …/forecast`.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "services/analytics/forecast.hpp"
 
 #include <string>

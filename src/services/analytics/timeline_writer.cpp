@@ -1,7 +1,7 @@
 #include "services/analytics/timeline_writer.hpp"
 
 #include "base/core/wire/wire_format.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/session/reservation.hpp"
 #include "services/analytics/timeline_reader.hpp"
 
 #include <utility>

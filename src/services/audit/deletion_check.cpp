@@ -2,7 +2,7 @@
 
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 namespace sluice::audit {
 

@@ -5,7 +5,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
-#include "domain/definition/placement.hpp"
+#include "domain/model/definition/placement.hpp"
 #include "platform/rpc/command_port.hpp"
 #include "platform/rpc/request_id.hpp"
 

@@ -1,6 +1,6 @@
 #include "services/bookings/booking.hpp"
 
-#include "domain/session/reservation.hpp"
+#include "domain/model/session/reservation.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // One reservation, rebuilt from its feed records.
 #pragma once
 
-#include "domain/facts.hpp"
-#include "domain/open_money/open_money.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/open_money/open_money.hpp"
 
 #include <functional>
 #include <optional>

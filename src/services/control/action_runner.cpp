@@ -5,7 +5,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
 #include "domain/catalogue/lost_event.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/version/version.hpp"
 #include "services/control/backup.hpp"

@@ -1,6 +1,6 @@
 #include "services/control/cluster.hpp"
 
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "services/control/action_runner.hpp"
 #include "services/control/cluster_observer.hpp"
 #include "services/control/controller.hpp"

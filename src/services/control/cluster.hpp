@@ -5,7 +5,7 @@
 #include "actors/peer_desk.hpp"
 #include "cluster/link/links.hpp"
 #include "cluster/partition/core.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/rpc/catalogue_port.hpp"
 #include "platform/rpc/cluster_admin.hpp"
 #include "platform/rpc/rpc_channel.hpp"

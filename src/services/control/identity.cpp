@@ -5,7 +5,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "platform/configuration/folder.hpp"
 #include "platform/version/version.hpp"

@@ -4,7 +4,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "services/control/policy/peer_address.hpp"
 #include "sluice/peer.pb.h"

@@ -5,7 +5,7 @@
 #include "base/storage/rejoin.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"

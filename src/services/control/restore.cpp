@@ -3,7 +3,7 @@
 #include "base/json/document.hpp"
 #include "base/storage/snapshot_sink.hpp"
 #include "cluster/partition/wire.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "services/control/age_process.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/backup_files.hpp"

@@ -1,7 +1,7 @@
 // The records that one webhook's sender holds in memory, and which of them may be sent next.
 #pragma once
 
-#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/model/catalogue/consumers_messages.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/send_pace.hpp"
 

@@ -5,7 +5,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
 #include "domain/catalogue/consumers.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "platform/diagnosis/observation.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"

@@ -1,7 +1,7 @@
 // What a webhook's terms mean for its records: how many go out at a time, in which order, and which are not sent.
 #pragma once
 
-#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/model/catalogue/consumers_messages.hpp"
 #include "services/delivery/feed_port.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // A mail that is no feed record, since the feed would store its address and its secret.
 #pragma once
 
-#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/model/catalogue/consumers_messages.hpp"
 #include "platform/rpc/delivery_calls.hpp"
 
 #include <memory>

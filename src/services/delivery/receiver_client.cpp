@@ -4,7 +4,7 @@
 #include "base/core/text/letters.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/net/response.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "platform/version/version.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/mail_message.hpp"

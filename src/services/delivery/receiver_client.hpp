@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/net/http_client.hpp"
-#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/model/catalogue/consumers_messages.hpp"
 #include "services/delivery/attempt.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/mail_message.hpp"

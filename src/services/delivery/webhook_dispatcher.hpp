@@ -2,7 +2,7 @@
 // the receivers, and never blocks.
 #pragma once
 
-#include "domain/catalogue/consumers_messages.hpp"
+#include "domain/model/catalogue/consumers_messages.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/delivery/direct_mail.hpp"
 #include "services/delivery/feed_port.hpp"

@@ -1,7 +1,7 @@
 #include "services/delivery/webhook_sender.hpp"
 
 #include "domain/catalogue/consumers.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "services/delivery/feed_text.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Decides what one webhook reads, sends and commits. A pure state machine: webhook_dispatcher carries out its actions.
 #pragma once
 
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "services/delivery/delivery_policy.hpp"
 #include "services/delivery/progress_report.hpp"
 #include "services/delivery/receiver_breaker.hpp"
@@ -16,7 +16,7 @@ struct sender_time {
   host_time steady;
   wall_time wall;
   std::uint32_t level = 0;         // the cluster's active feature level
-  std::uint64_t purge_version = 0; // these two: see domain/privacy/erasure_progress.hpp
+  std::uint64_t purge_version = 0; // these two: see domain/model/privacy/erasure_progress.hpp
   bool is_erasing = false;
 };
 

@@ -1,6 +1,6 @@
 // The sender's part for mail servers: their limits, and mail with a deadline.
 #include "domain/catalogue/consumers.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "services/delivery/feed_text.hpp"
 #include "services/delivery/webhook_sender.hpp"
 

@@ -1,8 +1,8 @@
 // The mail with a link to a buyer's bookings.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/definition/event_definition.hpp"
+#include "domain/model/publications.hpp"
 #include "services/delivery/direct_mail.hpp"
 
 #include <chrono>

@@ -7,7 +7,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/text/web_address.hpp"
 #include "base/net/client_address.hpp"
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/payment/payment_types.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // A payment account, as the node's configuration names it.
 #pragma once
 
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/payment/payment_types.hpp"
 
 #include <cstdint>
 #include <string>

@@ -4,7 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "services/payments/call_budget.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Explains what is wrong with a payment account, for `sluicectl payment` and for event files that use it. Pure.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "services/payments/account_directory.hpp"
 #include "services/payments/transport.hpp"
 

@@ -1,11 +1,11 @@
 // Translates between Sluice's calls and one provider's HTTP API. Adapters are pure: no I/O, no clock, no state but the account's
-// settings. Each call is one HTTP request; what to call next is decided by domain/payment/charge_course.hpp and by the reconciler.
+// settings. Each call is one HTTP request; what to call next is decided by domain/model/payment/charge_course.hpp and by the reconciler.
 #pragma once
 
 #include "actors/payments/provider_port.hpp"
 #include "base/core/result.hpp"
-#include "domain/payment/checkout_messages.hpp"
-#include "domain/payment/payment_list.hpp"
+#include "domain/model/payment/checkout_messages.hpp"
+#include "domain/model/payment/payment_list.hpp"
 #include "services/payments/account.hpp"
 
 #include <functional>

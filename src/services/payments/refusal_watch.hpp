@@ -1,7 +1,7 @@
 // Remembers which kinds of call the provider refuses although it accepts the key, and why. Pure.
 #pragma once
 
-#include "domain/payment/charge_course.hpp"
+#include "domain/model/payment/charge_course.hpp"
 #include "services/payments/account_state.hpp"
 
 #include <map>

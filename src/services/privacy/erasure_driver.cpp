@@ -1,6 +1,6 @@
 #include "services/privacy/erasure_driver.hpp"
 
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/privacy/purge_timing.hpp"
 

@@ -1,7 +1,7 @@
 // Applies the erasures that the catalogue lists, and requests those that retention periods call for.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/rpc/erasure_calls.hpp"
 
 #include <chrono>

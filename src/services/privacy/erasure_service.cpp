@@ -5,7 +5,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/privacy/retention.hpp"
+#include "domain/model/privacy/retention.hpp"
 #include "platform/rpc/command_port.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "services/privacy/feed_mentions.hpp"
 
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
 #include "sluice/feed.pb.h"
 

@@ -1,7 +1,7 @@
 #include "services/privacy/feed_rewriter.hpp"
 
-#include "domain/privacy/free_text.hpp"
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/free_text.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
 #include "sluice/feed.pb.h"
 

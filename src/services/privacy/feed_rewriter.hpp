@@ -5,7 +5,7 @@
 #pragma once
 
 #include "base/storage/log_store.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <functional>
 #include <map>

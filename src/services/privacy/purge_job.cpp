@@ -3,7 +3,7 @@
 #include "actors/cluster_router.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "platform/rpc/awaited.hpp"
 #include "platform/rpc/command_port.hpp"

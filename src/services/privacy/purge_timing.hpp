@@ -1,7 +1,7 @@
 // When the expensive steps of an erasure wait, and when a node repeats them.
 #pragma once
 
-#include "domain/privacy/erasure_ledger.hpp"
+#include "domain/model/privacy/erasure_ledger.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 #include "services/reconciliation/comparison_round.hpp"
 
 #include "base/core/slot.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "services/reconciliation/metadata.hpp"
 #include "services/reconciliation/payment_rules.hpp"
 

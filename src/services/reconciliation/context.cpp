@@ -1,6 +1,6 @@
 #include "services/reconciliation/context.hpp"
 
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/result.hpp"
-#include "domain/event/event_messages.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/event/event_messages.hpp"
+#include "domain/model/replies.hpp"
 #include "services/reconciliation/comparison.hpp"
 #include "services/reconciliation/restore_loss.hpp"
 

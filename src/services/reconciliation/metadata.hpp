@@ -1,8 +1,8 @@
 // The text that Sluice stores with each payment at the provider, by which a restored cluster finds its seats.
 #pragma once
 
-#include "domain/publications.hpp"
-#include "domain/stock/parts.hpp"
+#include "domain/model/publications.hpp"
+#include "domain/model/stock/parts.hpp"
 
 #include <map>
 #include <optional>

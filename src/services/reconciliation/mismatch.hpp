@@ -1,7 +1,7 @@
 // A difference between a sale's live state, its records and its payments.
 #pragma once
 
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 
 #include <optional>
 #include <string>

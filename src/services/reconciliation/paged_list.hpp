@@ -1,7 +1,7 @@
 // Reads one list of a provider page by page, and waits where the provider asks for that.
 #pragma once
 
-#include "domain/payment/payment_list.hpp"
+#include "domain/model/payment/payment_list.hpp"
 
 #include <optional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "services/reconciliation/payment_rules.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/billing/tax_statement.hpp"
-#include "domain/money.hpp"
-#include "domain/open_money/provider_refunds.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/billing/tax_statement.hpp"
+#include "domain/model/money.hpp"
+#include "domain/model/session/reservation.hpp"
+#include "domain/session/open_money/provider_refunds.hpp"
 
 #include <algorithm>
 

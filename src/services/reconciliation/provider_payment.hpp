@@ -1,8 +1,8 @@
 // What is known of a payment at its provider, from lists and from reads.
 #pragma once
 
-#include "domain/payment/charge_course.hpp"
-#include "domain/payment/payment_list.hpp"
+#include "domain/model/payment/charge_course.hpp"
+#include "domain/model/payment/payment_list.hpp"
 
 #include <map>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "services/reconciliation/reconciler.hpp"
 
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

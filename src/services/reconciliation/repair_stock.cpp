@@ -1,8 +1,8 @@
 #include "services/reconciliation/repair_stock.hpp"
 
-#include "domain/definition/lookups.hpp"
-#include "domain/exchange/exchange_rules.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/exchange/exchange_rules.hpp"
+#include "domain/model/session/reservation.hpp"
 
 #include <algorithm>
 

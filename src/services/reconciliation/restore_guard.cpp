@@ -1,6 +1,6 @@
 #include "services/reconciliation/restore_guard.hpp"
 
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 namespace sluice::reconciliation {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/hash/facts_seal.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "services/bookings/sale_book.hpp"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "services/reconciliation/verdict.hpp"
 
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 #include "services/reports/booking_history.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/billing/apportion.hpp"
-#include "domain/placed_lookups.hpp"
-#include "domain/stock/parts.hpp"
+#include "domain/model/billing/apportion.hpp"
+#include "domain/model/placed_lookups.hpp"
+#include "domain/model/stock/parts.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What reports need of a booking beside its present state: when its tickets and its money came and went.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "services/bookings/booking.hpp"
 #include "services/reports/payout_log.hpp"
 

@@ -3,11 +3,11 @@
 #include "base/core/text/comma_list.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/billing/booking_number.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/seating/places.hpp"
-#include "domain/session/reservation.hpp"
-#include "domain/stock/stock_layout.hpp"
+#include "domain/model/billing/booking_number.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/seating/places.hpp"
+#include "domain/model/session/reservation.hpp"
+#include "domain/model/stock/stock_layout.hpp"
 #include "platform/views/json/claims_view.hpp"
 
 #include <algorithm>

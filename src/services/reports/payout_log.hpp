@@ -2,8 +2,8 @@
 // was exported stays as it is.
 #pragma once
 
-#include "domain/billing/ledger.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/billing/ledger.hpp"
+#include "domain/model/facts.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "services/reports/report_builder.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 
 #include <algorithm>
 #include <utility>

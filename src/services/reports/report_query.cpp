@@ -2,7 +2,7 @@
 
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/billing/tax.hpp"
+#include "domain/model/billing/tax.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "services/reports/report_text.hpp"
 
 #include "base/json/document.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "services/reports/csv.hpp"
 
 #include <algorithm>

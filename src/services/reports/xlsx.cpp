@@ -1,6 +1,6 @@
 #include "services/reports/xlsx.hpp"
 
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 
 #include <xlsxwriter.h>
 

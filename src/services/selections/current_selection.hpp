@@ -1,7 +1,7 @@
 // A buyer's saved selection, without what has been booked since. Pure.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <string>
 

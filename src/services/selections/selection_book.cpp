@@ -1,7 +1,7 @@
 #include "services/selections/selection_book.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/queue/join_rules.hpp"
+#include "domain/event/queue/join_rules.hpp"
 #include "services/selections/current_selection.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Replays an event's feed into its buyers' selections, groups and bookings. Pure.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <map>
 #include <set>

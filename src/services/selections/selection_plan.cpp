@@ -1,12 +1,12 @@
 #include "services/selections/selection_plan.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/placed_lookups.hpp"
-#include "domain/privacy/alias.hpp"
-#include "domain/rules/requirements.hpp"
-#include "domain/rules/rule_check.hpp"
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/placed_lookups.hpp"
+#include "domain/model/privacy/alias.hpp"
+#include "domain/model/rules/requirements.hpp"
+#include "domain/model/rules/rule_check.hpp"
 #include "platform/views/json/sale_settings_view.hpp"
 #include "platform/views/json/wanted_items.hpp"
 

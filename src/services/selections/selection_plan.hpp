@@ -1,7 +1,7 @@
 // Decides which saved areas can be booked without anybody competing for a place. Pure.
 #pragma once
 
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "platform/views/read_models.hpp"
 #include "services/selections/selection_book.hpp"
 

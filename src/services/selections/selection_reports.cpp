@@ -1,7 +1,7 @@
 #include "services/selections/selection_reports.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 #include <algorithm>
 #include <charconv>

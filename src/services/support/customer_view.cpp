@@ -2,8 +2,8 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/billing/booking_number.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/billing/booking_number.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/item_view.hpp"

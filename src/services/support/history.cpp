@@ -1,8 +1,8 @@
 #include "services/support/history.hpp"
 
 #include "base/core/text/ascii.hpp"
-#include "domain/payment/dispute_failures.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/payment/dispute_failures.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "services/support/search_terms.hpp"
 

@@ -1,6 +1,6 @@
 #include "services/support/holdings.hpp"
 
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 #include "formats/codec/fact.hpp"
 #include "services/bookings/sale_book.hpp"
 #include "services/selections/current_selection.hpp"

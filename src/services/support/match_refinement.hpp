@@ -1,7 +1,7 @@
 // What the node that asked adds to the partitions' matches.
 #pragma once
 
-#include "domain/session/buyer_holdings.hpp"
+#include "domain/model/session/buyer_holdings.hpp"
 #include "platform/rpc/customers_calls.hpp"
 #include "platform/views/read_models.hpp"
 

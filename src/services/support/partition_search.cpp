@@ -1,7 +1,7 @@
 #include "services/support/partition_search.hpp"
 
 #include "base/core/text/ascii.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "formats/tickets/ticket_codes.hpp"
 #include "platform/indexing/feed_records.hpp"
 #include "platform/views/json/claims_view.hpp"

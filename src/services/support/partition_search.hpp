@@ -1,7 +1,7 @@
 // Finds customers in one partition of this node.
 #pragma once
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/indexing/follower.hpp"
 #include "platform/rpc/customers_calls.hpp"
 #include "services/support/contact_index.hpp"

@@ -3,7 +3,7 @@
 #include "base/core/overloaded.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 #include "platform/views/json/claims_view.hpp"
 
 #include <algorithm>

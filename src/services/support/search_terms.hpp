@@ -1,7 +1,7 @@
 // What a feed record says about its customer, and the texts by which it is found.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <optional>
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "domain/any_commands/dice.hpp"
 #include "domain/any_commands/entry_host.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "support/random_record.hpp"
 

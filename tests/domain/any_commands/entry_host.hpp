@@ -3,7 +3,7 @@
 
 #include "actors/entity_shell.hpp"
 #include "cluster/partition/superstep.hpp"
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 
 #include <cstddef>
 #include <map>

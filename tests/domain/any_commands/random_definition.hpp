@@ -2,7 +2,7 @@
 #pragma once
 
 #include "domain/any_commands/dice.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 namespace sluice::test {
 

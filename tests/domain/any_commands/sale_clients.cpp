@@ -1,8 +1,8 @@
 #include "domain/any_commands/sale_clients.hpp"
 
 #include "domain/any_commands/random_definition.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "domain/cancellation/event_cancellation.hpp"
+#include "domain/event/cancellation/event_cancellation.hpp"
 #include "domain/event/component_fixture.hpp"
 
 #include <catch2/catch.hpp>

@@ -1,6 +1,6 @@
 #include "domain/event/component_fixture.hpp"
-#include "domain/queue/event_queue.hpp"
-#include "domain/queue/queue_raffle.hpp"
+#include "domain/event/queue/event_queue.hpp"
+#include "domain/event/queue/queue_raffle.hpp"
 
 #include <catch2/catch.hpp>
 

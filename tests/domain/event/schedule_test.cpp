@@ -1,6 +1,6 @@
 #include "domain/event/component_fixture.hpp"
-#include "domain/schedule/sale_schedule.hpp"
-#include "domain/schedule/schedule_announcement.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/schedule_announcement.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
 #include "domain/event/component_fixture.hpp"
 #include "domain/event/sale_guard.hpp"
-#include "domain/stock/block_sync.hpp"
-#include "domain/stock/inventory.hpp"
+#include "domain/event/stock/block_sync.hpp"
+#include "domain/event/stock/inventory.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,7 +1,7 @@
-#include "domain/catalogue/ranking_reporter.hpp"
+#include "domain/event/catalogue/ranking_reporter.hpp"
 #include "domain/event/component_fixture.hpp"
+#include "domain/event/privacy/retention_tracker.hpp"
 #include "domain/event/sales_totals.hpp"
-#include "domain/privacy/retention_tracker.hpp"
 
 #include <catch2/catch.hpp>
 

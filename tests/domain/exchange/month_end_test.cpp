@@ -1,6 +1,6 @@
 // Recorded payments of invoices, and the texts of receipts.
-#include "domain/billing/receipt_texts.hpp"
 #include "domain/exchange/counter_sale.hpp"
+#include "domain/model/billing/receipt_texts.hpp"
 
 namespace month_end_test {
 

@@ -1,8 +1,8 @@
 // Pinned items and moved value. The test plays the other date, event 2.
 #include "base/core/text/text_id.hpp"
-#include "domain/billing/ledger.hpp"
-#include "domain/billing/tax_statement.hpp"
 #include "domain/exchange/upgrade_sale.hpp"
+#include "domain/model/billing/ledger.hpp"
+#include "domain/model/billing/tax_statement.hpp"
 
 namespace pin_test {
 

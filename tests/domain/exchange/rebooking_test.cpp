@@ -1,6 +1,6 @@
 // A purchase that replaces items of another booking, at feature level 6. The simulator runs it across events.
 #include "domain/exchange/upgrade_sale.hpp"
-#include "domain/rebooking/rebooking_handler.hpp"
+#include "domain/session/rebooking/rebooking_handler.hpp"
 
 namespace rebooking_test {
 

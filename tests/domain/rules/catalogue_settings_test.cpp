@@ -1,7 +1,7 @@
 // What a whole catalogue needs of a definition: its size, fractions of credits, and slots with dates.
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/sale_checks.hpp"
-#include "domain/definition/slot_text.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/sale_checks.hpp"
+#include "domain/model/definition/slot_text.hpp"
 #include "support/ruled_sale.hpp"
 
 #include <random>

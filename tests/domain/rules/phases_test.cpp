@@ -1,5 +1,5 @@
 // A sale in phases: who can join when, what ends with a phase, and a draw for each.
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
 #include "support/listed_sale.hpp"
 
 namespace phases_test {

@@ -1,5 +1,5 @@
 // Random sales against a naive model that reads the event file directly and counts single tickets.
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "support/ruled_sale.hpp"
 
 #include <random>

@@ -1,5 +1,5 @@
 // Ticket types: prices, defaults and quotas, from the hold to the refund and through a restore.
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "support/ruled_sale.hpp"
 
 namespace ticket_types_test {

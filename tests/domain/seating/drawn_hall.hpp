@@ -1,7 +1,7 @@
 // Halls for tests, drawn as text.
 #pragma once
 
-#include "domain/definition/placement.hpp"
+#include "domain/model/definition/placement.hpp"
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
-#include "domain/idempotency/key_store.hpp"
 #include "domain/session/buyer_fixture.hpp"
+#include "domain/session/idempotency/key_store.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,6 +1,6 @@
-#include "domain/rules/quota_usage.hpp"
 #include "domain/session/buyer_fixture.hpp"
 #include "domain/session/purchase_limit.hpp"
+#include "domain/session/rules/quota_usage.hpp"
 
 #include <catch2/catch.hpp>
 

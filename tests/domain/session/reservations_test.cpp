@@ -1,5 +1,5 @@
 #include "domain/session/buyer_fixture.hpp"
-#include "domain/tickets/contact_store.hpp"
+#include "domain/session/tickets/contact_store.hpp"
 
 #include <catch2/catch.hpp>
 

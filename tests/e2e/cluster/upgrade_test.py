@@ -10,7 +10,7 @@ from programs import PROGRAMS
 from shopper import History
 
 OLD = PROGRAMS / "level-1"
-NEWEST = 9  # see src/domain/feature_level.hpp
+NEWEST = 9  # see src/domain/model/feature_level.hpp
 
 
 class Upgrade(HistoryChecks, ClusterCase):

@@ -1,5 +1,5 @@
 // `fairShare` and the removal of a client, as browsers, scripts and staff see them.
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>

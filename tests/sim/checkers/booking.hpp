@@ -3,8 +3,8 @@
 
 #include "sim/agenda.hpp"
 
-#include "domain/payment/payment_types.hpp"
-#include "domain/states.hpp"
+#include "domain/model/payment/payment_types.hpp"
+#include "domain/model/states.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,7 +1,7 @@
 #include "sim/checkers/check_answers.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/idempotency/refusal_memory.hpp"
+#include "domain/session/idempotency/refusal_memory.hpp"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 
 #include "support/any_message.hpp"
 

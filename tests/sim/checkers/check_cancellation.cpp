@@ -1,7 +1,7 @@
 #include "sim/checkers/check_cancellation.hpp"
 
 #include "domain/event/owner_index.hpp"
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include "sim/sales/exchange_reader.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <map>
 #include <optional>

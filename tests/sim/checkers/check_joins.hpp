@@ -5,8 +5,8 @@
 #include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/event/event_messages.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/event/event_messages.hpp"
+#include "domain/model/replies.hpp"
 
 namespace sluice::simulation {
 

@@ -2,7 +2,7 @@
 #include "sim/checkers/check_money.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/dispute_failures.hpp"
+#include "domain/model/payment/dispute_failures.hpp"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <map>
 #include <set>

@@ -4,7 +4,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_correction.hpp"
-#include "domain/payment/checkout_handler.hpp"
+#include "domain/session/payment/checkout_handler.hpp"
 
 #include <algorithm>
 #include <utility>

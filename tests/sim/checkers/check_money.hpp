@@ -10,8 +10,8 @@
 #include "sim/provider/sim_provider.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 // Every refund has a cause, returns only seats that its reservation has, and takes no more than is left.
 #include "sim/checkers/check_money.hpp"
 
-#include "domain/payment/dispute_failures.hpp"
+#include "domain/model/payment/dispute_failures.hpp"
 #include "sim/sales/items.hpp"
 
 #include <algorithm>

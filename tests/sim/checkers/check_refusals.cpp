@@ -1,7 +1,7 @@
 #include "sim/checkers/check_refusals.hpp"
 
 #include "actors/entity_shell.hpp"
-#include "domain/idempotency/refusal_memory.hpp"
+#include "domain/session/idempotency/refusal_memory.hpp"
 #include "formats/codec/message.hpp"
 
 #include <set>

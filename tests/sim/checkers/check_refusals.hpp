@@ -4,7 +4,7 @@
 #include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "support/any_message.hpp"
 
 #include <map>

@@ -9,8 +9,8 @@
 #include "sim/sales/exchange_reader.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
 
 #include <functional>
 #include <map>

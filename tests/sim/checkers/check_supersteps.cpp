@@ -1,7 +1,7 @@
 #include "sim/checkers/check_supersteps.hpp"
 
 #include "cluster/partition/superstep.hpp"
-#include "domain/messages.hpp"
+#include "domain/model/messages.hpp"
 
 #include <algorithm>
 #include <utility>

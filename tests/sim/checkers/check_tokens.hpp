@@ -4,8 +4,8 @@
 #include "sim/scene.hpp"
 
 #include "base/core/entity.hpp"
-#include "domain/definition/event_definition.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/definition/event_definition.hpp"
+#include "domain/model/replies.hpp"
 #include "platform/auth/token_rules.hpp"
 
 #include "support/any_message.hpp"

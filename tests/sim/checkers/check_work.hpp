@@ -4,7 +4,7 @@
 #include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
-#include "domain/queue/ticket_book.hpp"
+#include "domain/event/queue/ticket_book.hpp"
 
 namespace sluice::simulation {
 

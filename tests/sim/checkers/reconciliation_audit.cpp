@@ -3,7 +3,7 @@
 #include "sim/clients/session_finder.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "services/reconciliation/metadata.hpp"
 #include "services/reconciliation/payment_rules.hpp"
 

@@ -7,7 +7,7 @@
 #include "sim/scene.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <optional>
 #include <set>

@@ -4,7 +4,7 @@
 #include "sim/scene.hpp"
 
 #include "base/core/hash/hash.hpp"
-#include "domain/queue/client_id.hpp"
+#include "domain/model/queue/client_id.hpp"
 
 #include <string_view>
 

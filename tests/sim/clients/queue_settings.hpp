@@ -3,7 +3,7 @@
 
 #include "sim/scene.hpp"
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 namespace sluice::simulation {
 

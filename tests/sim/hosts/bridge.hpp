@@ -7,7 +7,7 @@
 
 #include "cluster/partition/types.hpp"
 #include "cluster/partition_map.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "support/any_message.hpp"
 
 #include <functional>

@@ -1,4 +1,4 @@
-// The desk of one node: carries charges to the provider, each on the course of domain/payment/charge_course.hpp. Knows nothing after
+// The desk of one node: carries charges to the provider, each on the course of domain/model/payment/charge_course.hpp. Knows nothing after
 // a crash; open charges then come again.
 #pragma once
 
@@ -8,7 +8,7 @@
 
 #include "base/core/entity.hpp"
 #include "cluster/partition/types.hpp"
-#include "domain/effects.hpp"
+#include "domain/model/effects.hpp"
 
 #include <deque>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "sim/privacy/erased_people.hpp"
 
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/message.hpp"
 #include "formats/codec/session.hpp"

@@ -4,7 +4,7 @@
 #include "sim/scene.hpp"
 
 #include "cluster/partition/types.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "support/any_message.hpp"
 
 #include <map>

@@ -1,9 +1,9 @@
 #include "sim/privacy/erasure_operator.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/privacy/free_text.hpp"
-#include "domain/privacy/personal_fields.hpp"
-#include "domain/privacy/session_transfer.hpp"
+#include "domain/model/privacy/free_text.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
+#include "domain/session/privacy/session_transfer.hpp"
 #include "formats/codec/event.hpp"
 #include "formats/codec/fact.hpp"
 #include "formats/codec/session.hpp"

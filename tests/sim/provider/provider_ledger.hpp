@@ -3,7 +3,7 @@
 
 #include "sim/agenda.hpp"
 
-#include "domain/payment/payment_types.hpp"
+#include "domain/model/payment/payment_types.hpp"
 
 #include <string>
 #include <string_view>

@@ -10,8 +10,8 @@
 #include "sim/scene.hpp"
 
 #include "base/core/ids.hpp"
-#include "domain/payment/charge_course.hpp"
-#include "domain/payment/payment_list.hpp"
+#include "domain/model/payment/charge_course.hpp"
+#include "domain/model/payment/payment_list.hpp"
 
 #include <functional>
 #include <map>

@@ -1,7 +1,7 @@
 // Seats and places one by one, so that the checkers can treat holds as multisets.
 #pragma once
 
-#include "domain/stock/parts.hpp"
+#include "domain/model/stock/parts.hpp"
 
 #include <compare>
 #include <string>

@@ -4,7 +4,7 @@
 #include "sim/sales/items.hpp"
 
 #include "base/core/errc.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -7,7 +7,7 @@
 #include "sim/sales/naive_rules.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <functional>
 #include <map>

@@ -4,7 +4,7 @@
 #include "sim/sales/items.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 namespace sluice::simulation {
 

@@ -1,7 +1,7 @@
 // The items, commands and feed records of the scenario `sales` as text, for traces.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include "support/any_message.hpp"
 

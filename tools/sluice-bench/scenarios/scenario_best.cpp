@@ -1,6 +1,6 @@
 // inprocess best: the time that choosing the best available seats takes, without a node around it.
-#include "domain/definition/placement.hpp"
-#include "domain/seating/seat_finder.hpp"
+#include "domain/event/seating/seat_finder.hpp"
+#include "domain/model/definition/placement.hpp"
 #include "sluice-bench/results/report.hpp"
 #include "sluice-bench/scenarios/scenarios.hpp"
 

@@ -1,5 +1,5 @@
 // onsale: the whole opening of a sale on a cluster, during which nodes are killed.
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "sluice-bench/fixtures/local_cluster.hpp"
 #include "sluice-bench/load/answer.hpp"
 #include "sluice-bench/scenarios/onsale_crowd.hpp"

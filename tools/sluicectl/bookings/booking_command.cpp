@@ -2,7 +2,7 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
 #include "sluicectl/cli/fields.hpp"

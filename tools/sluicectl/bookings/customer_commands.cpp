@@ -1,7 +1,7 @@
 #include "sluicectl/bookings/customer_commands.hpp"
 
 #include "base/core/text/edited_text.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "sluicectl/bookings/history_words.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"

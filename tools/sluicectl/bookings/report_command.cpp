@@ -2,7 +2,7 @@
 
 #include "base/core/text/percent_encoding.hpp"
 #include "base/i18n/translator.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/cli/fields.hpp"
 #include "sluicectl/cli/private_file.hpp"
 #include "sluicectl/events/event_series.hpp"

@@ -3,7 +3,7 @@
 #include "base/core/hash/facts_seal.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "platform/version/version.hpp"
 #include "sluicectl/bookings/booking_command.hpp"
 #include "sluicectl/bookings/customer_commands.hpp"

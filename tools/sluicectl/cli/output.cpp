@@ -1,5 +1,5 @@
 #include "sluicectl/cli/output.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 
 #include "base/core/text/letters.hpp"
 #include "base/json/document.hpp"

@@ -2,7 +2,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/configuration/folder.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"

@@ -1,8 +1,8 @@
 #include "sluicectl/events/earlier_event.hpp"
 
 #include "base/core/text/percent_encoding.hpp"
-#include "domain/definition/credits.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/credits.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/events/event_text.hpp"
 #include "sluicectl/import/hall_arrangement.hpp"

@@ -1,7 +1,7 @@
 // Finds the version of an event that an import replaces, so that the import can keep its ids.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "sluicectl/cli/admin_api.hpp"
 
 #include <optional>

@@ -2,7 +2,7 @@
 #include "base/core/text/percent_encoding.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "formats/event_file/event_file.hpp"
 #include "sluicectl/bookings/refund_commands.hpp"
 #include "sluicectl/cli/commands.hpp"

@@ -1,7 +1,7 @@
 #include "sluicectl/events/event_rule_summary.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "sluicectl/cli/output.hpp"
 
 #include <array>

@@ -1,7 +1,7 @@
 // The ticket types, rules and special seats of an event, for whoever wrote its file.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 #include <vector>

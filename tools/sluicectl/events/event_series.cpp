@@ -3,7 +3,7 @@
 #include "base/core/text/percent_encoding.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/past_date.hpp"
+#include "domain/model/definition/past_date.hpp"
 #include "formats/event_file/event_file_merge.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/confirmation.hpp"

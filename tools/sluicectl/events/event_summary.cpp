@@ -1,10 +1,10 @@
 #include "sluicectl/events/event_summary.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/definition/fair_share.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/payment/restores.hpp"
-#include "domain/seating/places.hpp"
+#include "domain/model/definition/fair_share.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/payment/restores.hpp"
+#include "domain/model/seating/places.hpp"
 #include "sluicectl/cli/output.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 

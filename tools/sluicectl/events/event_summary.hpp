@@ -1,7 +1,7 @@
 // What an event file says, for whoever wrote it: days of the week, money, how many seats at which price.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 #include <string_view>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "formats/event_file/event_file_includes.hpp"
 #include "sluicectl/cli/failure.hpp"
 

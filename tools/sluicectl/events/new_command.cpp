@@ -5,7 +5,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "formats/event_file/event_file_fields.hpp"
 #include "formats/event_file/made_id.hpp"
 #include "sluicectl/cli/confirmation.hpp"

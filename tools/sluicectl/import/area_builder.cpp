@@ -1,8 +1,8 @@
 #include "sluicectl/import/area_builder.hpp"
 
-#include "domain/definition/credits.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/money.hpp"
+#include "domain/model/definition/credits.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/import/ids.hpp"
 #include "sluicectl/import/words.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/time_slot.hpp"
+#include "domain/model/definition/time_slot.hpp"
 #include "sluicectl/import/area_headings.hpp"
 #include "sluicectl/import/courses/area_format.hpp"
 

@@ -1,7 +1,7 @@
 // Describes what an import has taken from an earlier version of the event instead of from its input.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 #include <vector>

@@ -2,8 +2,8 @@
 
 #include "base/core/text/edited_text.hpp"
 #include "base/core/text/letters.hpp"
-#include "domain/definition/event_definition.hpp"
-#include "domain/money.hpp"
+#include "domain/model/definition/event_definition.hpp"
+#include "domain/model/money.hpp"
 #include "formats/event_file/seat_numbers.hpp"
 #include "sluicectl/import/words.hpp"
 

@@ -1,7 +1,7 @@
 // Draws a hall that has no positions as a schematic plan: straight rows that all face the front.
 #pragma once
 
-#include "domain/definition/plan_shape.hpp"
+#include "domain/model/definition/plan_shape.hpp"
 #include "sluicectl/import/seating.hpp"
 
 #include <string>

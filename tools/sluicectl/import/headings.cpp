@@ -1,7 +1,7 @@
 #include "sluicectl/import/headings.hpp"
 
 #include "base/core/text/near_word.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/import/words.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // event import-plan, import-seats and import-areas: turn a seating plan or a table into an event file.
 #include "base/core/text/edited_text.hpp"
 #include "base/json/times.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "formats/hall_map/hall_picture.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/events/earlier_event.hpp"

@@ -1,8 +1,8 @@
 #include "sluicectl/import/seat_list.hpp"
 
 #include "base/core/text/letters.hpp"
-#include "domain/definition/event_definition.hpp"
-#include "domain/money.hpp"
+#include "domain/model/definition/event_definition.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/import/row_order.hpp"
 #include "sluicectl/import/seat_marks.hpp"
 #include "sluicectl/import/words.hpp"

@@ -2,7 +2,7 @@
 // earlier version.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "sluicectl/import/seating.hpp"
 
 #include <optional>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/plan_shape.hpp"
+#include "domain/model/definition/plan_shape.hpp"
 
 #include <cstdint>
 #include <map>

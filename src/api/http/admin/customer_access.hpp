@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/http/routes.hpp"
-#include "domain/session/buyer_holdings.hpp"
+#include "domain/model/session/buyer_holdings.hpp"
 #include "platform/rpc/buyers.hpp"
 
 namespace sluice::http::routes {

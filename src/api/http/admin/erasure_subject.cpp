@@ -1,7 +1,7 @@
 #include "api/http/admin/erasure_subject.hpp"
 
 #include "base/json/document.hpp"
-#include "domain/privacy/alias.hpp"
+#include "domain/model/privacy/alias.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,7 +1,7 @@
 #include "api/http/admin/event_consequences.hpp"
 
-#include "domain/definition/lookups.hpp"
-#include "domain/waitlist/waitlist_messages.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/waitlist/waitlist_messages.hpp"
 #include "platform/rpc/sale_reports.hpp"
 #include "platform/rpc/sale_request.hpp"
 #include "platform/views/read_models.hpp"

@@ -3,9 +3,9 @@
 
 #include "api/http/routes.hpp"
 #include "base/json/document.hpp"
-#include "domain/definition/consequences.hpp"
-#include "domain/definition/event_definition.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/definition/consequences.hpp"
+#include "domain/model/definition/event_definition.hpp"
+#include "domain/model/replies.hpp"
 
 #include <functional>
 #include <memory>

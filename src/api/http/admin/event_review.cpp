@@ -1,7 +1,7 @@
 #include "api/http/admin/event_review.hpp"
 
 #include "api/http/feed_calls.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 
 #include <algorithm>
 

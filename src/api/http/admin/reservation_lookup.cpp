@@ -3,7 +3,7 @@
 #include "api/http/feed_calls.hpp"
 #include "api/http/session_lookup.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <algorithm>
 

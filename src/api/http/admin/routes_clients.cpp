@@ -1,7 +1,7 @@
 // Admin routes that show an event's largest clients, remove one of them, and end a single hold.
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/ban_list.hpp"
 

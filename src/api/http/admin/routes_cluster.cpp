@@ -2,7 +2,7 @@
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>

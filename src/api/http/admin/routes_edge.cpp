@@ -5,7 +5,7 @@
 #include "base/core/text/letters.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/catalogue/client_name.hpp"
+#include "domain/model/catalogue/client_name.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/issuers.hpp"

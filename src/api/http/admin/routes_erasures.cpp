@@ -7,8 +7,8 @@
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
-#include "domain/catalogue/client_name.hpp"
-#include "domain/privacy/erasure_progress.hpp"
+#include "domain/model/catalogue/client_name.hpp"
+#include "domain/model/privacy/erasure_progress.hpp"
 #include "platform/rpc/customers.hpp"
 #include "platform/views/issuers.hpp"
 

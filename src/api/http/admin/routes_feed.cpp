@@ -3,8 +3,8 @@
 #include "api/http/push/feed_stream.hpp"
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/privacy/erasure_progress.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/erasure_progress.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/fact_view.hpp"
 

@@ -1,9 +1,9 @@
 // The admin route that adds a user to a buyer group, or removes them. It is POST, so that user ids stay out of URLs.
 #include "api/http/admin/admin_calls.hpp"
 #include "api/http/routes.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/privacy/alias.hpp"
-#include "domain/privacy/retention.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/privacy/alias.hpp"
+#include "domain/model/privacy/retention.hpp"
 
 namespace sluice::http::routes {
 

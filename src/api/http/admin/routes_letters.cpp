@@ -4,8 +4,8 @@
 #include "api/http/feed_calls.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/money.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/money.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <algorithm>

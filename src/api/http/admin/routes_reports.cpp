@@ -1,7 +1,7 @@
 // Admin routes that report on a sale: statistics, verification, fairness and the audit logs.
 #include "api/http/admin/admin_calls.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "platform/views/estimates/limiting_factor.hpp"
 #include "platform/views/event_stock.hpp"
 #include "platform/views/json/viewer_redaction.hpp"

@@ -3,7 +3,7 @@
 #include "api/http/admin/event_review.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/past_date.hpp"
+#include "domain/model/definition/past_date.hpp"
 #include "formats/event_file/event_file_series.hpp"
 #include "platform/views/json/change_view.hpp"
 

@@ -1,7 +1,7 @@
 #include "api/http/login/key_access.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "platform/auth/claim_groups.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/http/route.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/auth/login.hpp"
 
 #include <memory>

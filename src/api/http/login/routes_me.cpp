@@ -11,7 +11,7 @@
 #include "base/i18n/language.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 #include "platform/rpc/buyers.hpp"
 #include "services/login/link_mail.hpp"
 

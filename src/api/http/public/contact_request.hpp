@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/http/routes.hpp"
-#include "domain/tickets/contact.hpp"
+#include "domain/model/tickets/contact.hpp"
 
 #include <functional>
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "api/http/feed_calls.hpp"
 #include "base/core/text/edited_text.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "platform/rpc/customers.hpp"
 #include "platform/views/json/claims_view.hpp"
 #include "platform/views/json/ticket_names.hpp"

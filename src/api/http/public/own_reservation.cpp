@@ -1,7 +1,7 @@
 #include "api/http/public/own_reservation.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <utility>

@@ -6,7 +6,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/i18n/language.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "formats/languages/event_languages.hpp"
 #include "services/payments/account_directory.hpp"
 

@@ -4,7 +4,7 @@
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
 #include "base/net/request.hpp"
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <optional>

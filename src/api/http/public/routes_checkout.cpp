@@ -6,7 +6,7 @@
 #include "api/http/session_lookup.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "platform/views/json/returned_items.hpp"
 
 #include <algorithm>

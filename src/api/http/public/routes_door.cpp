@@ -3,9 +3,9 @@
 #include "api/http/public/ticket_lookup.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/past_date.hpp"
-#include "domain/tickets/entrance.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/past_date.hpp"
+#include "domain/model/tickets/entrance.hpp"
 #include "platform/views/event_stock.hpp"
 #include "platform/views/json/ticket_names.hpp"
 

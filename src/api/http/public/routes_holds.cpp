@@ -5,7 +5,7 @@
 #include "api/http/routes.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
 

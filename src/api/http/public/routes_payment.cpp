@@ -8,8 +8,8 @@
 #include "api/http/routes.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/payment/payment_outcome.hpp"
+#include "domain/model/feature_level.hpp"
+#include "domain/model/payment/payment_outcome.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <boost/asio/post.hpp>

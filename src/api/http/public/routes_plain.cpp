@@ -8,8 +8,8 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/feature_level.hpp"
 #include "formats/languages/event_languages.hpp"
 
 #include <algorithm>

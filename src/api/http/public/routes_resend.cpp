@@ -6,9 +6,9 @@
 #include "api/http/session_lookup.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/money.hpp"
-#include "domain/rules/hold_router.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/event/rules/hold_router.hpp"
+#include "domain/model/money.hpp"
+#include "domain/model/session/reservation.hpp"
 #include "platform/views/json/wanted_items.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "api/http/push/push_hub.hpp"
 #include "api/http/routes.hpp"
 #include "base/json/times.hpp"
-#include "domain/going_live/requirements.hpp"
+#include "domain/model/going_live/requirements.hpp"
 #include "platform/views/gzip.hpp"
 #include "platform/views/json/catalogue_view.hpp"
 #include "platform/views/json/event_list.hpp"

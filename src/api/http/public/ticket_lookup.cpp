@@ -2,7 +2,7 @@
 
 #include "api/http/admin/reservation_lookup.hpp"
 #include "base/json/times.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_split.h>

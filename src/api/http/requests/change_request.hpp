@@ -3,7 +3,7 @@
 #pragma once
 
 #include "api/http/bridge.hpp"
-#include "domain/changes/change_terms.hpp"
+#include "domain/model/changes/change_terms.hpp"
 
 #include <optional>
 #include <string>

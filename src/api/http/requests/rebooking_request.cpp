@@ -2,9 +2,9 @@
 
 #include "api/http/routes.hpp"
 #include "base/core/hash/hash.hpp"
-#include "domain/money.hpp"
-#include "domain/payment/restores.hpp"
-#include "domain/rebooking/rebooking_rules.hpp"
+#include "domain/model/money.hpp"
+#include "domain/model/payment/restores.hpp"
+#include "domain/model/rebooking/rebooking_rules.hpp"
 #include "platform/rpc/request_id.hpp"
 #include "platform/views/json/exchange_view.hpp"
 

@@ -27,7 +27,7 @@ using wall_time = std::chrono::sys_time<milliseconds>;
 struct entry_time {
   log_time log{};
   wall_time wall{};
-  std::uint32_t level = 1; // the feature level active in the cluster: how machines behave; see domain/feature_level.hpp
+  std::uint32_t level = 1; // the cluster's active feature level; see domain/model/feature_level.hpp
 
   friend bool operator==(const entry_time&, const entry_time&) = default;
 };

@@ -1,7 +1,7 @@
 #include "platform/views/estimates/limiting_factor.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/payment/restores.hpp"
+#include "domain/model/payment/restores.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>

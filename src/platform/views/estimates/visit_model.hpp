@@ -1,7 +1,7 @@
 // Predicts the lengths of visits from the settings, from earlier sales and from the visits seen so far.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 #include "platform/views/estimates/visit_lengths.hpp"
 
 #include <array>

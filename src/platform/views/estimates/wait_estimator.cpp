@@ -1,6 +1,6 @@
 #include "platform/views/estimates/wait_estimator.hpp"
 
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 
 #include <algorithm>
 #include <bit>

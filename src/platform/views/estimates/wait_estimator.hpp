@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/core/time/clock_source.hpp"
-#include "domain/definition/fair_share.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/definition/fair_share.hpp"
+#include "domain/model/publications.hpp"
 #include "platform/views/estimates/vacancy_forecast.hpp"
 #include "platform/views/estimates/visit_model.hpp"
 

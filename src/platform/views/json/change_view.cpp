@@ -1,7 +1,7 @@
 #include "platform/views/json/change_view.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "platform/views/json/item_view.hpp"
 
 #include <algorithm>

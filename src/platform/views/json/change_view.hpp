@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/changes/change_terms.hpp"
-#include "domain/rebooking/rebooking_types.hpp"
+#include "domain/model/changes/change_terms.hpp"
+#include "domain/model/rebooking/rebooking_types.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <optional>

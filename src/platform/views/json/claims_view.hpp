@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/definition/identity_provider.hpp"
+#include "domain/model/definition/identity_provider.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,13 +1,13 @@
 #include "platform/views/json/dry_run.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/definition/json_pointer.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/definition/placement.hpp"
-#include "domain/definition/sale_checks.hpp"
-#include "domain/exchange/exchange_rules.hpp"
-#include "domain/feature_level.hpp"
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
+#include "domain/model/definition/json_pointer.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/definition/placement.hpp"
+#include "domain/model/definition/sale_checks.hpp"
+#include "domain/model/exchange/exchange_rules.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 #include <set>

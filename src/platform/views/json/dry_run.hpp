@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/result.hpp"
-#include "domain/definition/consequences.hpp"
+#include "domain/model/definition/consequences.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/exchange/exchange_facts.hpp"
-#include "domain/exchange/exchange_messages.hpp"
-#include "domain/waitlist/waitlist_facts.hpp"
+#include "domain/model/exchange/exchange_facts.hpp"
+#include "domain/model/exchange/exchange_messages.hpp"
+#include "domain/model/waitlist/waitlist_facts.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

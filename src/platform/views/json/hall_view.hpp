@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/seating/seat_request.hpp"
+#include "domain/model/seating/seat_request.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <cstdint>

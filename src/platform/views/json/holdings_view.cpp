@@ -1,7 +1,7 @@
 #include "platform/views/json/holdings_view.hpp"
 
-#include "domain/definition/lookups.hpp"
-#include "domain/waitlist/list_name.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/waitlist/list_name.hpp"
 #include "platform/views/json/exchange_view.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"

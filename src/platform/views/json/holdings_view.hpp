@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/session/buyer_holdings.hpp"
+#include "domain/model/session/buyer_holdings.hpp"
 #include "platform/views/read_models.hpp"
 
 namespace sluice::views {

@@ -1,7 +1,7 @@
 #include "platform/views/json/item_view.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 #include "platform/views/json/sale_window_view.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/rules/rule_facts.hpp"
+#include "domain/model/rules/rule_facts.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

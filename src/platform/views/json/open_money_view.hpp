@@ -1,8 +1,8 @@
-// The JSON of open money; see domain/open_money/open_money.hpp.
+// The JSON of open money; see domain/model/open_money/open_money.hpp.
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/open_money/open_money.hpp"
+#include "domain/model/open_money/open_money.hpp"
 
 namespace sluice::views {
 

@@ -1,7 +1,7 @@
 #include "platform/views/json/progress_view.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 namespace sluice::views {
 

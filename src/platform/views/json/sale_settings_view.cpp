@@ -1,7 +1,7 @@
 #include "platform/views/json/sale_settings_view.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
 #include "formats/event_file/event_file_billing.hpp"
 #include "formats/event_file/event_file_phases.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"

@@ -1,7 +1,7 @@
 #include "platform/views/json/sale_window_view.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/schedule/sale_schedule.hpp"
+#include "domain/event/schedule/sale_schedule.hpp"
 #include "formats/event_file/event_file_sale_writer.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 namespace sluice::views {
 

@@ -1,6 +1,6 @@
 #include "platform/views/json/settlement_view.hpp"
 
-#include "domain/rebooking/settlement.hpp"
+#include "domain/model/rebooking/settlement.hpp"
 
 #include <array>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 
 #include <optional>
 

@@ -2,8 +2,8 @@
 
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/placed_lookups.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/placed_lookups.hpp"
 
 namespace sluice::views {
 

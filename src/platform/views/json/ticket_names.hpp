@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/tickets/ticket_ledger.hpp"
+#include "domain/model/tickets/ticket_ledger.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

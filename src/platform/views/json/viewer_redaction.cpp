@@ -1,7 +1,7 @@
 #include "platform/views/json/viewer_redaction.hpp"
 
 #include "base/json/document.hpp"
-#include "domain/privacy/audit_fields.hpp"
+#include "domain/model/privacy/audit_fields.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // What a key of role viewer does not see: access codes, and anything that identifies a customer. Pure functions.
 #pragma once
 
-#include "domain/definition/event_definition.hpp"
+#include "domain/model/definition/event_definition.hpp"
 
 #include <string>
 #include <string_view>
@@ -9,7 +9,7 @@
 
 namespace sluice::views {
 
-/// The cluster's or an event's audit as JSON, with only the texts that domain/privacy/audit_fields.hpp calls public.
+/// The cluster's or an event's audit as JSON, with only the texts that domain/model/privacy/audit_fields.hpp calls public.
 /// Empty: `json` is not an audit.
 std::string redacted_audit(std::string_view json);
 

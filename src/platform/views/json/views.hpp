@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/payment/payment_split.hpp"
-#include "domain/replies.hpp"
+#include "domain/model/payment/payment_split.hpp"
+#include "domain/model/replies.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

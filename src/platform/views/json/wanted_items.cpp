@@ -1,8 +1,8 @@
 #include "platform/views/json/wanted_items.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/seating/seat_request.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/seating/seat_request.hpp"
 #include "platform/views/json/returned_items.hpp"
 #include "platform/views/json/wanted_parts.hpp"
 

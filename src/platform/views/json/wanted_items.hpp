@@ -3,7 +3,7 @@
 
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
-#include "domain/rules/route_messages.hpp"
+#include "domain/model/rules/route_messages.hpp"
 #include "platform/views/read_models.hpp"
 
 #include <string>

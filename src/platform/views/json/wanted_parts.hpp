@@ -3,7 +3,7 @@
 
 #include "base/core/result.hpp"
 #include "base/json/document.hpp"
-#include "domain/session/session_messages.hpp"
+#include "domain/model/session/session_messages.hpp"
 #include "platform/views/json/wanted_items.hpp"
 #include "platform/views/read_models.hpp"
 

@@ -3,7 +3,7 @@
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "platform/views/json/fact_view.hpp"
 #include "platform/views/json/views.hpp"
 

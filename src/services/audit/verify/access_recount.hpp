@@ -1,7 +1,7 @@
 // Checks phases and reserved places from the feed alone. It shares no logic with the machines.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <cstdint>
 #include <map>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/core/ids.hpp"
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
 
 #include <map>
 #include <set>

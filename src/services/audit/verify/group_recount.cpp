@@ -1,7 +1,7 @@
 #include "services/audit/verify/group_recount.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/definition/sale_settings.hpp"
+#include "domain/model/definition/sale_settings.hpp"
 
 #include <algorithm>
 #include <functional>

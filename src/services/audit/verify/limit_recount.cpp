@@ -1,8 +1,8 @@
 #include "services/audit/verify/limit_recount.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/queue/lot_table.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/queue/lot_table.hpp"
+#include "domain/model/session/reservation.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -2,7 +2,7 @@
 // searches for any division of the bookings that keeps everybody within the limit. It shares no code with the machines.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "services/audit/verify/entry_table.hpp"
 #include "services/audit/verify/person_key.hpp"
 

@@ -1,7 +1,7 @@
 #include "services/audit/verify/line_recount.hpp"
 
 #include "base/core/overloaded.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 
 #include <algorithm>
 

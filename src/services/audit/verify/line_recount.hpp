@@ -3,7 +3,7 @@
 
 #include "base/core/number_set.hpp"
 #include "base/core/time/time.hpp"
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "services/audit/verify/entry_table.hpp"
 
 #include <cstdint>

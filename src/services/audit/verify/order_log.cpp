@@ -4,7 +4,7 @@
 #include "base/crypto/crypto.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 
 namespace sluice::audit {
 

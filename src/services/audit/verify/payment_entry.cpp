@@ -1,8 +1,8 @@
 #include "services/audit/verify/payment_entry.hpp"
 
 #include "base/core/text/text_id.hpp"
-#include "domain/money.hpp"
-#include "domain/session/reservation.hpp"
+#include "domain/model/money.hpp"
+#include "domain/model/session/reservation.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The audit log's entries about refunds, disputes and restored reservations.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 // Checks the rules per buyer and the quotas from the feed alone. It shares no logic with the machines.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "services/audit/verify/access_recount.hpp"
 #include "services/audit/verify/group_recount.hpp"
 

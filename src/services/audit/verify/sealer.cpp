@@ -1,6 +1,6 @@
 #include "services/audit/verify/sealer.hpp"
 
-#include "domain/privacy/personal_fields.hpp"
+#include "domain/model/privacy/personal_fields.hpp"
 #include "formats/codec/fact.hpp"
 
 namespace sluice::audit {

@@ -3,7 +3,7 @@
 
 #include "base/core/hash/facts_seal.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/privacy/free_text.hpp"
+#include "domain/model/privacy/free_text.hpp"
 #include "platform/indexing/event_feed.hpp"
 #include "services/audit/verify/user_numbers.hpp"
 

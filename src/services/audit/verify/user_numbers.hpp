@@ -1,7 +1,7 @@
 // Numbers users in the order in which they appear, in about 20 bytes each.
 #pragma once
 
-#include "domain/queue/user_index.hpp"
+#include "domain/model/queue/user_index.hpp"
 
 #include <cstdint>
 #include <deque>

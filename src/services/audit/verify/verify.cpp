@@ -4,7 +4,7 @@
 #include "base/core/text/text_id.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 #include "platform/views/json/views.hpp"
 #include "services/audit/verify/chair_index.hpp"
 #include "services/audit/verify/limit_recount.hpp"

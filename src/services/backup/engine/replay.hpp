@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/storage/log_store.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 #include "services/backup/engine/restore_source.hpp"
 
 namespace sluice::backup {

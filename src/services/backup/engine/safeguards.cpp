@@ -1,6 +1,6 @@
 #include "services/backup/engine/safeguards.hpp"
 
-#include "domain/stock/parts.hpp"
+#include "domain/model/stock/parts.hpp"
 
 #include <set>
 

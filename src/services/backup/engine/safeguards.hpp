@@ -1,10 +1,10 @@
 // What a restore to an earlier time must not undo, from the feed records that it discards.
 #pragma once
 
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
-#include "domain/seating/seating_messages.hpp"
-#include "domain/tickets/ticket_messages.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
+#include "domain/model/seating/seating_messages.hpp"
+#include "domain/model/tickets/ticket_messages.hpp"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 
 #include "base/core/ids.hpp"
 #include "cluster/raft/types.hpp"
-#include "domain/catalogue/catalogue_messages.hpp"
+#include "domain/model/catalogue/catalogue_messages.hpp"
 
 #include <cstdint>
 #include <set>

@@ -4,7 +4,7 @@
 #include "base/core/ids.hpp"
 #include "base/core/time/time.hpp"
 #include "cluster/raft/core.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/publications.hpp"
 
 #include <cstdint>
 #include <map>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/json/document.hpp"
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
 #include "formats/tickets/document_words.hpp"
 #include "services/delivery/notices/notice_layout.hpp"
 

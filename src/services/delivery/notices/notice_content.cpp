@@ -1,7 +1,7 @@
 #include "services/delivery/notices/notice_content.hpp"
 
-#include "domain/payment/dispute_failures.hpp"
-#include "domain/payment/refund_messages.hpp"
+#include "domain/model/payment/dispute_failures.hpp"
+#include "domain/model/payment/refund_messages.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #include "services/delivery/notices/notice_items.hpp"
 
-#include "domain/definition/credits.hpp"
-#include "domain/definition/lookups.hpp"
-#include "domain/placed_lookups.hpp"
-#include "domain/seating/places.hpp"
+#include "domain/model/definition/credits.hpp"
+#include "domain/model/definition/lookups.hpp"
+#include "domain/model/placed_lookups.hpp"
+#include "domain/model/seating/places.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // How a notice names seats, areas and their times.
 #pragma once
 
-#include "domain/facts.hpp"
+#include "domain/model/facts.hpp"
 #include "services/delivery/notices/notice_wording.hpp"
 
 #include <span>

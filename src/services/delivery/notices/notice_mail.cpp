@@ -1,7 +1,7 @@
 #include "services/delivery/notices/notice_mail.hpp"
 
 #include "base/core/text/markup.hpp"
-#include "domain/billing/booking_number.hpp"
+#include "domain/model/billing/booking_number.hpp"
 #include "formats/tickets/qr_code.hpp"
 #include "formats/tickets/sales_receipt.hpp"
 #include "formats/tickets/ticket_sheet.hpp"

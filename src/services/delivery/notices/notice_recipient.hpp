@@ -1,7 +1,7 @@
 // Decides where a notice goes, once the buyer's session has said which address they gave. No I/O.
 #pragma once
 
-#include "domain/replies.hpp"
+#include "domain/model/replies.hpp"
 #include "services/delivery/attempt.hpp"
 #include "services/delivery/feed_port.hpp"
 #include "services/delivery/mail_budget.hpp"

@@ -1,6 +1,6 @@
 #include "services/payments/adapters/stripe_amounts.hpp"
 
-#include "domain/money.hpp"
+#include "domain/model/money.hpp"
 #include "services/payments/adapters/request_writing.hpp"
 
 #include <utility>

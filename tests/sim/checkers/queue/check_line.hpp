@@ -4,9 +4,9 @@
 #include "sim/checkers/history.hpp"
 #include "sim/scene.hpp"
 
-#include "domain/definition/fair_share.hpp"
-#include "domain/facts.hpp"
-#include "domain/publications.hpp"
+#include "domain/model/definition/fair_share.hpp"
+#include "domain/model/facts.hpp"
+#include "domain/model/publications.hpp"
 
 #include <functional>
 #include <map>

@@ -2,7 +2,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 
 #include "base/core/hash/sha256.hpp"
-#include "domain/queue/lot_table.hpp"
+#include "domain/model/queue/lot_table.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 #include "sim/checkers/queue/check_line.hpp"
 
 #include "base/core/time/wall_correction.hpp"
-#include "domain/feature_level.hpp"
+#include "domain/model/feature_level.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "sluicectl/import/courses/class_periods.hpp"
 
-#include "domain/definition/slot_text.hpp"
+#include "domain/model/definition/slot_text.hpp"
 #include "sluicectl/import/cells.hpp"
 #include "sluicectl/import/table.hpp"
 #include "sluicectl/import/words.hpp"

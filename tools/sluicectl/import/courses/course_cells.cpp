@@ -1,7 +1,7 @@
 #include "sluicectl/import/courses/course_cells.hpp"
 
-#include "domain/definition/credits.hpp"
-#include "domain/money.hpp"
+#include "domain/model/definition/credits.hpp"
+#include "domain/model/money.hpp"
 #include "sluicectl/import/cells.hpp"
 #include "sluicectl/import/words.hpp"
 

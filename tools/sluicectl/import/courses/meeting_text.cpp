@@ -2,7 +2,7 @@
 
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/edited_text.hpp"
-#include "domain/definition/slot_text.hpp"
+#include "domain/model/definition/slot_text.hpp"
 #include "sluicectl/import/text_rewrite.hpp"
 #include "sluicectl/import/words.hpp"
 

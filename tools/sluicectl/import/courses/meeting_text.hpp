@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/core/result.hpp"
-#include "domain/definition/time_slot.hpp"
+#include "domain/model/definition/time_slot.hpp"
 #include "sluicectl/import/courses/class_periods.hpp"
 
 #include <span>

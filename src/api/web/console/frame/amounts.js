@@ -1,4 +1,4 @@
-// Amounts of money as operators type them. The rules for digits are those of amount_from in src/domain/money.hpp.
+// Amounts of money as operators type them. The rules for digits are those of amount_from in src/domain/model/money.hpp.
 
 /**
  * '1,234.50', '1.234,50' or '1 234,5' with 2 decimals → 123450; '17,000' with none → 17000.

@@ -1,0 +1,273 @@
+#include "domain/event/queue/client_table.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <set>
+#include <utility>
+
+namespace sluice::domain {
+
+namespace {
+
+bool counts_against_allowance(const client_row& row) {
+  bool has_taken = row.has(client_row::has_held) && !(row.has(client_row::user) && row.has(client_row::has_bought));
+  return has_taken || (row.has(client_row::live) && !row.has(client_row::slowed));
+}
+
+bool is_counted_but_not_live(const client_row& row) {
+  return counts_against_allowance(row) &&
+         (row.has(client_row::user) || !row.has(client_row::live) || row.has(client_row::slowed));
+}
+
+/// By how much one more entry would exceed the allowance, up to `most`.
+std::uint64_t excess_in(const client_counts& counts, const client_id& client, const allowance& allowed,
+                        std::uint64_t most) {
+  auto over = [&](const client_id& of, std::uint64_t limit) {
+    auto used = counts.count(of, limit + most - 1) + 1;
+    return used - std::min(used, limit);
+  };
+  client_id network{client.network};
+  if (client.is_user)
+    return over(network, allowed.per_user);
+  return std::max(over({client.network, client.host.value_or(0)}, allowed.per_address),
+                  over(network, allowed.per_network));
+}
+
+} // namespace
+
+client_table::client_table(stored state, const waiting_room& room) : state_{std::move(state)} {
+  room.book().each_client({}, room.book().last(), [&](ticket_number t, const client_row& row) {
+    recount({}, row);
+    if (row.has(client_row::slowed))
+      slowed_.at(row.network).lane = room.apart().lane_of(t);
+    return true;
+  });
+}
+
+// ---- allowances -----------------------------------------------------------------------------------------------------
+
+std::optional<std::uint32_t> client_table::overflow_lane(const client_id& client, const allowance& allowed,
+                                                         const waiting_room& room) const {
+  if (!allowed || !client || excess_in(counted_, client, allowed, 1) == 0)
+    return 0;
+  if (auto known = slowed_.find(client.network); known != slowed_.end())
+    return known->second.entries < slowed_max ? std::optional{known->second.lane} : std::nullopt;
+  auto shortest = first_overflow_lane;
+  for (auto lane = shortest + 1; lane < first_overflow_lane + overflow_lanes; ++lane)
+    if (room.apart().waiting_in(lane) < room.apart().waiting_in(shortest))
+      shortest = lane;
+  return shortest;
+}
+
+std::uint64_t client_table::excess_on_lists(const ticket_book& book, ticket_number t, const allowance& allowed) const {
+  auto row = book.client_of(t);
+  if (!allowed || !row || row.has(client_row::user) || row.has(client_row::proxy))
+    return 0;
+  auto excess = excess_in(listed_, row.client(), allowed, slowed_max);
+  return excess > 0 && row.has(client_row::listed) ? excess - 1 : excess;
+}
+
+// ---- entries --------------------------------------------------------------------------------------------------------
+
+void client_table::add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane) {
+  if (!client)
+    return;
+  client_row row{client.network, static_cast<std::uint16_t>(client.host.value_or(0)), client_row::live};
+  row.set(client_row::user, client.is_user);
+  row.set(client_row::slowed, is_overflow_lane(lane));
+  set_row(book, t, row);
+  if (is_overflow_lane(lane))
+    slowed_.at(row.network).lane = lane;
+}
+
+void client_table::set_flag(ticket_book& book, ticket_number t, client_row::flag flag, bool is_on) {
+  if (auto row = book.client_of(t); row && row.has(flag) != is_on) {
+    row.set(flag, is_on);
+    set_row(book, t, row);
+  }
+}
+
+void client_table::end(ticket_book& book, ticket_number t) {
+  if (auto row = book.client_of(t))
+    set_row(book, t, row.ended());
+}
+
+void client_table::move(ticket_book& book, ticket_number from, ticket_number to, const client_row& row) {
+  if (!row)
+    return;
+  // Waiting lists and their offers go on naming the former number.
+  constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
+  client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
+  store(book, to, moved);              // `forgotten` stays, since lower numbers of this draw may be filled later
+  if (row.has(client_row::has_held)) { // otherwise all counts stay the same
+    recount({}, moved);
+    recount(row, row.ended());
+  }
+  if (book.client_of(from) == row)
+    store(book, from, row.ended());
+  if (from <= state_.forgotten)
+    set_row(book, from, row.ended());
+}
+
+void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
+  auto row = book.client_of(stock.entry);
+  if (!row)
+    return;
+  if (stock.held)
+    state_.held[stock.entry] = {*stock.held};
+  else
+    state_.held.erase(stock.entry);
+  row.set(client_row::has_held);
+  if (stock.has_bought) // it stays after a refund, so that adding and dropping courses slows nobody
+    row.set(client_row::has_bought);
+  set_row(book, stock.entry, row);
+}
+
+std::uint32_t client_table::held_by(ticket_number t) const {
+  auto found = state_.held.find(t);
+  return found == state_.held.end() ? 0 : found->second.seats;
+}
+
+void client_table::set_row(ticket_book& book, ticket_number t, client_row row) {
+  if (t <= state_.forgotten && !row.has(client_row::live) && !row.has(client_row::listed) && !holds_any(t))
+    row = {};
+  auto before = book.client_of(t);
+  if (before == row)
+    return;
+  recount(before, row);
+  if (t > state_.last_known && state_.forgotten == state_.last_known) // the entries between have no client
+    state_.forgotten = {t.value - 1};
+  store(book, t, row);
+}
+
+void client_table::store(ticket_book& book, ticket_number t, const client_row& row) {
+  state_.last_known = std::max(state_.last_known, t);
+  book.set_client(t, row);
+}
+
+void client_table::recount(const client_row& before, const client_row& after) {
+  auto client = (before ? before : after).client();
+  auto follow = [&](client_counts& counts, bool was_counted, bool is_counted) {
+    if (was_counted != is_counted)
+      is_counted ? counts.add(client) : counts.remove(client);
+  };
+  follow(counted_, counts_against_allowance(before), counts_against_allowance(after));
+  follow(not_live_, is_counted_but_not_live(before), is_counted_but_not_live(after));
+  if (!client.is_user) {
+    follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
+    follow(slowed_entries_, before.has(client_row::slowed), after.has(client_row::slowed));
+    follow(bought_, before.has(client_row::has_bought), after.has(client_row::has_bought));
+  }
+  auto total = [&](std::uint32_t sum, client_row::flag flag) {
+    return sum + (after.has(flag) ? 1 : 0) - (before.has(flag) ? 1 : 0);
+  };
+  buyers_ = total(buyers_, client_row::has_bought);
+  listed_total_ = total(listed_total_, client_row::listed);
+  if (before.has(client_row::slowed) == after.has(client_row::slowed))
+    return;
+  if (after.has(client_row::slowed))
+    ++slowed_[client.network].entries;
+  else if (--slowed_.at(client.network).entries == 0)
+    slowed_.erase(client.network);
+}
+
+void client_table::forget(ticket_book& book, log_time now) {
+  if (auto due = next_deadline(book); !due || now < *due)
+    return;
+  for (auto rows = waiting_room::lapses_max; rows > 0 && state_.forgotten < state_.last_known; --rows) {
+    ticket_number t{state_.forgotten.value + 1};
+    if (now < book.joined(t) + memory)
+      return;
+    state_.forgotten = t;
+    set_row(book, t, book.client_of(t));
+  }
+}
+
+std::optional<log_time> client_table::next_deadline(const ticket_book& book) const {
+  if (state_.forgotten == state_.last_known)
+    return std::nullopt;
+  return book.joined({state_.forgotten.value + 1}) + memory + std::chrono::hours{1}; // one pulse for an hour's entries
+}
+
+// ---- blocks ---------------------------------------------------------------------------------------------------------
+
+void client_table::set_blocks(const set_blocked_clients& c) {
+  state_.blocks = c.blocks;
+  std::ranges::sort(state_.blocks);
+  state_.blocks_digest = c.digest;
+  state_.has_unchecked_visits = !c.blocks.empty();
+}
+
+bool client_table::is_blocked(const client_row& row, wall_time now) const {
+  auto has_block = [&](const client_id& client) {
+    auto after = std::ranges::upper_bound(state_.blocks, client, {}, &client_block::client);
+    return after != state_.blocks.begin() && std::prev(after)->client == client && now < std::prev(after)->until;
+  };
+  return row && !row.has(client_row::user) && (has_block(row.client()) || has_block({row.network}));
+}
+
+// ---- usage ----------------------------------------------------------------------------------------------------------
+
+std::vector<client_id> client_table::largest_clients(std::size_t networks_max) const {
+  std::set<std::pair<std::uint64_t, std::uint32_t>> largest;
+  std::set<std::uint32_t> networks;
+  auto consider = [&](std::uint32_t network, std::uint64_t count) {
+    if (largest.size() == networks_max && count <= largest.begin()->first)
+      return;
+    largest.emplace(count, network);
+    if (largest.size() > networks_max)
+      largest.erase(largest.begin());
+  };
+  auto keep = [&] {
+    for (const auto& [count, network] : std::exchange(largest, {}))
+      networks.insert(network);
+  };
+  for (const auto* counts : {&counted_, &listed_}) {
+    counts->each_network(consider);
+    keep();
+  }
+  for (const auto& [network, slowed] : slowed_)
+    consider(network, slowed.entries);
+  keep();
+  std::set<client_id> clients;
+  for (auto network : networks) {
+    clients.insert({network});
+    for (const auto* counts : {&counted_, &listed_, &slowed_entries_, &bought_})
+      clients.insert(counts->largest_address(network));
+  }
+  return {clients.begin(), clients.end()};
+}
+
+std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& clients,
+                                                 const waiting_room& room) const {
+  std::vector<client_usage> all;
+  for (const auto& client : clients) {
+    auto in = [&](const client_counts& counts) {
+      return static_cast<std::uint32_t>(counts.count(client, std::numeric_limits<std::uint32_t>::max()));
+    };
+    auto slowed = in(slowed_entries_);
+    auto counted = in(counted_);
+    all.push_back({client, counted - in(not_live_) + slowed, slowed, 0, 0, in(bought_), in(listed_)});
+  }
+  auto each_with = [&](ticket_number t, const auto& change) {
+    auto client = room.book().client_of(t).client();
+    for (auto at = std::ranges::lower_bound(all, client_id{client.network}, {}, &client_usage::client);
+         at != all.end() && at->client.network == client.network; ++at)
+      if (at->client.covers(client))
+        change(*at);
+  };
+  for (const auto& [t, visit] : room.visits())
+    each_with(t, [](client_usage& usage) {
+      --usage.waiting;
+      ++usage.visits;
+    });
+  for (const auto& held : state_.held)
+    each_with(held.first, [&](client_usage& usage) { usage.held += held.second.seats; });
+  return all;
+}
+
+std::size_t client_table::bytes() const {
+  return counted_.bytes() + not_live_.bytes() + listed_.bytes() + slowed_entries_.bytes() + bought_.bytes();
+}
+
+} // namespace sluice::domain

@@ -1,9 +1,0 @@
-#include "domain/feature_level.hpp"
-
-namespace sluice::domain {
-
-std::uint32_t feature_level() {
-  return 9;
-}
-
-} // namespace sluice::domain
