@@ -5,6 +5,7 @@
 
 #include <catch2/catch.hpp>
 
+#include <format>
 #include <random>
 
 namespace tokens_test {
@@ -242,6 +243,11 @@ TEST_CASE("crypto: base64url has one text per value", "[http][tokens]") {
   CHECK(from_base64url("__4") == "\xff\xfe");
   CHECK_FALSE(from_base64url("__5")); // unused bits set
   CHECK_FALSE(from_base64url("__4="));
+  for (int byte = 0; byte < 256; ++byte)
+    for (const auto& text :
+         {std::format("AA{}AAA", static_cast<char>(byte)), std::format("AAAAAA{}", static_cast<char>(byte))})
+      if (auto bytes = from_base64url(text))
+        CHECK(base64url(*bytes) == text);
   CHECK_FALSE(from_base64url("a"));
 }
 

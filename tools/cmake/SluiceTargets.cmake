@@ -18,8 +18,8 @@ elseif(SLUICE_PROFILE)
   message(FATAL_ERROR "SLUICE_PROFILE is generate or use, not ${SLUICE_PROFILE}")
 endif()
 
-set(SLUICE_HEADERS_std <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <filesystem> <functional> <map>
-    <memory> <mutex> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <utility> <variant> <vector>)
+set(SLUICE_HEADERS_std <algorithm> <array> <atomic> <chrono> <condition_variable> <deque> <expected> <filesystem> <functional>
+    <map> <memory> <mutex> <optional> <set> <span> <sstream> <string> <thread> <unordered_map> <utility> <variant> <vector>)
 set(SLUICE_HEADERS_asio ${SLUICE_HEADERS_std} <boost/asio.hpp> <boost/asio/ssl.hpp> <boost/beast/http.hpp> <caf/all.hpp>
     <google/protobuf/generated_message_reflection.h> <google/protobuf/message.h>)
 set(SLUICE_HEADERS_catch ${SLUICE_HEADERS_std} <catch2/catch.hpp>)

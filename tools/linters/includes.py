@@ -14,8 +14,9 @@ INCLUDE_PATH = ["src", ".", "tests", "tools"]
 GENERATED = re.compile(r"sluice/\w+\.pb\.h")
 FILES_MAX = 50
 
-# Modules whose namespace is not sluice::MODULE. `cluster` also adds its placement and its formats to those of core.
-NAMESPACES = {"core": r"sluice(::\w+)*", "cluster": r"sluice(::wire)?|sluice::(raft|partition|link)(::\w+)*"}
+# Modules whose namespace is not sluice::MODULE. `cluster` also adds its placement and its formats to those of core, and `json` has
+# a hook of libstdc++.
+NAMESPACES = {"core": r"sluice(::\w+)*", "cluster": r"sluice(::wire)?|sluice::(raft|partition|link)(::\w+)*", "json": r"sluice::json(::\w+)*|__gnu_cxx"}
 # What a module may put into another namespace: forward declarations, and specialisations and their members.
 FOREIGN = re.compile(r"(class|struct|enum( class)?) \w+( : [\w:]+)?;|template <.*>$|(template <.*> )?(class|struct) \w+<|.*\w<.*>::\w+\(")
 

@@ -1,9 +1,11 @@
 // A value or the reason there is none.
 #pragma once
 
+#include "base/core/assert.hpp"
 #include "base/core/errc.hpp"
 #include "base/core/error_cause.hpp"
 
+#include <expected>
 #include <string>
 #include <utility>
 #include <variant>
@@ -19,31 +21,30 @@ struct error {
   friend bool operator==(const error&, const error&) = default;
 };
 
+/// A `std::expected` to which an `error` converts, and whose accessors are checked.
 template <class T>
-class [[nodiscard]] result {
+class [[nodiscard]] result : public std::expected<T, error> {
 public:
-  result(T value) : held_{std::in_place_index<0>, std::move(value)} {}
+  result(T value) : std::expected<T, error>{std::in_place, std::move(value)} {}
 
-  result(error why) : held_{std::in_place_index<1>, std::move(why)} {}
+  result(error why) : std::expected<T, error>{std::unexpect, std::move(why)} {}
 
-  result(errc code, std::string detail) : held_{std::in_place_index<1>, error{code, std::move(detail)}} {}
+  result(errc code, std::string detail) : result{error{code, std::move(detail)}} {}
 
-  explicit operator bool() const { return held_.index() == 0; }
+  T& operator*() & { return this->value(); }
 
-  T& operator*() & { return std::get<0>(held_); }
+  const T& operator*() const& { return this->value(); }
 
-  const T& operator*() const& { return std::get<0>(held_); }
+  T&& operator*() && { return std::move(this->value()); }
 
-  T&& operator*() && { return std::get<0>(std::move(held_)); }
+  T* operator->() { return &this->value(); }
 
-  T* operator->() { return &std::get<0>(held_); }
+  const T* operator->() const { return &this->value(); }
 
-  const T* operator->() const { return &std::get<0>(held_); }
-
-  const error& why() const { return std::get<1>(held_); }
-
-private:
-  std::variant<T, error> held_;
+  const error& why() const {
+    SLUICE_ASSERT(!this->has_value(), "a result with a value has no error");
+    return this->error();
+  }
 };
 
 } // namespace sluice

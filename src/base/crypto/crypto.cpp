@@ -3,6 +3,7 @@
 #include "base/core/assert.hpp"
 #include "base/core/text/text_id.hpp"
 
+#include <absl/strings/escaping.h>
 #include <openssl/core_names.h>
 #include <openssl/crypto.h>
 #include <openssl/err.h>
@@ -21,8 +22,6 @@
 namespace sluice::crypto {
 
 namespace {
-
-constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 const unsigned char* bytes_of(std::string_view text) {
   return reinterpret_cast<const unsigned char*>(text.data());
@@ -68,80 +67,24 @@ void fill_random(void* to, std::size_t size) {
 }
 
 void append_base64url(std::string& out, std::string_view bytes) {
-  auto at = out.size();
-  out.resize(at + (bytes.size() * 4 + 2) / 3);
-  char* to = out.data() + at; // faster than +=, which checks the capacity each time
-  auto byte = [&](std::size_t i) { return static_cast<std::uint32_t>(static_cast<unsigned char>(bytes[i])); };
-  std::size_t i = 0;
-  for (; i + 3 <= bytes.size(); i += 3) {
-    auto word = byte(i) << 16 | byte(i + 1) << 8 | byte(i + 2);
-    *to++ = digits[word >> 18];
-    *to++ = digits[word >> 12 & 63];
-    *to++ = digits[word >> 6 & 63];
-    *to++ = digits[word & 63];
-  }
-  if (bytes.size() - i == 1) {
-    *to++ = digits[byte(i) >> 2];
-    *to++ = digits[byte(i) << 4 & 63];
-  } else if (bytes.size() - i == 2) {
-    auto word = byte(i) << 8 | byte(i + 1);
-    *to++ = digits[word >> 10];
-    *to++ = digits[word >> 4 & 63];
-    *to++ = digits[word << 2 & 63];
-  }
+  out += base64url(bytes);
 }
 
 std::string base64url(std::string_view bytes) {
-  std::string text;
-  append_base64url(text, bytes);
-  return text;
+  return absl::WebSafeBase64Escape({bytes.data(), bytes.size()});
 }
 
 std::string base64(std::string_view bytes) {
-  auto text = base64url(bytes);
-  std::replace(text.begin(), text.end(), '-', '+');
-  std::replace(text.begin(), text.end(), '_', '/');
-  text.append((4 - text.size() % 4) % 4, '=');
-  return text;
+  return absl::Base64Escape({bytes.data(), bytes.size()});
 }
 
 std::optional<std::string> from_base64url(std::string_view text) {
-  static const auto values = [] {
-    std::array<signed char, 256> table;
-    table.fill(-1);
-    for (std::size_t i = 0; i < digits.size(); ++i)
-      table[static_cast<unsigned char>(digits[i])] = static_cast<signed char>(i);
-    return table;
-  }();
-  if (text.size() % 4 == 1)
+  std::string bytes;
+  if (!absl::WebSafeBase64Unescape({text.data(), text.size()}, &bytes))
     return std::nullopt;
-  auto value_at = [&](std::size_t i) -> int { return values[static_cast<unsigned char>(text[i])]; };
-  std::string bytes(text.size() * 3 / 4, '\0');
-  char* to = bytes.data();
-  std::size_t i = 0;
-  for (; i + 4 <= text.size(); i += 4) {
-    auto word = value_at(i) << 18 | value_at(i + 1) << 12 | value_at(i + 2) << 6 | value_at(i + 3);
-    if (word < 0)
-      return std::nullopt;
-    *to++ = static_cast<char>(word >> 16);
-    *to++ = static_cast<char>(word >> 8);
-    *to++ = static_cast<char>(word);
-  }
-  std::uint32_t held = 0;
-  int bits = 0;
-  for (; i < text.size(); ++i) {
-    auto value = value_at(i);
-    if (value < 0)
-      return std::nullopt;
-    held = held << 6 | static_cast<std::uint32_t>(value);
-    bits += 6;
-    if (bits >= 8) {
-      bits -= 8;
-      *to++ = static_cast<char>(held >> bits);
-      held &= (1u << bits) - 1;
-    }
-  }
-  if (held != 0)
+  // Abseil also accepts spaces, padding and unused bits that are set.
+  auto last_group = std::string_view{bytes}.substr(bytes.size() / 3 * 3);
+  if (text.size() != (bytes.size() * 4 + 2) / 3 || !text.ends_with(base64url(last_group)))
     return std::nullopt;
   return bytes;
 }

@@ -1,13 +1,23 @@
 #include "base/json/times.hpp"
 
+#include "base/core/text/ascii.hpp"
+
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>
 
+#include <algorithm>
+#include <chrono>
 #include <cstdlib>
-#include <fstream>
-#include <map>
-#include <sstream>
-#include <utility>
+
+namespace __gnu_cxx {
+
+/// libstdc++'s hook: it reads the database that Abseil reads, instead of the copy that it was built with.
+const char* zoneinfo_dir_override() {
+  const char* folder = std::getenv("TZDIR");
+  return folder != nullptr && *folder != '\0' ? folder : "/usr/share/zoneinfo";
+}
+
+} // namespace __gnu_cxx
 
 namespace sluice::json {
 
@@ -17,27 +27,14 @@ absl::Time absl_time(wall_time t) {
   return absl::FromUnixMillis(to_ms(t));
 }
 
-/// The zone of each alias, from the lines "L ZONE ALIAS" of the time zone database.
-std::map<std::string, std::string> read_zone_aliases() {
-  const char* folder = std::getenv("TZDIR");
-  std::ifstream database{std::string{folder != nullptr && *folder != '\0' ? folder : "/usr/share/zoneinfo"} +
-                         "/tzdata.zi"};
-  std::map<std::string, std::string> aliases;
-  std::string zone;
-  std::string alias;
-  for (std::string line; std::getline(database, line);)
-    if (line.starts_with("L ") && std::istringstream{line.substr(2)} >> zone >> alias)
-      aliases.emplace(alias, zone);
-  return aliases;
-}
-
 /// Some systems have no file for older aliases, such as US/Eastern.
 std::optional<absl::TimeZone> load_zone(const std::string& name) {
   absl::TimeZone zone;
   if (absl::LoadTimeZone(name, &zone))
     return zone;
-  static const auto aliases = read_zone_aliases();
-  if (auto alias = aliases.find(name); alias != aliases.end() && absl::LoadTimeZone(alias->second, &zone))
+  const auto& links = std::chrono::get_tzdb().links;
+  auto alias = std::ranges::find(links, name, &std::chrono::time_zone_link::name);
+  if (alias != links.end() && absl::LoadTimeZone(std::string{alias->target()}, &zone))
     return zone;
   return std::nullopt;
 }
@@ -118,23 +115,14 @@ std::optional<wall_time> time_from(std::string_view text, const std::string& tim
 std::string time_zone_named(const std::string& text) {
   if (is_time_zone(text))
     return text;
-  // "europe/berlin" is Europe/Berlin, "utc" is UTC.
-  std::string words;
-  std::string upper;
-  for (char c : text) {
-    bool begins = words.empty() || words.back() == '/' || words.back() == '_' || words.back() == '-';
-    bool is_low = c >= 'a' && c <= 'z';
-    bool is_high = c >= 'A' && c <= 'Z';
-    words += begins && is_low     ? static_cast<char>(c - 'a' + 'A')
-             : !begins && is_high ? static_cast<char>(c - 'A' + 'a')
-                                  : c;
-    upper += is_low ? static_cast<char>(c - 'a' + 'A') : c;
-  }
-  for (const auto& [big, small] : {std::pair{"_Es_", "_es_"}, {"-Au-", "-au-"}, {"_Of_", "_of_"}})
-    if (auto at = words.find(big); at != std::string::npos)
-      words.replace(at, 4, small);
-  for (const auto& name : {words, upper})
-    if (is_time_zone(name))
+  auto name_in = [&text](const auto& zones) {
+    auto found = std::ranges::find_if(
+        zones, [&text](const auto& zone) { return ascii_lower_case(zone.name()) == ascii_lower_case(text); });
+    return found == zones.end() ? std::string{} : std::string{found->name()};
+  };
+  const auto& database = std::chrono::get_tzdb();
+  for (const auto& name : {name_in(database.zones), name_in(database.links)})
+    if (!name.empty() && is_time_zone(name))
       return name;
   return {};
 }

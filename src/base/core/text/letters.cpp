@@ -1,5 +1,7 @@
 #include "base/core/text/letters.hpp"
 
+#include <unicode/utf8.h>
+
 #include <algorithm>
 
 namespace sluice {
@@ -61,23 +63,11 @@ bool selects(char32_t selector, char32_t before, char32_t after) {
 } // namespace
 
 code_point code_point_at(std::string_view text, std::size_t at) {
-  auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  auto first = byte(at);
-  if (first < 0x80)
-    return {1, first};
-  unsigned length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-  if (first < 0xC2 || first > 0xF4 || at + length > text.size())
-    return {};
-  char32_t value = first & (0x7Fu >> length);
-  for (unsigned i = 1; i < length; ++i) {
-    if ((byte(at + i) & 0xC0) != 0x80)
-      return {};
-    value = value << 6 | (byte(at + i) & 0x3F);
-  }
-  constexpr char32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-  if (value < least[length] || value > 0x10FFFF || is_between(value, 0xD800, 0xDFFF))
-    return {};
-  return {length, value};
+  auto bytes = text.substr(at, U8_MAX_LENGTH);
+  unsigned length = 0;
+  UChar32 value = 0;
+  U8_NEXT(bytes, length, bytes.size(), value);
+  return value < 0 ? code_point{} : code_point{length, static_cast<char32_t>(value)};
 }
 
 std::string complaint_about(const odd_letter& l) {
