@@ -249,12 +249,11 @@ reply consumers::add(const add_consumer& c) {
 
 void consumers::remember_sent(const consumer& deleted) {
   sent_notices sent{deleted.terms.events, deleted.offset};
-  std::erase_if(state_.notified, [&](const sent_notices& earlier) {
-    bool is_replaced = sent.events.empty() || earlier.events == sent.events;
-    if (is_replaced)
-      advance(sent.offset, earlier.offset);
-    return is_replaced;
-  });
+  if (auto earlier = std::ranges::find(state_.notified, sent.events, &sent_notices::events);
+      earlier != state_.notified.end()) {
+    advance(sent.offset, earlier->offset);
+    state_.notified.erase(earlier);
+  }
   if (state_.notified.size() == consumers_max)
     state_.notified.erase(state_.notified.begin());
   state_.notified.push_back(std::move(sent));

@@ -244,20 +244,15 @@ diagnosis::observation health_monitor::observe() const {
 }
 
 domain::cluster_setup health_monitor::setup() const {
-  auto failure_of = [](const proto::NodeStatus::Backup& backup) {
-    return backup.copied_until_ms() == 0 && backup.failures_size() > 0 ? backup.failures(0) : std::string{};
-  };
   domain::cluster_setup s{.has_public_url = parts_.settings.payment.public_url.starts_with("https://"),
                           .nodes = {own_setup_}};
-  proto::NodeStatus::Backup own_backup;
-  parts_.log_backup.report(own_backup);
-  s.nodes.front().backup_failure = failure_of(own_backup);
+  s.nodes.front().backup_failure = parts_.log_backup.initial_failure();
   for (const auto& account : payment_accounts(parts_.settings))
     s.accounts.push_back({account.settings.name, account.settings.mode, account.settings.redirects()});
   for (const auto& [id, status] : parts_.peers.observer().fresh_statuses())
     if (id != parts_.who.self)
       s.nodes.push_back({parts_.peers.observer().name_of(id), status->lacks_backup(), status->is_unprotected(),
-                         status->listens_locally(), failure_of(status->backup())});
+                         status->listens_locally(), status->backup_failure()});
   return s;
 }
 
@@ -398,6 +393,7 @@ proto::NodeStatus health_monitor::status() const {
   status.set_disk_used(usage.disk.used);
   status.set_reports_health(true);
   status.set_lacks_backup(own_setup_.lacks_backup);
+  status.set_backup_failure(parts_.log_backup.initial_failure());
   status.set_is_unprotected(own_setup_.is_unprotected);
   status.set_listens_locally(own_setup_.listens_locally);
   parts_.payments.report(status);

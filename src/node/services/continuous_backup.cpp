@@ -199,6 +199,11 @@ backup::copier_status continuous_backup::status() const {
   return status_;
 }
 
+std::string continuous_backup::initial_failure() const {
+  auto s = status();
+  return s.copied_until ? std::string{} : s.failure.empty() ? s.maintenance_failure : s.failure;
+}
+
 diagnosis::continuous_backup_observation continuous_backup::observe() const {
   if (!is_enabled())
     return {.is_needed = !parts_.who.is_test && setup_of(parts_.settings).lacks_backup};

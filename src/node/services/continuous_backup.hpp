@@ -36,6 +36,8 @@ public:
   /// Call it after the replicas have stopped. Waits a few seconds for the last upload, but cannot interrupt a folder that hangs.
   void stop();
 
+  /// Why nothing has been copied since the node started. Empty if something has, or if nothing has failed yet.
+  std::string initial_failure() const;
   diagnosis::continuous_backup_observation observe() const;
   void report(proto::NodeStatus::Backup& out) const;
 

@@ -176,6 +176,14 @@ TEST_CASE("consumers: a new mail server repeats no notice of a deleted one, and 
   CHECK(backlog({"b"}, {"a", "b"})->sent.empty());
   CHECK(backlog({}, {"a"})->sent == sent);
   CHECK(backlog({}, {"a", "b"}).why().detail.starts_with("the unsent mail of b would be lost"));
+
+  terms.events = {};
+  bool is_ahead = GENERATE(false, true);
+  const feed_offset of_all{{{1}, upto(is_ahead ? 9 : 3)}};
+  REQUIRE(r.run(add_consumer{"of-all", terms, of_all, "fourth"}) == errc::ok);
+  REQUIRE(r.run(control_consumer{"of-all", consumer_action::remove, "fifth", {}, {}}) == errc::ok);
+  CHECK(backlog({"b"}, {"a", "b"})->sent == of_all);
+  CHECK(backlog({}, {"a", "b"}).has_value() == is_ahead);
 }
 
 TEST_CASE("consumers: a receiver that is away is left in peace", "[domain][consumers]") {

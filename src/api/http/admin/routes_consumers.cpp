@@ -203,11 +203,12 @@ std::string receiver_of(const domain::consumer_terms& terms) {
   return terms.url.substr(0, terms.url.find_first_of("/?", terms.url.find("//") + 2));
 }
 
-/// The ids of the events that promise mail, and are not closed.
-std::vector<std::string> mailing_events(bridge& b) {
+/// The ids of the events that promise mail, and are not closed or start after `coming_after`.
+std::vector<std::string> mailing_events(bridge& b, wall_time coming_after = wall_time::max()) {
   std::vector<std::string> ids;
   for (const auto& event : b.services().models.all())
-    if (auto plan = event->summary(); plan && domain::promises_mail(plan->definition()) && !event->is_closed())
+    if (auto plan = event->summary(); plan && domain::promises_mail(plan->definition()) &&
+                                      (!event->is_closed() || plan->definition().starts_at > coming_after))
       ids.push_back(plan->definition().id);
   return ids;
 }
@@ -226,7 +227,7 @@ void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& te
     const auto* told = std::get_if<domain::consumers_reply>(&reply);
     if (told == nullptr)
       return answer_done(b, c, reply);
-    auto backlog = domain::backlog_of(terms, *told, mailing_events(b));
+    auto backlog = domain::backlog_of(terms, *told, mailing_events(b, b.clock().wall()));
     if (!backlog)
       return b.fail(c, backlog.why());
     auto from = backlog->is_taken ? wall_time::max() : b.services().models.catalogue()->restored_at;

@@ -16,14 +16,17 @@ result<mail_backlog> backlog_of(const consumer_terms& added, const consumers_rep
   auto present = terms_of(known.consumers);
   mail_backlog backlog{
       std::ranges::any_of(present, [&](const auto& other) { return other.takes_notices() && overlaps(other.events); })};
-  auto former = known.notified;
-  std::erase_if(former, [&](const sent_notices& sent) { return !overlaps(sent.events); });
-  for (const auto& sent : former)
-    advance(backlog.sent, sent.offset);
+  auto sent_where = [&known](const auto& matches) {
+    feed_offset furthest;
+    for (const auto& sent : known.notified)
+      if (matches(sent.events))
+        advance(furthest, sent.offset);
+    return furthest;
+  };
+  backlog.sent = sent_where(overlaps);
   for (const auto& event : mailing)
     if (added.covers(event) && !can_notify(present, event) &&
-        (backlog.is_taken ||
-         !std::ranges::all_of(former, [&](const auto& sent) { return includes(sent.events, event); })))
+        (backlog.is_taken || sent_where([&](const auto& filter) { return includes(filter, event); }) != backlog.sent))
       return error{errc::action_not_allowed,
                    "the unsent mail of " + event +
                        " would be lost, or that of other events be sent twice. Limit this webhook to that event "

@@ -13,7 +13,7 @@ struct mail_backlog {
   feed_offset sent = {}; // it begins no earlier
 };
 
-/// `mailing` has the ids of the sales that promise mail. Fails if one offset cannot suit all events of `added`: for example,
+/// `mailing` has the ids of the events whose mail matters. Fails if one offset cannot suit all events of `added`: for example,
 /// a webhook has sent the notices of one event, while those of another are still waiting.
 result<mail_backlog> backlog_of(const consumer_terms& added, const consumers_reply& known,
                                 std::span<const std::string> mailing);
