@@ -66,7 +66,7 @@ code_point code_point_at(std::string_view text, std::size_t at) {
   auto bytes = text.substr(at, U8_MAX_LENGTH);
   unsigned length = 0;
   UChar32 value = 0;
-  U8_NEXT(bytes, length, bytes.size(), value);
+  U8_NEXT(bytes, length, bytes.size(), value); // NOLINT(bugprone-inc-dec-in-conditions)
   return value < 0 ? code_point{} : code_point{length, static_cast<char32_t>(value)};
 }
 
