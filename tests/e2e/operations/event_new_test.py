@@ -82,6 +82,12 @@ class NewEvents(CtlCase):
         event = self.node.admin("GET", "/events/spring-show")
         self.assertEqual((event["currency"], event["categories"][0]["price"], event["areas"][0]["capacity"]), ("KRW", 50_000, 100))
 
+    def test_the_time_zone_is_the_users_unless_that_is_utc(self):
+        options = ("event", "new", "courses", "--name", "Zoned", "--starts-at", "2031-05-01 20:00")
+        self.assertIn("--time-zone", self.ctl(*options, code=2, env={**os.environ, "TZ": "UTC"}).stderr)
+        self.ctl(*options, env={**os.environ, "TZ": "Asia/Seoul"})
+        self.assertIn("timeZone: Asia/Seoul", (self.files / "zoned.yaml").read_text())
+
     def test_a_changed_date_can_be_a_postponement(self):
         def apply(day, *answers):
             self.write("run.yaml", "{id: run, name: Run, identity: keyed, timeZone: UTC, categories: [{id: a, price: 0}], "

@@ -18,6 +18,8 @@
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>
 
+#include <cstdlib>
+
 namespace sluice::ctl {
 
 namespace {
@@ -50,12 +52,14 @@ struct interview {
   }
 };
 
-/// Empty for UTC, which servers have wherever their events take place.
+/// That of `TZ`, or else the system's. Empty for UTC, which servers have wherever their events take place.
 std::string machine_time_zone() {
   std::error_code none;
-  auto link = std::filesystem::read_symlink("/etc/localtime", none).string();
-  auto at = link.find("zoneinfo/");
-  auto zone = at == std::string::npos ? "" : json::time_zone_named(link.substr(link.find('/', at) + 1));
+  const char* chosen = std::getenv("TZ");
+  auto name = chosen != nullptr ? chosen : std::filesystem::read_symlink("/etc/localtime", none).string();
+  if (auto at = name.find("zoneinfo/"); at != std::string::npos)
+    name.erase(0, name.find('/', at) + 1);
+  auto zone = name.empty() ? name : json::time_zone_named(name);
   return zone.contains("UTC") || zone.starts_with("Etc/") ? "" : zone;
 }
 
