@@ -163,6 +163,7 @@ e2e_test(procedures_test TIMEOUT 1800 KIND load CHECKS procedures)
 # These need the programs of earlier releases. The full check skips these cases unless the programs are there.
 foreach(release IN LISTS SLUICE_RELEASES)
   e2e_test(release_upgrade_test NAME upgrade_from_${release} TIMEOUT 600 KIND load CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release})
+  e2e_test(release_data_test NAME data_of_${release} TIMEOUT 400 KIND cluster CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release})
   e2e_test(support_test NAME support_after_${release} TIMEOUT 240 CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release}
     OPTIONS OnOneNode.test_what_a_release_stored_is_found)
 endforeach()
