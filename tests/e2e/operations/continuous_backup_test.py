@@ -142,6 +142,7 @@ class Restores(BackupCase):
         old = self.selling_node()
         gone = name()
         Customer(old, "show", gone).enter().buy("A-1-1")
+        kept = Customer(old, "show", "kept").enter().buy("A-1-2")["reservationId"]
         leaked = old.admin("POST", "/keys", {"name": "leaked", "role": "viewer"})["key"]
         await_copied(old)
         before = now_text()
@@ -150,6 +151,7 @@ class Restores(BackupCase):
         erasure = erase(old, userId=gone)
         await_erasure(old, erasure)
         self.assertEqual(old.ctl("event", "delete", "show", "--force", "--yes").returncode, 0)
+        wait_for(lambda: len(old.admin("GET", "/erasures")["erasures"]) == 2, 60, "the deletion erases its buyers", 0.2)
         old.stop()
 
         first, second = self.node("first"), self.node("second")
@@ -167,8 +169,9 @@ class Restores(BackupCase):
         self.assertEqual(second.client(leaked).get("/admin/v1/events/show/stats").status, 401)
         self.assertIn("SALE_RESTORED", findings(second))
         self.assertEqual(second.ctl("reconcile", "show", "--repair", "--yes").returncode, 0)
-        self.assert_sells_on(second, 1)
+        self.assert_sells_on(second, 2)
         await_erasure(second, erasure)
+        self.assertEqual(second.admin("GET", f"/reservations/{kept}")["userId"], "kept")
         second.stop()
         self.assertEqual(places(second, gone), [])
 

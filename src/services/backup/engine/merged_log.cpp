@@ -139,8 +139,8 @@ void merged_log::note_lasting(const proto::BackupEntry& copy) {
     if (!command)
       continue;
     const auto* request = std::get_if<domain::request_erasure>(&*command);
-    bool is_erasure =
-        request != nullptr && request->kind != domain::erasure_kind::retention; // which comes again when it is due
+    // The cluster's own erasures follow from a retention period or a deletion, and come again if that is restored too.
+    bool is_erasure = request != nullptr && !request->by.empty();
     if (is_erasure || std::holds_alternative<domain::revoke_access>(*command) ||
         std::holds_alternative<domain::change_ticket_secrets>(*command) ||
         std::holds_alternative<domain::ban_client>(*command) || std::holds_alternative<domain::lift_ban>(*command))
