@@ -115,9 +115,8 @@ std::optional<wall_time> time_from(std::string_view text, const std::string& tim
 std::string time_zone_named(const std::string& text) {
   if (is_time_zone(text))
     return text;
-  auto name_in = [&text](const auto& zones) {
-    auto found = std::ranges::find_if(
-        zones, [&text](const auto& zone) { return ascii_lower_case(zone.name()) == ascii_lower_case(text); });
+  auto name_in = [wanted = ascii_lower_case(text)](const auto& zones) {
+    auto found = std::ranges::find(zones, wanted, [](const auto& zone) { return ascii_lower_case(zone.name()); });
     return found == zones.end() ? std::string{} : std::string{found->name()};
   };
   const auto& database = std::chrono::get_tzdb();
