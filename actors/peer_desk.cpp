@@ -70,7 +70,7 @@ void peer_desk::tell(partition_id partition, Message message) {
 
 void peer_desk::send(partition_id partition, node_id to, const raft::message& m) {
   auto bytes = wire::encode_raft_item(partition, m);
-  if (bytes.size() >= packed_from && links_->reads_packed(to)) {
+  if (bytes.size() >= packed_from) {
     proto::PeerItem item;
     packed_ += bytes.size();
     item.set_packed(pack(bytes));
@@ -253,8 +253,6 @@ bool peer_desk::dispatch(node_id from, std::uint64_t incarnation, proto::PeerIte
   case kind::kLeading:
     routes_.leader_is({item.leading().partition()}, item.leading().term(), from);
     return true;
-  case kind::kHash:
-    return true; // from older versions, where only leaders sent a hash; ignored
   case kind::kVoterHash:
     tell({item.voter_hash().partition()}, compare_hash{from, item.voter_hash().index(), item.voter_hash().hash()});
     return true;
@@ -295,6 +293,12 @@ bool peer_desk::dispatch(node_id from, std::uint64_t incarnation, proto::PeerIte
   case kind::kPulledSlot:
     return pulled_slot(item.pulled_slot());
   case kind::kStatus: {
+    if (item.status().feature_level() < domain::oldest_served_level) { // the handshake does not say the version
+      links_->reject_process(from, incarnation,
+                             "a version before 1.1 cannot run beside version 2; stop all nodes once, and start each "
+                             "with the new version");
+      return true;
+    }
     std::lock_guard lock{lock_};
     heard_[from] = {std::make_shared<const proto::NodeStatus>(std::move(*item.mutable_status())), clock::now()};
     return true;

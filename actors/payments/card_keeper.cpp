@@ -102,7 +102,7 @@ std::optional<provider_answer> decode_answer(const std::string& bytes) {
     a.payment = static_cast<payment_state>(p.payment());
   a.reason = p.reason();
   a.come_back = milliseconds{static_cast<std::int64_t>(std::min<std::uint64_t>(p.come_back_ms(), 86'400'000))};
-  domain::classify_by_status(a); // older nodes send only the status
+  domain::classify_by_status(a);
   if (p.fault() != 0 && p.fault() <= static_cast<std::uint32_t>(domain::call_fault::stored_error))
     a.fault = static_cast<domain::call_fault>(p.fault());
   return a;

@@ -49,7 +49,7 @@ void links::incoming::take_hello(const std::string& body) {
   if (!hello.ParseFromString(body) || (channel_.is_anonymous() && (hello.join().empty() || hello.public_key().empty())))
     return close();
   if (!hello.join().empty())
-    return let_in({channel_.peer_name(), hello.join(), hello.join_token(), hello.answers_probe(), hello.public_key()});
+    return let_in({channel_.peer_name(), hello.join(), hello.join_token(), hello.public_key()});
   if (hello.probe() != 0)
     return answer_probe(hello.probe());
   proto::Welcome welcome;

@@ -216,6 +216,32 @@ void links::set_removed(std::set<node_id> nodes) {
   removed_ = std::move(nodes);
 }
 
+void links::reject_process(node_id node, std::uint64_t incarnation, std::string why) {
+  asio::post(context_, [this, node, incarnation, why = std::move(why)] {
+    {
+      std::lock_guard lock{lock_};
+      rejected_[node] = {incarnation, why};
+    }
+    if (auto line = line_to(node))
+      line->reset(why.c_str());
+    if (auto line = in_.contains(node) ? in_.at(node) : nullptr)
+      line->close();
+  });
+}
+
+bool links::has_rejected_process() const {
+  std::lock_guard lock{lock_};
+  return std::ranges::any_of(rejected_, [this](const auto& rejected) {
+    auto line = out_.find(rejected.first);
+    return line != out_.end() && line->second->state().error == rejected.second.why;
+  });
+}
+
+std::string links::why_rejected(node_id node, std::uint64_t incarnation) const {
+  auto known = rejected_.find(node);
+  return known != rejected_.end() && known->second.incarnation == incarnation ? known->second.why : std::string{};
+}
+
 // ---- single exchanges ------------------------------------------------------------------------------------------------
 
 std::string links::hello_to(node_id to) const {
@@ -292,11 +318,6 @@ void links::send_to_all(std::string_view item) {
 bool links::is_open(node_id to) const {
   auto line = line_to(to);
   return line && line->is_open();
-}
-
-bool links::reads_packed(node_id to) const {
-  auto line = line_to(to);
-  return line && line->is_open() && line->reads_packed();
 }
 
 bool links::is_connected(node_id node) const {
@@ -394,6 +415,8 @@ links::refusal links::check_sender(const proto::Hello& hello, const std::string&
             (tls_ ? certified : hello.name()) + "'"};
   if (known->disk != hello.disk())
     return {"the disk of node '" + known->name + "' was replaced; the old one must not be used again"};
+  if (auto why = why_rejected(known->node, hello.incarnation()); !why.empty())
+    return {std::move(why)};
   // Of a process that ended the kernel closes the line, and of a host that died it falls silent.
   if (auto line = in_.find(known->node); line != in_.end() && line->second->is_in_use_by_another(hello.incarnation()))
     return {"another process is running as node '" + known->name + "'", unwelcome::twin};

@@ -58,8 +58,7 @@ struct self {
 struct join_request {
   std::string certified;       // the name in its certificate; empty without TLS
   std::string command;         // a JoinCluster
-  std::string token;           // itself; empty from older programs, whose command has its hash
-  bool answers_probe = false;  // see links::probe; false from version 0.2 and older
+  std::string token;           // itself; the command has only its hash
   std::string public_key = {}; // set: it has no certificate, and only asks for one
 };
 
@@ -90,7 +89,7 @@ public:
   virtual void turned_away(unwelcome) {}
 
   /// A handshake carried another node's `set_addresses`, which the listener must verify. With `from`, it opened that
-  /// peer's connection to this node, and the bytes are empty if the peer runs version 0.2 or older. `from` is 0 for
+  /// peer's connection to this node. `from` is 0 for
   /// all other handshakes: answers, and members that dialled this address without knowing who listens here.
   virtual void addresses_received(node_id /*from*/, const std::string& /*addresses*/) {}
 };
@@ -147,6 +146,11 @@ public:
   /// Nodes that were removed are told so when they knock.
   void set_removed(std::set<node_id> nodes);
 
+  /// Closes the connections to this process of the node, and refuses further ones with `why`.
+  void reject_process(node_id node, std::uint64_t incarnation, std::string why);
+  /// Whether such a process still answers.
+  bool has_rejected_process() const;
+
   /// Called on the links' thread; `error` is empty on success.
   using on_done = std::function<void(const std::string& error)>;
   /// Exchanges addresses with whichever member listens at `address`.
@@ -162,8 +166,6 @@ public:
   void send_to_all(std::string_view item);
 
   bool is_open(node_id to) const;
-  /// Its process understands packed items; false without a line.
-  bool reads_packed(node_id to) const;
 
   bool any_open() const { return open_lines_ > 0; }
 
@@ -197,6 +199,13 @@ private:
     bool is_misdirected = false; // from a member in good standing, which meant to reach another node or any node
   };
 
+  struct rejection {
+    std::uint64_t incarnation = 0;
+    std::string why;
+  };
+
+  /// Empty: the process is not rejected. Call on the links' thread.
+  std::string why_rejected(node_id node, std::uint64_t incarnation) const;
   refusal refuse(const proto::Hello& hello, const std::string& certified) const;
   /// The checks of `refuse` that concern the sender. Call with `lock_` held.
   refusal check_sender(const proto::Hello& hello, const std::string& certified) const;
@@ -226,6 +235,7 @@ private:
   self self_;
   std::vector<peer> peers_;
   std::set<node_id> removed_;
+  std::map<node_id, rejection> rejected_; // only the links' thread writes it
   std::map<node_id, std::shared_ptr<outgoing>> out_;
   std::set<node_id> inbound_; // the keys of `in_`, for other threads
   std::string addresses_;

@@ -135,7 +135,8 @@ void links::outgoing::take_welcome(const std::string& body) {
     return failed(to_.address + " runs on an old disk of '" + to_.name +
                       "': a data folder that was replaced must not be started again",
                   cause::configuration);
-  reads_packed_ = welcome.reads_packed();
+  if (auto why = owner_.why_rejected(to_.node, welcome.incarnation()); !why.empty())
+    return failed(why, cause::configuration);
   opened(welcome.incarnation());
 }
 

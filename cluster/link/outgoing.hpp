@@ -31,8 +31,6 @@ public:
 
   const peer& to() const { return to_; }
 
-  bool reads_packed() const { return reads_packed_; }
-
   std::size_t queued() const { return queued_; }
 
 private:
@@ -59,7 +57,6 @@ private:
   std::shared_ptr<channel> channel_;
   bool stopped_ = false;
   std::atomic<bool> open_{false};
-  std::atomic<bool> reads_packed_{false};
   std::set<std::string> logged_; // the reasons already logged in this outage
   std::size_t attempts_ = 0;
   std::optional<std::chrono::steady_clock::time_point> refused_since_;

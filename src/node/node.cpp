@@ -2,7 +2,6 @@
 
 #include "actors/runtime.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/model/feature_level.hpp"
 #include "node/config/config.hpp"
 #include "node/monitoring/health_monitor.hpp"
 #include "node/monitoring/idle_monitor.hpp"
@@ -186,7 +185,8 @@ struct node::components {
       {settings, peers, backups, [this] { return health.has_served(); }, jobs, pools, metrics}};
   suspension_service suspensions{{peers, models, routes, replicas.statuses(), calls, jobs}};
   cluster_admin_service admin{{who, peers, backups, health, suspensions, shared, metrics}};
-  sale_report_service reports{{models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools}};
+  sale_report_service reports{
+      {models, calls, event_feeds, audits, queues.order(), leads, secrets, metrics, pools, who.is_test}};
   inspection_service inspection{{folder.store(), peers, routes, replicas.statuses(), calls, abuse}};
 };
 
@@ -257,7 +257,7 @@ void node::components::start() {
   jobs.every(milliseconds{250}, "rate limits", [this](auto) { abuse.tick(); });
   jobs.every(std::chrono::seconds{1}, "audits and consumers", [this, has_started = false](auto) mutable {
     has_started = has_started || diagnosis::has_started(health.observe_readiness());
-    if (!has_started || peers.feature_level() < domain::consumers_level)
+    if (!has_started)
       return;
     audits.tick();
     erasures.tick();

@@ -43,8 +43,6 @@ TEST_CASE("token rules: no wrong clock turns a user id into proof of identity", 
     CHECK_FALSE(lacks_proof({}, now + 1s, now, now));
     CHECK(lacks_proof({}, now + 8h, now, now));
     CHECK_FALSE(lacks_proof({}, now + 8h, now + 8h, now));
-    CHECK(issue_time(now, now + 1s, now) == now + 1s);
-    CHECK(issue_time(now, now + 8h, now) == now);
   }
 }
 

@@ -23,9 +23,7 @@ endforeach()
 browser_test(console_cluster_tests console_cluster_test CHECKS long)
 
 browser_test(engines_tests engines_test TIMEOUT 900 CHECKS engines)
-foreach(release IN LISTS SLUICE_RELEASES)
-  browser_test(two_releases_${release} two_releases_test TIMEOUT 900 CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release})
-endforeach()
+browser_test(two_releases_tests two_releases_test TIMEOUT 900 CHECKS releases)
 
 # Without a browser.
 sluice_suite(openapi_live_tests openapi_live_test TIMEOUT 120 LABELS e2e api CHECKS basic full)

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
-"""In Chromium: whole purchases during a rolling upgrade, with a node of the last release and one of this behind one address.
-SLUICE_RELEASE names another release."""
+"""In Chromium: whole purchases during a rolling upgrade, with a node of the last release and one of this behind one address."""
 import collections
 import itertools
 import re
@@ -42,8 +41,6 @@ class TwoReleases(ReleasedCluster, PageSteps):
         self.at_step("line")
         self.browser.reload()
         self.browser.wait(lambda: self.browser.text(".place") == "1", "the place")
-        if page_from == self.new:
-            balancer.silence_all()  # a node of version 0.2 sends no pings
         inside.http.post(inside.base + "/queue/complete", {}, inside.token)
         self.browser.find(".view-seats", 60)
         balancer.break_all()

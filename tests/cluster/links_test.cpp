@@ -371,6 +371,20 @@ TEST_CASE("links: a removed node is told so when it knocks", "[cluster][links]")
   CHECK(a.opens == 0);
 }
 
+TEST_CASE("links: a rejected process is told why, and its successor connects", "[cluster][links]") {
+  end_point a{1};
+  end_point b{2};
+  introduce(a, b);
+  REQUIRE(eventually([&] { return a.lines->is_connected({2}) && b.lines->is_connected({1}); }));
+  a.lines->reject_process({2}, 1, "too old");
+  CHECK(eventually([&] { return b.lines->peer_states().at(0).error == "it refuses this node: too old"; }));
+  CHECK(eventually([&] { return a.lines->has_rejected_process() && a.lines->inbound().empty(); }));
+  CHECK_FALSE(a.lines->is_open({2}));
+  b.set_self("the-cluster", 1, 2);
+  CHECK(eventually([&] { return a.lines->is_connected({2}); }));
+  CHECK_FALSE(a.lines->has_rejected_process());
+}
+
 TEST_CASE("links: of two processes that run as one node the later is turned away", "[cluster][links]") {
   end_point a{1};
   end_point b{2};

@@ -55,20 +55,8 @@ TEST_CASE("codec: what only newer versions know is not guessed at", "[codec]") {
 TEST_CASE("codec: a command says from which feature level on it may be logged", "[codec]") {
   CHECK(level_of(join{"alice"}) == 1);
   CHECK(level_of(activate_feature{4, "root"}) == 1);
-  CHECK(level_of(control_event{event_action::drain, {}, false, "root"}) == 2);
-  CHECK(level_of(control_event{event_action::pause, {}, false, "root"}) == 1);
-  CHECK(level_of(note_deed{}) == 2);
-  CHECK(level_of(add_key{"n", "h", key_role::caller}) == 4);
-  CHECK(level_of(add_key{"n", "h", key_role::admin}) == 1);
   define_event definition;
   CHECK(level_of(definition) == 1);
-  definition.definition.identity = identity_mode::anonymous;
-  CHECK(level_of(definition) == 1);
-  definition.definition.identity = identity_mode::keyed;
-  CHECK(level_of(definition) == 4);
-  definition.definition.identity = identity_mode::trusted;
-  definition.force = true;
-  CHECK(level_of(definition) == 4);
   definition.definition.cancel_until.never = true;
   CHECK(level_of(definition) == 5);
   CHECK(level_of(cancel_reservation{{}, true}) == 1); // older programs skip the field and decide the same

@@ -46,11 +46,10 @@ using process_ptr = std::shared_ptr<sim_process>;
 class world {
 public:
   world(std::uint64_t seed, weather kind, planted_bug bug) : dice_{seed}, kind_{kind}, bug_{bug} {
-    level_ = seed % 3 == 0 ? 4 : 5;
     terms_.url = "https://shop.example/";
     terms_.retry_seconds = 86'400;
     terms_.types = {kind == weather::flood || seed % 4 < 2 ? "notice" : "reservation"};
-    terms_.concurrency = kind != weather::flood && seed % 4 == 2 && level_ == 5 ? 16 : 0;
+    terms_.concurrency = kind != weather::flood && seed % 4 == 2 ? 16 : 0;
     apply(domain::add_consumer{"hook", terms_, {}, "add"});
     draw_habits();
     draw_feed();
@@ -172,11 +171,10 @@ private:
   static wall_time wall_at(std::int64_t ms) { return wall_time_from_ms(1'800'000'000'000 + ms); }
 
   sender_time time() const {
-    return {host_time{milliseconds{now_}}, wall_at(now_), level_,
-            bug_ == planted_bug::ignores_purges ? 0 : purge_version_};
+    return {host_time{milliseconds{now_}}, wall_at(now_), bug_ == planted_bug::ignores_purges ? 0 : purge_version_};
   }
 
-  entry_time entry() const { return {log_time_from_ms(now_), wall_at(now_), level_}; }
+  entry_time entry() const { return {log_time_from_ms(now_), wall_at(now_), domain::feature_level()}; }
 
   void after(std::int64_t delay, std::function<void()> what) { agenda_.emplace(now_ + delay, std::move(what)); }
 
@@ -244,8 +242,6 @@ private:
   }
 
   void report(const process_ptr& p, domain::report_sent sent) {
-    if (sent.level() > level_)
-      fail("bounds", "a report needs a feature level that is not active");
     std::erase_if(sent.outcomes, [this](const domain::fact_outcome& o) {
       return o.kind == domain::outcome_kind::skipped ? bug_ == planted_bug::drops_skipped
                                                      : bug_ == planted_bug::drops_failures && !o.reason.empty();
@@ -403,7 +399,6 @@ private:
   simulation::chance dice_;
   weather kind_;
   planted_bug bug_;
-  std::uint32_t level_ = 0;
   std::int64_t now_ = 0;
   std::multimap<std::int64_t, std::function<void()>> agenda_;
   domain::consumer_terms terms_;

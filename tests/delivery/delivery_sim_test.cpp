@@ -47,7 +47,7 @@ TEST_CASE("delivery simulation: outages, crashes and two senders break no promis
 
 TEST_CASE("delivery simulation: 1 000 notices a virtual second pass a recipient that never answers",
           "[delivery][sim]") {
-  auto got = delivery_sim::run(GENERATE(0u, 1u), weather::flood); // at feature levels 4 and 5
+  auto got = delivery_sim::run(1, weather::flood);
   INFO(got.detail);
   REQUIRE_THAT(got.checker, Catch::Equals(""));
   CHECK(got.delivered == 7'000);

@@ -55,7 +55,7 @@ TEST_CASE("progress_report: a concurrent failure does not end the stored Retry-A
   entity.apply({now, 1}, domain::add_consumer{"hook", terms_for({"notice"}), {}}, out);
   const auto& hook = entity.state().all.at("hook");
   domain::report_sent report{"hook", hook.generation, {}};
-  collect_progress(jobs, letter_list_of({}, now.level), {{}, now.level, 1, 30s}, report);
+  collect_progress(jobs, letter_list_of({}), {{}, 1, 30s}, report);
   entity.apply({now, 2}, report, out);
   CHECK(hook.failures == 2);
   CHECK(hook.rests_until == now.wall + 30s);

@@ -51,7 +51,6 @@ TEST_CASE("catalogue: an event's seed survives a restore and new keys, and is no
           "[domain][catalogue]") {
   test_catalogue live;
   live.found("keys", 1, 4);
-  CHECK(sale_seed_of(live.published, "show") == 0);
   auto backup = live;
   live.machine = catalogue{[&] {
     auto state = live.machine.state();

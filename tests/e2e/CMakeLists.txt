@@ -19,9 +19,9 @@ function(e2e_test suite)
   set(undeclared ${undeclared} PARENT_SCOPE)
 endfunction()
 
-# The node as it was at the first feature level, for upgrade_test.
-sluice_program(sluiced-level-1 SOURCES programs/level_1.cpp LINKS sluiced_main)
-set_target_properties(sluiced-level-1 PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/level-1")
+# The node at the last release's feature level, for upgrade_test.
+sluice_program(sluiced-level-8 SOURCES programs/level_8.cpp LINKS sluiced_main)
+set_target_properties(sluiced-level-8 PROPERTIES OUTPUT_NAME sluiced RUNTIME_OUTPUT_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/level-8")
 
 # A node whose state machines fail on request, for fault_test.
 sluice_program(sluiced-faulty SOURCES programs/faulty_entities.cpp LINKS sluiced_main)
@@ -46,7 +46,7 @@ set_target_properties(shifted-clock count-allocations PROPERTIES PREFIX "" LIBRA
 
 # What suites may use beyond the programs of tools/run. Those of the basic check do without, so that it builds less.
 add_custom_target(e2e_programs)
-add_dependencies(e2e_programs sluice-bench sluiced-level-1 sluiced-faulty spoil-state store-text folder-search shifted-clock count-allocations manual)
+add_dependencies(e2e_programs sluice-bench sluiced-level-8 sluiced-faulty spoil-state store-text folder-search shifted-clock count-allocations manual)
 
 e2e_test(contract_test TIMEOUT 120)
 e2e_test(contract_booking_test TIMEOUT 120)
@@ -161,8 +161,8 @@ e2e_test(two_calls_test TIMEOUT 240 KIND cluster CHECKS basic full)
 e2e_test(procedures_test TIMEOUT 1800 KIND load CHECKS procedures)
 
 # These need the programs of earlier releases. The full check skips these cases unless the programs are there.
+e2e_test(release_upgrade_test TIMEOUT 600 KIND load CHECKS releases)
 foreach(release IN LISTS SLUICE_RELEASES)
-  e2e_test(release_upgrade_test NAME upgrade_from_${release} TIMEOUT 600 KIND load CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release})
   e2e_test(release_data_test NAME data_of_${release} TIMEOUT 400 KIND cluster CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release})
   e2e_test(support_test NAME support_after_${release} TIMEOUT 240 CHECKS releases ENVIRONMENT SLUICE_RELEASE=${release}
     OPTIONS OnOneNode.test_what_a_release_stored_is_found)

@@ -34,7 +34,6 @@ TEST_CASE("assets: a picture must be an image, and every node must know the sett
   for (std::string bytes : {"PGh0bWw+", "iVBORw0KGgo=", "/9j/2gAB", "UklGRv8AAABXRUJQ", "PGh0bWw+PHN2Zz48L3N2Zz4="})
     CHECK_THROWS_WITH(test_node{}.put_event("show", {}, R"("picture":"data:image/png;base64,)" + bytes + '"'),
                       Catch::Contains("/picture"));
-  CHECK_THROWS_WITH(test_node{6}.put_event("show", {}, about), Catch::Contains("level 7"));
 }
 
 } // namespace asset_routes_test

@@ -168,8 +168,6 @@ TEST_CASE("languages: mistakes in the file are refused with their fix", "[http][
   CHECK_THAT(put(node, R"("languages":["de"],"translations":{"de":{"names":{"Show":"a\nb"}}})").body,
              Contains("must not contain"));
   CHECK(node.get("/api/v1/events/show").status == 404);
-  test_node old{7};
-  CHECK_THAT(put(old, R"("languages":["de"])").body, Contains("needs feature level 8"));
 }
 
 } // namespace language_routes_test

@@ -75,4 +75,11 @@ TEST_CASE("services: a failed backup says why, and invites a retry only if that 
   CHECK(failed.field("Retry-After").empty());
 }
 
+TEST_CASE("services: a command of a feature level that is not active is refused", "[http]") {
+  test_node node{domain::repair_level - 1, domain::repair_level - 1};
+  auto refused = node.post("/admin/v1/cluster/actions/repair", R"({"afterSeconds":60})", test_node::admin_key);
+  CHECK(refused.problem() == "409 ACTION_NOT_ALLOWED");
+  CHECK(refused.text("/cause") == "FEATURE_LEVEL");
+}
+
 } // namespace node_services_test

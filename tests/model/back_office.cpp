@@ -71,7 +71,7 @@ public:
     all.each(all.number_of(id).value(), std::nullopt, [&](std::uint64_t, const bookings::booking& known) {
       reconciliation::provider_payment payment;
       payment.take(read, known.changed);
-      if (auto change = reconciliation::unrecorded_change(known, payment, models_.catalogue()->feature_level)) {
+      if (auto change = reconciliation::unrecorded_change(known, payment)) {
         reports_.emplace_back(entity_ref::of_session(id.event(), known.last.user), codec::encode(*change));
         repeat_report(reports_.size() - 1);
       }
@@ -107,11 +107,11 @@ private:
 
   void verify(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override {
     auto view = models_.find(event);
-    done(audit::verify_event(feed_of(event), *view, *view->plan(), older, domain::feature_level()));
+    done(audit::verify_event(feed_of(event), *view, *view->plan(), older));
   }
 
   void audit(event_number event, const std::optional<facts_seal>& older, rpc::on_text done) override {
-    done(audit::audit_event(feed_of(event), older, domain::feature_level()));
+    done(audit::audit_event(feed_of(event), older));
   }
 
   void run(const rpc::sale_request& request, rpc::on_text done) override {

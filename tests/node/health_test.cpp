@@ -65,11 +65,9 @@ TEST_CASE("health: the statuses of other nodes become findings", "[node]") {
   three_nodes nodes;
   CHECK(nodes.codes().empty());
 
-  SECTION("a node without connections has broken links, unless its version does not report them") {
+  SECTION("a node without connections has broken links") {
     nodes.statuses[3].clear_connected_nodes();
     CHECK(nodes.codes() == texts{"LINK_BROKEN", "LINK_BROKEN"});
-    nodes.statuses[3].set_reports_health(false);
-    CHECK(nodes.codes().empty());
   }
   SECTION("its resources and its provider") {
     nodes.statuses[2].set_disk_free(std::uint64_t{1} << 30);

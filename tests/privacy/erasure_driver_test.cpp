@@ -82,7 +82,7 @@ struct small_cluster final : privacy::cluster_access {
     return done{};
   }
 
-  reply redact_letters(const std::string&) override {
+  reply redact_letters() override {
     trimmed.clear();
     return fails() ? unavailable() : done{};
   }
@@ -139,10 +139,10 @@ struct small_cluster final : privacy::cluster_access {
 TEST_CASE("driver: whichever call fails, another node's driver finishes with the same aliases", "[privacy]") {
   small_cluster cluster;
   cluster.request_ann();
-  auto failing = GENERATE(range(0, 14));
+  auto failing = GENERATE(range(0, 13));
   cluster.calls_until_failure = failing;
   auto failure = cluster.new_driver().step({});
-  CHECK(failure.empty() == (failing == 13));
+  CHECK(failure.empty() == (failing == 12));
   cluster.calls_until_failure = -1;
   CHECK(cluster.new_driver().step({}).empty());
   CHECK_FALSE(cluster.names("ann"));

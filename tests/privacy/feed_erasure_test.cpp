@@ -35,7 +35,6 @@ struct stored_feed {
   test::temp_folder folder;
   std::optional<storage::rocks_store> store{storage::rocks_settings{folder.path()}};
   log_index last = 0;
-  std::uint32_t level = free_text_level;
   std::optional<audit::sealer> sealer;
 
   void add(event_number event, const std::vector<fact>& facts) {
@@ -62,8 +61,7 @@ struct stored_feed {
     auto mark_of = [](event_number, const user_joined& j) {
       return j.mark.empty() ? "mark" + std::to_string(j.user.size()) : j.mark;
     };
-    return privacy::rewrite_feed({*store, here, write, mark_of, [] { return false; }, level >= free_text_level},
-                                 checkpoint);
+    return privacy::rewrite_feed({*store, here, write, mark_of}, checkpoint);
   }
 
   indexing::event_feed of(event_number event) {
@@ -89,7 +87,7 @@ struct stored_feed {
 
   /// Valid until the next call.
   const audit::sealer& sealed(std::optional<facts_seal> older = {}) {
-    auto& s = sealer.emplace(std::move(older), true, level);
+    auto& s = sealer.emplace(std::move(older));
     of(show).each([&](const indexing::told_fact& f) { s.take(f); });
     return s;
   }
@@ -214,10 +212,8 @@ TEST_CASE("seals: the lasting one holds through an erasure, and the plain one re
   CHECK(feed.sealed(afterwards).holds() == false);
 }
 
-TEST_CASE("rewriter: from level 6 the person's records lose their free text, and the audit log its quotes",
-          "[privacy]") {
+TEST_CASE("rewriter: the person's records lose their free text, and the audit log its quotes", "[privacy]") {
   stored_feed feed;
-  feed.level = GENERATE(erasure_level, free_text_level);
   feed.add(consumers_group,
            {cluster_changed{"webhook paused", "mail", "the server refuses the mail: 552 Lee is full", {}}});
   feed.refund("ann", "Mrs Lee called");
@@ -235,7 +231,7 @@ TEST_CASE("rewriter: from level 6 the person's records lose their free text, and
   feed.add(show, {sold, resolved, exchanged, payment_noted{{}, "ann", "assigned", "Lee showed a receipt"}});
   feed.erase("ann", alias("ann"));
   feed.rewrite(feed.last);
-  CHECK((feed.bytes().find("Lee") == std::string::npos) == (feed.level == free_text_level));
+  CHECK_THAT(feed.bytes(), !Catch::Contains("Lee"));
   CHECK_THAT(feed.bytes(), Catch::Contains("storm") && Catch::Contains("goodwill") && Catch::Contains("mail: 552"));
   CHECK(feed.rewrite(feed.last).records == 0);
 }
@@ -244,9 +240,7 @@ TEST_CASE("seals: a lasting one of level 5 covers free text, and reports its era
   stored_feed feed;
   feed.refund("ann", "Mrs Lee called");
   feed.add(show, {user_joined{{1}, "bob"}});
-  feed.level = erasure_level;
-  auto earlier = feed.sealed().lasting().value();
-  feed.level = free_text_level;
+  auto earlier = feed.sealed(facts_seal{0, std::string(64, '0'), true}).lasting(true).value();
   auto lasting = feed.sealed().lasting().value();
   CHECK(facts_seal_from(to_text(lasting)) == lasting);
   feed.erase("bob", alias("bob"));

@@ -1,4 +1,4 @@
-// What a restored sale waits for from feature level 6, and which bookings stay frozen.
+// What a restored sale waits for, and which bookings stay frozen.
 #include "reconciliation/sale_world.hpp"
 #include "services/reconciliation/payment_rules.hpp"
 #include "services/reconciliation/repair_stock.hpp"
@@ -12,7 +12,7 @@ using namespace sluice::test;
 namespace {
 
 struct restored_world : sale_world {
-  restored_world() : sale_world{"stripe", freeze_level} {}
+  restored_world() : sale_world{"stripe"} {}
 
   /// A payment for seats 0 and 1, of which one was refunded.
   reservation_id lose_half_returned() {
@@ -169,9 +169,9 @@ TEST_CASE("freeze: a refund of value that has moved to another booking is a mism
   old.refunds.emplace_back().moved = 5'000;
   reconciliation::provider_payment payment;
   payment.state = payment_state::refunded;
-  CHECK(reconciliation::differences(old, payment, pin_level).at(0).kind == "PROVIDER_REFUND");
+  CHECK(reconciliation::differences(old, payment).at(0).kind == "PROVIDER_REFUND");
   old.refunds.emplace_back().moved = -5'000;
-  CHECK(reconciliation::differences(old, payment, pin_level).empty());
+  CHECK(reconciliation::differences(old, payment).empty());
 }
 
 TEST_CASE_METHOD(restored_world, "freeze: naming the returned seat releases a booking", "[reconciliation]") {

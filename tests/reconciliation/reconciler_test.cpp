@@ -71,14 +71,14 @@ TEST_CASE("reconciler: a list that lags raises no alarm", "[reconciliation]") {
 }
 
 TEST_CASE("reconciler: an accepted mismatch is reported again when it changes", "[reconciliation]") {
-  sale_world w{{}, GENERATE(4U, 5U)};
+  sale_world w;
   auto id = w.buy("ann", 0);
   auto paid = w.booking_of(id).last.amount;
   w.change(id).report.amount = paid - 10;
   auto wrong = ids{id_of("WRONG_AMOUNT", id)};
   REQUIRE(w.listed() == wrong);
   CHECK(w.listed(false, wrong).empty());
-  CHECK(w.booking_of(id).split().revenue() == (w.catalogue.feature_level == 5 ? paid - 10 : paid));
+  CHECK(w.booking_of(id).split().revenue() == paid - 10);
   w.restart();
   CHECK(w.listed().empty());
   w.change(id).report.amount = paid - 20;
@@ -102,7 +102,7 @@ TEST_CASE("reconciler: a silent provider lifts no stop", "[reconciliation]") {
 
 TEST_CASE("reconciler: a paused leader neither stops nor undoes what its successor sold", "[reconciliation]") {
   sale_world w;
-  w.restore();
+  w.restore({.is_brief = true});
   REQUIRE(w.found().count == 0);
   w.records_seen = w.cluster.facts.size();
   w.buy("ann", 0);
@@ -128,17 +128,6 @@ TEST_CASE("reconciler: a difference that is seen only once is none", "[reconcili
   CHECK(w.listed().empty());
   CHECK(lists == 2);
   CHECK(w.found().count == 0);
-}
-
-TEST_CASE("reconciler: below feature level 5 the event books a lost sale, and sessions are told nothing",
-          "[reconciliation]") {
-  sale_world w{{}, 4};
-  auto lost = w.lose(3);
-  w.lose(4, payment_state::authorised);
-  w.change(w.buy("ann", 0)).report.dispute = dispute_state::won;
-  CHECK(w.listed(true).empty());
-  CHECK(w.booking_of(lost).last.user.empty());
-  CHECK(w.session_calls.empty());
 }
 
 TEST_CASE("scenario 3: a payment on a page is found without a return or a webhook", "[reconciliation]") {
@@ -220,7 +209,7 @@ TEST_CASE("scenario 20: a dashboard refund and a dispute are recorded and named"
 TEST_CASE("reconciler: a dispute follows the provider, and an accepted one does not hide the next",
           "[reconciliation]") {
   using enum dispute_state;
-  sale_world w{"stripe", appeals_level};
+  sale_world w{"stripe"};
   auto id = w.buy("ann", 0);
   w.pass(5min, 1s);
   for (auto state : {inquiry, open, lost, open, won, open, lost, won}) {
@@ -239,7 +228,7 @@ TEST_CASE("reconciler: a dispute follows the provider, and an accepted one does 
 
 TEST_CASE("reconciler: only a read changes a decided dispute", "[reconciliation]") {
   using enum dispute_state;
-  sale_world w{"stripe", appeals_level};
+  sale_world w{"stripe"};
   auto b = w.booking_of(w.buy("ann", 0));
   auto listed = GENERATE(open, lost, inquiry);
   provider_answer read;
@@ -247,22 +236,13 @@ TEST_CASE("reconciler: only a read changes a decided dispute", "[reconciliation]
   provider_payment p;
   p.take(listed_payment{.state = payment_state::captured, .report = {.dispute = listed}}, true);
   p.take(read, b.changed); // the key may not read disputes
-  CHECK(unrecorded_change(b, p, appeals_level).value().report.dispute == listed);
+  CHECK(unrecorded_change(b, p).value().report.dispute == listed);
   b.dispute = won;
-  CHECK_FALSE(unrecorded_change(b, p, appeals_level));
-  CHECK(differences(b, p, appeals_level).empty());
+  CHECK_FALSE(unrecorded_change(b, p));
+  CHECK(differences(b, p).empty());
   read.report.dispute = listed;
   p.take(read, b.changed);
-  CHECK(unrecorded_change(b, p, appeals_level).value().report.dispute == listed);
-}
-
-TEST_CASE("reconciler: below feature level 6 an inquiry is recorded as an open dispute", "[reconciliation]") {
-  sale_world w{"stripe"};
-  auto id = w.buy("ann", 0);
-  w.change(id).report.dispute = dispute_state::inquiry;
-  w.pass(5min, 1s);
-  CHECK(w.booking_of(id).dispute == dispute_state::open);
-  CHECK_THAT(w.reconcile().mismatches.at(0).remedy, Catch::Contains("dashboard"));
+  CHECK(unrecorded_change(b, p).value().report.dispute == listed);
 }
 
 TEST_CASE("reconciler: an event has payments on two accounts", "[reconciliation]") {

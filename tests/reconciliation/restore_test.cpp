@@ -18,19 +18,20 @@ TEST_CASE("scenario 21: nothing is sold until the list has caught up", "[reconci
   auto open = w.lose(5, payment_state::open);
   w.restore();
   CHECK(w.is_secured);
-  CHECK(w.listed() == ids{"catching-up"});
+  CHECK(w.listed() == ids{"restored", "catching-up"});
   w.pass(20s);
   w.restart();
   w.pass(29s);
-  CHECK(w.found().stopped.size() == 3);
+  CHECK(w.found().awaits_list);
   w.pass(3s);
-  CHECK(w.found().stopped == std::vector<block_number>{{1}});
+  CHECK_FALSE(w.found().awaits_list);
+  CHECK(w.found().stopped.size() == 3); // until an operator repairs
   for (const auto& stray : {authorised, open}) {
     CHECK(w.booking_of(stray).last.state == reservation_state::failed);
     CHECK(std::ranges::any_of(
         w.cluster.charges, [&](const charge& c) { return c.reservation == stray && c.step == charge_step::cancel; }));
   }
-  CHECK(w.listed() == ids{id_of("LOST_SALE", paid)});
+  CHECK(w.listed() == ids{id_of("LOST_SALE", paid), "restored"});
   CHECK(w.listed(true).empty());
   CHECK(w.booking_of(paid).last.restored);
   CHECK(w.booking_of(paid).last.account.name == w.placed().definition.payment);
@@ -45,7 +46,7 @@ TEST_CASE("restore: a payment that the list still shows as authorised is not und
   w.pass(31s);
   w.change(id).state = payment_state::captured;
   w.restore();
-  CHECK(w.listed() == ids{id_of("LOST_SALE", id), "catching-up"});
+  CHECK(w.listed() == ids{id_of("LOST_SALE", id), "restored", "catching-up"});
   CHECK(w.session_calls.empty());
 }
 
@@ -73,7 +74,7 @@ TEST_CASE("restore: one repair waits for the list, and settles a seat that was c
 }
 
 TEST_CASE("restore: without a payment list, the sale waits for an operator", "[reconciliation]") {
-  sale_world w{{}, freeze_level};
+  sale_world w;
   w.provider.lag = 30s;
   auto is = GENERATE(list_page::outcome::not_offered, list_page::outcome::failed);
   w.provider.list_habit = [is](const list_query& q) {
@@ -168,7 +169,7 @@ TEST_CASE("restore: no paid seat is ever on sale, whatever the provider and the 
 }
 
 TEST_CASE("restore: a rebuilt booking has the price that was paid", "[reconciliation]") {
-  sale_world w{{}, correction_level};
+  sale_world w;
   auto lost = w.lose(3);
   auto edited = w.placed().definition;
   edited.categories[0].price += GENERATE(1'000, -1'000);
@@ -181,7 +182,7 @@ TEST_CASE("restore: a rebuilt booking has the price that was paid", "[reconcilia
 }
 
 TEST_CASE("restore: each item gets the price that its payment records", "[reconciliation]") {
-  sale_world w{{}, correction_level};
+  sale_world w;
   std::vector<priced_part> paid{{{1}, false, {{3, 0, 1'000}, {4, 0, 1'000}, {5, 0, 3'000}}}};
   auto lost = w.lose(3);
   w.change(lost).metadata = payment_metadata(w.sale(), w.placed(), paid) + time_metadata({}) + price_metadata(paid);
@@ -213,7 +214,7 @@ TEST_CASE("restore: a second payment does not get a cancelled seat that the even
   smaller.sections[0].blocks[0].rows[0].seats.pop_back();
   w.cluster.get<event_reply>(entity_ref::of_event(group::number), define_event{smaller, 42, "test", {}, true});
   w.restore();
-  CHECK(w.listed(true) == ids{id_of("LOST_SALE", second)});
+  CHECK(w.listed(true) == ids{id_of("LOST_SALE", second), "restored"});
   CHECK(w.booking_of(first).last.state == reservation_state::refunded);
   CHECK(w.booking_of(other).last.state == reservation_state::confirmed);
   w.cluster.define(whole);

@@ -117,8 +117,8 @@ public:
   /// If set, snapshots end before this record, as on a leader that was paused.
   std::optional<std::size_t> records_seen;
 
-  explicit sale_world(const std::string& payment = {}, std::uint32_t level = accounts_level) {
-    cluster.now.level = catalogue.feature_level = level;
+  explicit sale_world(const std::string& payment = {}) {
+    cluster.now.level = catalogue.feature_level = feature_level();
     catalogue.epoch = 1;
     auto d = group::two_blocks_and_a_floor();
     d.payment = payment;

@@ -147,6 +147,11 @@ void draw_clock_errors(plan& p, const run_options& options) {
     p.wall_jump_every = 0;
 }
 
+/// Clusters serve at the last release's level or the newest, so only a few runs begin below them, to guard the replay of old logs.
+bool may_begin_old(const run_options& options) {
+  return options.level_max != run_options{}.level_max || mix(options.seed ^ 0x01D) % 8 == 0;
+}
+
 /// Version 0.3 does not keep definitions, removals and erasures apart. Logs of level 6 must be safe without that too.
 void draw_packing(plan& p, const run_options& options) {
   constexpr auto packed_entry = static_cast<std::size_t>(fault::packed_entry);
@@ -156,14 +161,15 @@ void draw_packing(plan& p, const run_options& options) {
     return;
   }
   chance dice{mix(options.seed) ^ 0x9AC4};
-  if (dice.below(5) == 0)
+  bool may_be_old = may_begin_old(options);
+  if (dice.below(5) == 0 && may_be_old)
     p.level_6_from = dice.between(p.level_5_from, std::max(p.level_5_from, p.storm));
   if (dice.below(3) == 0 || p.level_6_from > 0)
     p.cores.is_exclusive = codec::is_exclusive;
   p.pack_every = p.faults[packed_entry] ? dice.between(2'000, 6'000) * ms : 0;
-  if (dice.below(6) == 0)
+  if (dice.below(6) == 0 && may_be_old)
     p.level_7_from = dice.between(p.level_6_from, std::max(p.level_6_from, p.storm));
-  if (dice.below(6) == 0)
+  if (dice.below(6) == 0 && may_be_old)
     p.level_8_from = dice.between(p.level_7_from, std::max(p.level_7_from, p.storm));
   if (dice.below(6) == 0)
     p.level_9_from = dice.between(p.level_8_from, std::max(p.level_8_from, p.storm));
@@ -266,10 +272,10 @@ plan plan::of(const run_options& options) {
   p.wall_jump_every = if_on(fault::wall_jump, 2'000, 15'000) * ms;
   p.digest_every = std::uint64_t{1} << dice.below(4);
   p.replay = dice.below(4) == 0;
-  if (chance late{mix(options.seed) ^ 0x1E7E1}; late.below(5) == 0)
+  if (chance late{mix(options.seed) ^ 0x1E7E1}; late.below(5) == 0 && may_begin_old(options))
     p.level_4_from = late.between(0, p.storm);
   p.level_5_from = p.level_4_from;
-  if (chance late{mix(options.seed) ^ 0x1E7E15}; late.below(5) == 0)
+  if (chance late{mix(options.seed) ^ 0x1E7E15}; late.below(5) == 0 && may_begin_old(options))
     p.level_5_from = late.between(p.level_4_from, p.storm);
   if (p.level_4_from > 0)
     p.late_authorisation = p.slow_capture = 0; // older levels do not look after what they gave up, nor wait so long

@@ -121,13 +121,27 @@ private:
     return *shell;
   }
 
+  /// An old level stands for planted bugs. Its rules would refuse today's commands, but not the same as a tell.
+  partition::inbound inbound_of(const entity_ref& to, const std::string& body) const {
+    if (level < domain::oldest_served_level && to.kind == entity_kind::event)
+      return as_tell<domain::event_message>(body);
+    if (level < domain::oldest_served_level && to.kind == entity_kind::session)
+      return as_tell<domain::session_message>(body);
+    return {0, body, {}};
+  }
+
+  template <class Message>
+  static partition::inbound as_tell(const std::string& body) {
+    return {0, {}, {std::make_shared<const Message>(codec::decode<Message>(body).value())}};
+  }
+
   /// Runs the supersteps of one entry. As in a partition, publications precede the answer.
   void execute_entry(const entity_ref& to, const std::string& body, const partition::origin& from) {
     ++index_;
     std::vector<partition::answer_out> answers;
     std::vector<partition::publication_out> publications;
     std::optional<event_number> removed;
-    std::map<entity_ref, std::vector<partition::inbound>> step{{to, {{0, body, {}}}}};
+    std::map<entity_ref, std::vector<partition::inbound>> step{{to, {inbound_of(to, body)}}};
     while (!step.empty())
       for (auto& [ref, messages] : std::exchange(step, {})) {
         auto done = deliver(ref, std::move(messages));

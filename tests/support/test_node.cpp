@@ -211,7 +211,7 @@ public:
 
 class test_node::host {
 public:
-  explicit host(std::uint32_t level) {
+  host(std::uint32_t rules, std::uint32_t level) {
     edge.limits.trusted_proxies = {*net::address_range::from("127.0.0.1"), *net::address_range::from("10.0.0.0/8")};
     machines.provider = [this](const domain::charge& c) { return provider.answer(c); };
     loops.emplace_back(services);
@@ -219,7 +219,8 @@ public:
     domain::node_entry first;
     first.id = {1};
     first.name = services.node.name;
-    first.feature_level = machines.level = level;
+    first.feature_level = level;
+    machines.level = rules;
     machines.execute(entity_ref::of_catalogue(),
                      codec::encode(domain::found_cluster{"cluster", "keys", crypto::sha256_hex(admin_key), first}));
     auto keys = std::make_shared<const auth::key_ring>(*auth::key_ring::parse(auth::key_ring::generate()));
@@ -279,7 +280,8 @@ public:
 
 test_node::test_node() : test_node{domain::feature_level()} {}
 
-test_node::test_node(std::uint32_t feature_level) : host_{std::make_unique<host>(feature_level)} {}
+test_node::test_node(std::uint32_t rules, std::optional<std::uint32_t> active)
+    : host_{std::make_unique<host>(rules, active.value_or(std::max(rules, domain::oldest_served_level)))} {}
 
 test_node::~test_node() = default;
 

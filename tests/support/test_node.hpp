@@ -70,7 +70,8 @@ public:
 
   /// A founded one-node cluster at the newest feature level. Clients come through a trusted proxy on 127.0.0.1.
   test_node();
-  explicit test_node(std::uint32_t feature_level);
+  /// Its machines follow the `rules` of this level. The routes see a level at which a cluster serves, or else `active`.
+  explicit test_node(std::uint32_t rules, std::optional<std::uint32_t> active = {});
   ~test_node();
 
   /// Sends a request, and runs the node until it is idle. No time passes.

@@ -1,6 +1,10 @@
 // What sluicectl makes of a node's account of its cluster.
 #include "sluicectl/cluster/cluster_text.hpp"
 
+#include "platform/diagnosis/diagnose.hpp"
+#include "platform/diagnosis/finding_json.hpp"
+#include "sluicectl/cli/fields.hpp"
+
 #include <catch2/catch.hpp>
 
 #include <algorithm>
@@ -12,15 +16,60 @@ using namespace sluice::ctl;
 
 namespace {
 
-json::document json(std::string text) {
+/// The part of a node's observation that its account shows.
+diagnosis::cluster_observation observation_in(const json::document& cluster) {
+  auto number = [](const json::document& of, const char* name) {
+    return static_cast<std::uint32_t>(number_in(of, name));
+  };
+  diagnosis::cluster_observation o{.replication = number(cluster, "replication"),
+                                   .feature_level = number(cluster, "featureLevel")};
+  for (const auto& n : list_in(cluster, "nodes"))
+    if (auto free = static_cast<std::uint64_t>(number_in(n, "diskFreeBytes")); text_in(n, "state") != "REMOVED")
+      o.nodes.push_back({.id = number(n, "id"),
+                         .name = text_in(n, "name"),
+                         .address = text_in(n, "peerAddress"),
+                         .version = text_in(n, "version"),
+                         .is_draining = text_in(n, "state") == "DRAINING",
+                         .is_reachable = flag_in(n, "reachable"),
+                         .feature_level = number(n, "featureLevel"),
+                         .disk_free = free,
+                         .is_disk_low = free < disk_worth_telling,
+                         .is_memory_full = flag_in(n, "memoryFull")});
+  for (const auto& p : list_in(cluster, "partitions")) {
+    auto& seen = o.partitions.emplace_back(diagnosis::partition_observation{.id = number(p, "id"),
+                                                                            .leader = number(p, "leader"),
+                                                                            .term = number(p, "term"),
+                                                                            .applied = number(p, "index")});
+    for (const auto& voter : list_in(p, "voters"))
+      seen.voters.push_back(static_cast<std::uint32_t>(voter.integer));
+    for (const auto& r : list_in(p, "replicas")) {
+      seen.replicas.push_back({.node = number(r, "node"),
+                               .is_learner = text_in(r, "kind") == "LEARNER",
+                               .is_rejoining = flag_in(r, "rejoining"),
+                               .is_halted = flag_in(r, "halted"),
+                               .applied = number(r, "index"),
+                               .lag = number(r, "lag")});
+      if (p.find("voters") == nullptr && !seen.replicas.back().is_learner)
+        seen.voters.push_back(number(r, "node"));
+    }
+  }
+  return o;
+}
+
+/// Unless it has findings, it gets those that a node would report.
+json::document json(const std::string& text) {
   auto parsed = json::parse_json(text);
   REQUIRE(parsed);
+  if (parsed->find("findings") == nullptr)
+    parsed->fields.push_back(
+        {"findings", *json::parse_json(diagnosis::to_json(diagnosis::diagnose_cluster(observation_in(*parsed))))});
   return *parsed;
 }
 
 /// Three members that hold both partitions; words in it are exchanged to make it worse.
 std::string healthy() {
-  return R"({"clusterId":"sluice-1","epoch":2,"version":"1.0","replication":3,"nodes":[
+  return R"({"clusterId":"sluice-1","epoch":2,"version":"1.0","replication":3,"featureLevel":8,
+    "repairAfterSeconds":300,"nodes":[
     {"id":1,"name":"a","role":"MEMBER","state":"ACTIVE","peerAddress":"10.0.0.1:7070","httpAddress":"10.0.0.1:8080",
      "version":"1.0","reachable":true,"diskFreeBytes":53687091200},
     {"id":2,"name":"b","role":"MEMBER","state":"ACTIVE","peerAddress":"10.0.0.2:7070","httpAddress":"10.0.0.2:8080",
@@ -53,7 +102,8 @@ TEST_CASE("cluster status: of a healthy cluster there are tables, and nothing to
   CHECK(cluster_troubles(d).empty());
   CHECK(cluster_notes(d).empty());
   CHECK(cluster_lines(d) ==
-        lines{"cluster      sluice-1, epoch 2", "version      1.0", "replication  3", "",
+        lines{"cluster      sluice-1, epoch 2", "version      1.0", "replication  3", "features     level 8",
+              "repair       after 5 min", "",
               "NODE  ID  ROLE    STATE   REACHABLE  PEER ADDRESS   HTTP ADDRESS   VERSION  DISK FREE",
               "a      1  member  active  yes        10.0.0.1:7070  10.0.0.1:8080      1.0  50.0 GiB",
               "b      2  member  active  yes        10.0.0.2:7070  10.0.0.2:8080      1.0  50.0 GiB",
@@ -177,13 +227,6 @@ TEST_CASE("cluster status: what goes on is told, too", "[tools][cluster]") {
   }
 }
 
-TEST_CASE("cluster status: an older node that says less is no alarm", "[tools][cluster]") {
-  auto d = json(R"({"clusterId":"c","version":"0.9","nodes":[{"id":1,"listen":"127.0.0.1:8080","state":"SERVING"}],
-                    "partitions":[{"id":0,"leader":1,"term":1,"index":7}]})");
-  CHECK(cluster_troubles(d).empty());
-  CHECK(cluster_lines(d).back() == "        0  node 1     1      7    0");
-}
-
 TEST_CASE("cluster status: who has just come and said nothing yet is not well", "[tools][cluster]") {
   auto text = with(healthy(), R"({"id":1,"leader":2,)", R"({"id":1,"voters":[1,2,3],"leader":2,)");
   CHECK(cluster_troubles(json(text)).empty());
@@ -199,33 +242,17 @@ TEST_CASE("cluster status: a node without memory is told, and what to do", "[too
   CHECK(told[0].find("--memory-limit-mib") != std::string::npos);
 }
 
-TEST_CASE("cluster status: below feature level 5 it says that the cancellation deadline is not enforced",
+TEST_CASE("cluster status: a level that all nodes support is a warning, which holds up no restart",
           "[tools][cluster]") {
-  auto text = with(healthy(), R"("epoch":2)", R"("epoch":2,"featureLevel":4)");
-  for (const char* name : {"a", "b", "c"})
+  auto text = healthy();
+  for (const char* name : {"a", "b", "c"}) {
+    CHECK(sale_troubles(json(text)).empty());
     text = with(text, R"("name":")" + std::string{name} + R"(","role")",
-                R"("featureLevel":5,"name":")" + std::string{name} + R"(","role")");
-  auto notes = cluster_notes(json(text));
-  REQUIRE(notes.size() == 2);
-  CHECK(notes[0].find("activate-feature 5") != std::string::npos);
-  CHECK(notes[1].find("buyers can cancel") != std::string::npos);
-  CHECK(cluster_notes(json(with(text, R"("featureLevel":4)", R"("featureLevel":5)"))).empty());
-}
-
-TEST_CASE("cluster status: what all nodes understand and nobody began to use is told", "[tools][cluster]") {
-  auto text = with(healthy(), R"("epoch":2)", R"("epoch":2,"featureLevel":2)");
-  for (const char* name : {"a", "b", "c"})
-    text = with(text, R"("name":")" + std::string{name} + R"(","role")",
-                R"("featureLevel":3,"name":")" + std::string{name} + R"(","role")");
-  auto d = json(text);
-  CHECK(cluster_lines(d)[3] == "features     level 2");
-  CHECK(cluster_notes(d) ==
-        lines{"all nodes support feature level 3: use it with: sluicectl cluster activate-feature 3; older versions "
-              "cannot join after that"});
-  CHECK(cluster_notes(json(with(text, R"("featureLevel":3,"name":"b")", R"("featureLevel":2,"name":"b")"))).empty());
-  CHECK(cluster_notes(json(with(text, R"("featureLevel":3,"name":"b")", R"("name":"b")"))).empty());
-  CHECK(cluster_notes(json(with(text, R"("featureLevel":2)", R"("featureLevel":3)"))).empty());
-  CHECK(cluster_troubles(d).empty());
+                R"("featureLevel":9,"name":")" + std::string{name} + R"(","role")");
+  }
+  CHECK_THAT(sale_troubles(json(text)).at(0), Catch::Contains("sluicectl cluster activate-feature 9"));
+  CHECK(cluster_troubles(json(text)).empty());
+  CHECK(sale_troubles(json(with(text, R"("featureLevel":8)", R"("featureLevel":9)"))).empty());
 }
 
 TEST_CASE("cluster status: it shows the findings of a node that reports them", "[tools][cluster]") {

@@ -133,7 +133,7 @@ TEST_CASE("plan: seats keep their positions, through the event file and back", "
   errors.clear();
   CHECK(event_file::read_event_file(json(event_file::write_event_file(made.definition)), errors) == made.definition);
   CHECK(domain::difference(made.definition, again).empty());
-  domain::forget_positions(again);
+  again.sections.at(0).blocks.at(0).rows.at(0).at.clear();
   CHECK(domain::difference(made.definition, again).size() == 1);
 }
 

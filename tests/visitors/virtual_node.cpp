@@ -107,7 +107,7 @@ private:
     if (event_->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
       return;
     auto exempt = event_->with_board([this](const auto& board) { return front_.update(watched_, board); });
-    auto due = admission::due_soon(*event_, node_.services().models.catalogue()->feature_level);
+    auto due = admission::due_soon(*event_);
     if (!due)
       return;
     for (auto t : visitors_)

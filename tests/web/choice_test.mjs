@@ -13,7 +13,6 @@ import { seeded } from './world.mjs';
 
 const monday = (from, until) => [{ weekday: 0, from, until }];
 const event = {
-  featureLevel: 5,
   limitPerUser: 4,
   creditsPerUser: 6,
   categories: [{ id: 'course', price: 0 }, { id: 'stalls', price: 5000 }, { id: 'shop', price: 900, limitPerUser: 2 }],
@@ -100,11 +99,7 @@ test('sizes are one entry, but the sections of a course are not', () => {
   assert.equal(sizeName({ name: 'Hoodies for two' }, entries[4].group), 'Hoodies for two');
 });
 
-test('a stored request for the best seats is dropped while the cluster does not know them', () => {
-  for (const featureLevel of [4, undefined]) assert.equal(new Choice({ ...event, featureLevel }, { best: { counts: { '': 2 } } }).body(), null);
-});
-
-test('a hold has the form of version 0.2 wherever there is one', () => {
+test('a hold has its shortest form', () => {
   const body = (items, best) => wire(new Choice(event, { items, best }).body());
   assert.equal(body([]), null);
   assert.deepEqual(body([seat('1'), seat('2')]), { seats: ['1', '2'] });
@@ -148,7 +143,6 @@ test('the sections of a course are no product with sizes', () => {
 });
 
 const linked = {
-  featureLevel: 8,
   limitPerUser: 3,
   categories: [{ id: 'course', price: 0 }],
   groups: [{ id: 'lecture', requires: ['labs'] }, { id: 'labs', requires: ['lecture'] }, { id: 'cars', extra: true, requires: ['admission'] }, { id: 'room', capacity: 9 }],

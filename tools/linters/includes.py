@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Checks the structure of the source: layers, cycles, include paths, namespaces and the size of folders. Every target has the
-whole tree on its include path, so the compiler does not."""
+"""Checks the structure of the source: layers, cycles, include paths, namespaces, old feature levels and the size of folders.
+Every target has the whole tree on its include path, so the compiler does not."""
 import collections
 import graphlib
 import pathlib
@@ -34,6 +34,11 @@ PURE_FOLDERS = {
 
 # The top folders of the domain. Each may include itself and the first.
 DOMAIN_FOLDERS = ["model", "event", "session", "stock", "catalogue"]
+
+# Only code that executes or restores old logs may know a feature level below the one at which a cluster serves.
+LEVELS = pathlib.Path("src/domain/model/feature_level.hpp")
+KNOWS_OLD_LEVELS = ("src/domain/", "src/base/core/time/", "cluster/partition/", "actors/entity_shell.cpp", "src/services/backup/",
+                    "src/services/control/recover.cpp", "src/services/control/restore.cpp", "tests/")
 
 Uses = dict[str, dict[str, str]]  # for each module, the modules that it includes and one place where it does
 
@@ -97,6 +102,20 @@ def namespace_faults(file: pathlib.Path, lines: list[str], module: str) -> Itera
                 return
 
 
+def old_levels(root: pathlib.Path) -> set[str]:
+    """Also the oldest served level's own constants: they are always active."""
+    text = (root / LEVELS).read_text() if (root / LEVELS).is_file() else ""
+    levels = {name: int(number) for name, number in re.findall(r"uint32_t (\w+_level) = (\d+);", text)}
+    oldest = levels.pop("oldest_served_level", 0)
+    return {name for name, number in levels.items() if number <= oldest}
+
+
+def level_faults(file: pathlib.Path, lines: list[str], old: set[str]) -> Iterator[str]:
+    for number, line in enumerate([] if file.as_posix().startswith(KNOWS_OLD_LEVELS) else lines, 1):
+        for name in sorted(old.intersection(re.findall(r"\w+_level\b", line))):
+            yield f"{file}:{number}: {name} is active in every cluster that serves; delete the check"
+
+
 def cycle_faults(uses: Uses) -> Iterator[str]:
     try:
         graphlib.TopologicalSorter(uses).prepare()
@@ -112,10 +131,12 @@ def faults_in(root: pathlib.Path) -> Iterator[str]:
         if count > FILES_MAX:
             yield f"{folder}: has {count} files of C++ or Python, more than {FILES_MAX}; split it by subject"
     uses: Uses = {}
+    old = old_levels(root)
     for file in files:
         if file.suffix != ".py":
             lines = (root / file).read_text().splitlines()
             yield from include_faults(root, file, lines, uses)
+            yield from level_faults(file, lines, old)
             if module := module_of(file):
                 yield from namespace_faults(file, lines, module.name)
                 if domain_folder_of(file) not in (None, *DOMAIN_FOLDERS):

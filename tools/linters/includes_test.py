@@ -36,6 +36,13 @@ class Rules(unittest.TestCase):
         self.assert_fault({"src/domain/event/a.cpp": '#include "services/audit/audit.hpp"'}, "later layer")
         self.assert_fault({"src/node/a.cpp": '#include "support/fixture.hpp"'}, "later layer")
 
+    def test_a_level_that_is_always_active(self) -> None:
+        levels = {"src/domain/model/feature_level.hpp": "".join(
+            f" constexpr std::uint32_t {name}_level = {number};\n" for name, number in (("oldest_served", 8), ("repair", 8), ("new", 9)))}
+        self.assert_fault({**levels, "src/services/audit/a.cpp": " level >= domain::repair_level"}, "delete the check")
+        self.assertEqual(faults_with({**levels, "src/services/audit/a.cpp": " domain::new_level, domain::oldest_served_level",
+                                      "src/domain/event/a.cpp": " repair_level"}), [])
+
     def test_the_parts_of_another_machine(self) -> None:
         for folder in ("model", "session/payment"):
             self.assert_fault({f"src/domain/{folder}/a.cpp": '#include "domain/event/event.hpp"'}, "part of a machine")

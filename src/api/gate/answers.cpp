@@ -186,10 +186,8 @@ web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t 
   return r;
 }
 
-web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
-                                                bool keeps_fragment) {
-  auto fragment = keeps_fragment ? std::string{} : "#/event/" + std::string{event};
-  auto r = redirect_to(waiting_page_for(event, text_of(h.target())) + fragment);
+web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event) {
+  auto r = redirect_to(waiting_page_for(event, text_of(h.target())));
   r.set("X-Robots-Tag", "noindex");
   return r;
 }

@@ -37,10 +37,9 @@ web::response<web::string_body> answer_for(trouble t, const web::request_header<
 /// For a program whose turn has not come. `position` 0: it is not known.
 web::response<web::string_body> too_early(std::uint64_t position, std::uint64_t retry_ms);
 
-/// To the waiting page, which leads back to where the request wanted to go. `keeps_fragment`: the page finds its event
+/// To the waiting page, which leads back to where the request wanted to go. The page finds its event
 /// in the query, so the redirect needs no fragment, and the browser keeps the visitor's own (RFC 9110, 10.2.2).
-web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event,
-                                                bool keeps_fragment);
+web::response<web::string_body> to_waiting_page(const web::request_header<web::fields>& h, std::string_view event);
 
 /// A temporary redirect that no cache keeps.
 web::response<web::string_body> redirect_to(const std::string& address);

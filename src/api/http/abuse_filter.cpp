@@ -169,7 +169,7 @@ void abuse_filter::uncount(call& c) {
 // ---- allowances -----------------------------------------------------------------------------------------------------
 
 void abuse_filter::identify(const call& c, domain::join& join) {
-  if (!clients_ || services_.models.catalogue()->feature_level < domain::clients_level)
+  if (!clients_)
     return;
   const auto& d = c.plan->definition();
   if (d.has_verified_users() || !c.key_name.empty()) {

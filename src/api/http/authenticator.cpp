@@ -29,14 +29,13 @@ bool may_have_offers(const call& c) {
          c.event->with_board([](const views::serving_board& board) { return board.figures().list_offered > 0; });
 }
 
-auth::claims claims_for(const views::plan_view& plan, auth::claims::kind kind, const auth::token_times& times,
-                        wall_time now) {
+auth::claims claims_for(const views::plan_view& plan, auth::claims::kind kind, const auth::token_times& times) {
   auth::claims who;
   who.is = kind;
   who.audience = plan.definition().id;
   who.event = plan.placed().number;
   who.proven = plan.definition().identity != domain::identity_mode::trusted;
-  who.issued = auth::issue_time(times.issued, plan.placed().names_from, now);
+  who.issued = times.issued;
   who.expires = times.expires;
   return who;
 }
@@ -132,7 +131,7 @@ std::optional<auth::claims> authenticator::recognise(const call& c) {
 auth::claims authenticator::queue_claims(const call& c, const std::string& user, ticket_number ticket) const {
   auto now = services_.clock.wall();
   std::chrono::seconds waiting_ttl{c.plan->definition().admission.waiting_ttl_seconds};
-  auto who = claims_for(*c.plan, auth::claims::kind::queue, auth::queue_token_times(now, waiting_ttl), now);
+  auto who = claims_for(*c.plan, auth::claims::kind::queue, auth::queue_token_times(now, waiting_ttl));
   who.user = user;
   who.ticket = ticket;
   return who;
@@ -141,7 +140,7 @@ auth::claims authenticator::queue_claims(const call& c, const std::string& user,
 auth::claims authenticator::buyer_claims(const views::plan_view& plan, const std::string& user,
                                          const auth::login_ref& login) const {
   auto now = services_.clock.wall();
-  auto who = claims_for(plan, auth::claims::kind::buyer, {now, login.expires}, now);
+  auto who = claims_for(plan, auth::claims::kind::buyer, {now, login.expires});
   who.user = user;
   who.login = login;
   return who;
@@ -153,7 +152,7 @@ auth::claims authenticator::admission_claims(const call& c, const domain::visit_
   auto times = auth::admission_token_times(
       now, {visit.claimed, visit.expires}, std::chrono::seconds{d.admission.visit_seconds()},
       d.gate == domain::gate_mode::renewed, std::chrono::seconds{d.admission.claim_window_seconds});
-  auto who = claims_for(*c.plan, auth::claims::kind::admission, times, now);
+  auto who = claims_for(*c.plan, auth::claims::kind::admission, times);
   who.user = c.who.user;
   who.ticket = visit.ticket;
   who.id = visit.id;

@@ -7,7 +7,6 @@
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
 #include "domain/catalogue/catalogue.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 
 #include <boost/asio/post.hpp>
@@ -32,6 +31,10 @@ bool is_for_staff(const route& r) {
          r.pattern.starts_with("/admin/");
 }
 
+bool is_probe(const route& r) {
+  return r.pattern == "/healthz" || r.pattern == "/readyz" || r.pattern == "/metrics";
+}
+
 /// With a buyer's token, and apart from their position in the queue.
 bool changes_bookings(const route& r) {
   return r.needs.token != token_need::none && r.method != net::method::get &&
@@ -48,6 +51,7 @@ bridge::bridge(asio::io_context& context, bridge_services& services)
       polls_{context}, pushes_{std::make_unique<push_hub>(*this)} {
   crypto::fill_random(&request_prefix_, sizeof(request_prefix_));
   services_.models.add_listener(polls_);
+  requester_.check_levels([this] { return services_.models.catalogue()->feature_level; });
 }
 
 bridge::bridge(asio::io_context& context, bridge_services& services, const std::function<void()>& start_ticks)
@@ -103,6 +107,8 @@ void bridge::handle(net::request& r, net::exchange reply) {
   c->began = clock().steady();
   c->is_logged = request_recorder::is_logged(*c);
   refresh_secrets();
+  if (!auth_.has_secrets() && !is_probe(found) && services_.models.catalogue()->has_old_data())
+    return fail(c, errc::node_not_ready, services_.why_not_ready());
   if (found.role) {
     if (!authorise(c, *found.role))
       return;
@@ -199,7 +205,7 @@ bool bridge::authorise(const call_ptr& c, domain::key_role needed) {
     return false;
   }
   const auto& key = *who->best();
-  if (who->catalogue->feature_level < domain::login_level || !key.is_use_due(clock().wall()))
+  if (!key.is_use_due(clock().wall()))
     return true;
   if (uses_reported_.size() > domain::catalogue::keys_max)
     uses_reported_.clear();
@@ -268,18 +274,6 @@ bool bridge::accept(const call_ptr& c, const std::vector<json::document_error>& 
   return mistakes.empty();
 }
 
-bool bridge::is_active(const call_ptr& c, std::uint32_t needed) {
-  auto active = services().models.catalogue()->feature_level;
-  if (needed <= std::max(active, 1u))
-    return true;
-  auto level = std::to_string(needed);
-  fail(c, errc::action_not_allowed,
-       "this needs feature level " + level + ", and the cluster is at " + std::to_string(active) +
-           "; when every node runs this version: sluicectl cluster activate-feature " + level,
-       cause_member(error_cause::feature_level));
-  return false;
-}
-
 // ---- retries ---------------------------------------------------------------------------------------------------------
 
 bool bridge::is_loading(const call_ptr& c, bool exists) {
@@ -310,16 +304,14 @@ result<domain::idempotency> bridge::once(const call_ptr& c, const json::document
   c->fingerprinted = json::canonical_json(body);
   c->fingerprinted += '\n';
   c->fingerprinted += c->req.path;
-  bool is_sealed = auth_.has_secrets() && services_.models.catalogue()->feature_level >= domain::secrets_level;
-  return is_sealed ? auth_.fingerprints().seal(*key, c->fingerprinted)
-                   : auth::plain_fingerprint(*key, c->fingerprinted);
+  return auth_.has_secrets() ? auth_.fingerprints().seal(*key, c->fingerprinted)
+                             : auth::plain_fingerprint(*key, c->fingerprinted);
 }
 
 rpc::requester::on_reply bridge::or_repeat(const call_ptr& c, rpc::requester::on_reply done) {
   return [this, c, done = std::move(done)](const domain::reply& reply, log_index version) {
     const auto* why = std::get_if<domain::refusal>(&reply);
-    if (why == nullptr || why->why != errc::idempotency_key_reused || !auth_.has_secrets() ||
-        services_.models.catalogue()->feature_level < domain::secrets_level)
+    if (why == nullptr || why->why != errc::idempotency_key_reused || !auth_.has_secrets())
       return done(reply, version);
     auto key = idempotency_key(c->req);
     requester_.ask(entity_ref::of_session(c->who.event, c->who.user),
@@ -368,7 +360,7 @@ void bridge::fail(const call_ptr& c, const error& why) {
 }
 
 void bridge::fail(const call_ptr& c, const domain::refusal& why, std::string_view more) {
-  auto extra = cause_member(received_cause(why.cause, why.detail)).append(more);
+  auto extra = cause_member(why.cause).append(more);
   if (!why.seats.empty() && c->plan) {
     extra += ",\"seats\":";
     json::json_writer w{extra};

@@ -85,8 +85,6 @@ public:
   bool is_current(const call_ptr& c);
   /// The body has no mistakes.
   bool accept(const call_ptr& c, const std::vector<json::document_error>& mistakes);
-  /// The cluster has reached this feature level.
-  bool is_active(const call_ptr& c, std::uint32_t needed);
 
   // ---- retries ----
 

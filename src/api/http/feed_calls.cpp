@@ -20,8 +20,6 @@ rpc::requester::on_reply or_refuse(bridge& b, const call_ptr& c,
 }
 
 void with_consumer_terms(bridge& b, const call_ptr& c, std::function<void(std::vector<domain::consumer_terms>)> go_on) {
-  if (b.services().models.catalogue()->feature_level < domain::consumers_level)
-    return go_on({});
   b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{},
                      or_refuse(b, c, [go_on = std::move(go_on)](const auto& all) { go_on(domain::terms_of(all)); }));
 }
@@ -39,10 +37,6 @@ bool lacks_mail(bridge& b, const std::string& event) {
   const auto* mail = b.services().node.mail;
   auto all = mail != nullptr ? mail->known_terms() : nullptr;
   return all && !domain::can_notify(*all, event);
-}
-
-bool has_feed(bridge& b, const call_ptr& c) {
-  return b.has_secrets(c) && b.is_active(c, domain::consumers_level);
 }
 
 std::string cluster_of(bridge& b) {

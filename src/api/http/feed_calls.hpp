@@ -33,8 +33,6 @@ void with_mail(bridge& b, const call_ptr& c, std::function<void()> go_on);
 /// Whether none did a second ago.
 bool lacks_mail(bridge& b, const std::string& event);
 
-/// Whether the cluster has the feature level for all this. False: the call was answered.
-bool has_feed(bridge& b, const call_ptr& c);
 std::string cluster_of(bridge& b);
 
 /// Refuses other query parameters than these, and repeated ones: a misspelt filter must not read as no filter. False: the call was answered.

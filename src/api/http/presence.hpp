@@ -2,7 +2,6 @@
 #pragma once
 
 #include "base/net/request.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/auth/tokens.hpp"
 #include "platform/rpc/requester.hpp"
 #include "platform/views/read_models.hpp"
@@ -10,8 +9,8 @@
 namespace sluice::http {
 
 /// A page that nobody looks at has sent the request, so it is no sign of life.
-inline bool is_background(const net::request& r, const views::read_models& models) {
-  return r.parameter("background") == "true" && models.catalogue()->feature_level >= domain::kept_turn_level;
+inline bool is_from_hidden_page(const net::request& r) {
+  return r.parameter("background") == "true";
 }
 
 /// Whoever was away is back by that.

@@ -90,8 +90,7 @@ inline entity_at<entity_kind::session> session_of(const call_ptr& c) {
   return entity_ref::of_session(c->who.event, c->who.user);
 }
 
-/// Records an operator's action in the cluster's audit, then calls `then`, even if recording failed. Below feature
-/// level 2, whose programs cannot read such records, it records nothing.
+/// Records an operator's action in the cluster's audit, then calls `then`, even if recording failed.
 void note(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, const std::string& detail,
           std::function<void()> then);
 

@@ -20,7 +20,7 @@ void read_without_token(bridge& b, event_number event, const reservation_id& id,
 }
 
 /// Calls `then` with the session, on the bridge's thread. If there is none, it answers the call itself: with `unknown`, or with
-/// the error of a cluster that is unavailable or below feature level 5. `c->event` must be set.
+/// the error of a cluster that is unavailable. `c->event` must be set.
 template <class Id, class Then>
 void with_owner(bridge& b, const call_ptr& c, const Id& id, errc unknown, Then then) {
   auto event = c->event->number();

@@ -64,8 +64,6 @@ void propose_identity(bridge& b, const call_ptr& c, const domain::note_identity&
 
 void after_noting_identity(bridge& b, const call_ptr& c, const std::function<void()>& go_on) {
   const auto& d = c->plan->definition();
-  if (b.services().models.catalogue()->feature_level < domain::eligibility_level)
-    return go_on();
   domain::note_identity command{c->who.user};
   if (auto login = d.provider.login.empty() ? std::nullopt : cookie_login(b, c->req);
       login && login->provider == d.provider.login && login->user == command.user)
@@ -80,7 +78,7 @@ void after_noting_groups(bridge& b, const call_ptr& c, const auth::user_claim& u
                       (!user.claims.empty() || std::ranges::any_of(d.buyer_groups, [](const auto& group) {
                         return !group.conditions().empty();
                       }));
-  if (user.login || !reads_claims || b.services().models.catalogue()->feature_level < domain::eligibility_level)
+  if (user.login || !reads_claims)
     return go_on();
   propose_identity(b, c, {user.user, true, user.groups, user.claims}, go_on);
 }

@@ -14,8 +14,8 @@ void answer_ticket(bridge& b, const call_ptr& c, const views::ticket_view& v, un
   r.body.reserve(512);
   json::json_writer w{r.body};
   views::write_entry_fields(w.begin_object(), v, token, receipt);
-  views::write_turn_terms(w, b.services().models, v);
-  views::write_far_back(w, b.services().models, *c->event, v);
+  views::write_turn_terms(w, v);
+  views::write_far_back(w, *c->event, v);
   w.end_object();
   if (token.empty())
     r.field("ETag", views::etag_of(v));
@@ -46,7 +46,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
   };
 
   auto s = std::make_shared<state>();
-  s->is_background = is_background(c->req, b.services().models);
+  s->is_background = is_from_hidden_page(c->req);
   auto finish = [&b, c, s](const views::ticket_view& v) {
     s->over = true;
     answer_ticket(b, c, v, 200, {});

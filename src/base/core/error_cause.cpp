@@ -24,21 +24,6 @@ constexpr auto cause_codes = std::to_array<cause_text>({
     {error_cause::not_for_live, "NOT_FOR_LIVE"},
 });
 
-constexpr auto released_wordings = std::to_array<cause_text>({
-    {error_cause::key_expired, "the key expired at "},
-    {error_cause::feature_level, "this needs feature level "},
-    {error_cause::access_code, "accessCode: there is no such code"},
-    {error_cause::seats_owned, " held or sold and would be taken from "},
-    {error_cause::seats_owned, "seats are sold; removing it forgets them"},
-    {error_cause::payment_account, "names a payment account "},
-    {error_cause::payment_account, " the payment account "},
-    {error_cause::temporary, "another node leads partition "},
-    {error_cause::temporary, " has no leader right now; try again"},
-    {error_cause::temporary, "the partition's leader does not answer; try again"},
-    {error_cause::temporary, "the event keeps changing partitions; try again"},
-    {error_cause::temporary, "this node is making a backup; try again"},
-});
-
 } // namespace
 
 std::string_view code_of(error_cause cause) {
@@ -49,13 +34,6 @@ std::string_view code_of(error_cause cause) {
 error_cause error_cause_named(std::string_view code) {
   const auto* found = std::ranges::find(cause_codes, code, &cause_text::text);
   return found == cause_codes.end() ? error_cause::none : found->cause;
-}
-
-error_cause received_cause(error_cause sent, std::string_view detail) {
-  for (const auto& [cause, wording] : released_wordings)
-    if (sent == error_cause::none && detail.find(wording) != std::string_view::npos)
-      return cause;
-  return sent;
 }
 
 } // namespace sluice

@@ -29,7 +29,4 @@ constexpr bool is_known(error_cause) {
 std::string_view code_of(error_cause cause);
 error_cause error_cause_named(std::string_view code);
 
-/// The cause that another node has sent. Nodes up to version 0.4 send none, so it is derived from their wording.
-error_cause received_cause(error_cause sent, std::string_view detail);
-
 } // namespace sluice

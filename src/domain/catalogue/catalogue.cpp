@@ -127,7 +127,7 @@ void catalogue::on(const moment& at, const found_cluster& c, effects& out) {
     if (c.first && c.first->id) {
       state_.nodes[c.first->id] = *c.first;
       state_.last_node = std::max(state_.last_node, c.first->id.value);
-      state_.feature_level = std::max(state_.feature_level, c.first->feature_level); // nobody older has to follow
+      raise_level(c.first->feature_level); // nobody older has to follow
     }
     audit(cluster_changed{c.recovered.empty() ? "founded" : "recovered without a majority",
                           c.first ? c.first->name : std::string{},

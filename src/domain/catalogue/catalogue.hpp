@@ -142,6 +142,8 @@ private:
   void on(const moment& at, const change_node& c, effects& out);
   void on(const moment& at, const set_replication& c, effects& out);
   void on(const moment& at, const activate_feature& c, effects& out);
+  /// Also migrates what lower levels have left on their defaults.
+  void raise_level(std::uint32_t level);
   void on(const moment& at, const set_liveness& c, effects& out);
   void on(const moment& at, const set_repair& c, effects& out);
   void raise_replication(effects& out);

@@ -30,6 +30,11 @@ std::uint64_t key_entry::subject() const {
   return hash_of(hash);
 }
 
+void key_entry::end_tokens_at_expiry() {
+  if (tokens == tokens_at_expiry::kept && terms.expires != wall_time{} && can_issue_tokens())
+    tokens = tokens_at_expiry::ending;
+}
+
 std::string_view word_of(key_role role) {
   switch (role) {
   case key_role::viewer:
@@ -64,8 +69,8 @@ void catalogue::on(const moment& at, const add_key& c, effects& out) {
     key.created_by = c.by;
     key.created = at.now.wall;
   }
-  if (at.now.level >= key_expiry_level && key.terms.expires != wall_time{} && key.can_issue_tokens())
-    key.tokens = tokens_at_expiry::ending;
+  if (at.now.level >= key_expiry_level)
+    key.end_tokens_at_expiry();
   changed_ = true;
   audit(cluster_changed{c.terms.is_staff() ? "staff added" : "key added", c.name, audit_detail_of(key), c.by}, out);
   out.push_back(answer{done{}});

@@ -13,6 +13,10 @@ refusal refused(errc why, std::string detail) {
   return {why, std::move(detail), {}};
 }
 
+cluster_changed repair_change(std::uint32_t after_seconds, const std::string& by) {
+  return {"repair changed", {}, after_seconds == 0 ? "off" : "after " + std::to_string(after_seconds) + " s", by};
+}
+
 /// What `join_cluster` and `announce_node` share.
 template <class Command>
 std::optional<refusal> malformed(const Command& c) {
@@ -295,8 +299,7 @@ void catalogue::on(const moment&, const set_replication& c, effects& out) {
 void catalogue::on(const moment&, const set_repair& c, effects& out) {
   if (std::exchange(state_.repair_after_seconds, c.after_seconds) != c.after_seconds) {
     changed_ = true;
-    auto detail = c.after_seconds == 0 ? "off" : "after " + std::to_string(c.after_seconds) + " s";
-    audit(cluster_changed{"repair changed", {}, std::move(detail), c.by}, out);
+    audit(repair_change(c.after_seconds, c.by), out);
   }
   out.emplace_back(answer{done{}});
 }
@@ -341,10 +344,23 @@ void catalogue::on(const moment&, const activate_feature& c, effects& out) {
     out.push_back(answer{refused(errc::node_not_ready, "no member is listed yet; try again")});
     return;
   }
-  state_.feature_level = c.level;
+  auto repair_before = state_.repair_after_seconds;
+  raise_level(c.level);
   changed_ = true;
   audit(cluster_changed{"feature level raised", {}, std::to_string(c.level), c.by}, out);
+  if (state_.repair_after_seconds != repair_before)
+    audit(repair_change(state_.repair_after_seconds, c.by), out);
   out.push_back(answer{done{}});
+}
+
+void catalogue::raise_level(std::uint32_t level) {
+  if (state_.feature_level < new_defaults_level && level >= new_defaults_level) {
+    if (state_.repair_after_seconds == 0)
+      state_.repair_after_seconds = usual_repair_after_seconds;
+    for (auto& [name, key] : state_.keys)
+      key.end_tokens_at_expiry();
+  }
+  state_.feature_level = std::max(state_.feature_level, level);
 }
 
 // ---- looking up -----------------------------------------------------------------------------------------------------

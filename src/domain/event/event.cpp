@@ -15,11 +15,12 @@ event::event(event_number number, event_head head, waiting_room room)
       announcement_{head.announcement}, guard_{std::move(head.guard)}, queue_{std::move(head.queue), std::move(room),
                                                                               std::move(head.clients),
                                                                               is_defined() ? &definition() : nullptr},
-      raffle_{std::move(head.raffle)}, stock_{std::move(head.stock)}, blocks_{std::move(head.blocks)},
-      seats_{std::move(head.seats)}, routing_{std::move(head.routing)}, waitlists_{std::move(head.waitlists)},
-      owners_{std::move(head.owners)}, sales_{head.sales}, payments_{head.payments}, ranking_{head.ranking},
-      cancellation_{std::move(head.cancellation)}, cancelled_areas_{std::move(head.cancelled_areas)},
-      messages_{std::move(head.messages)}, retention_{head.retention}, requests_{std::move(head.requests)} {
+      raffle_{std::move(head.raffle)}, stock_{std::move(head.stock)}, blocks_{std::move(head.blocks)}, seats_{std::move(
+                                                                                                           head.seats)},
+      routing_{std::move(head.routing)}, waitlists_{std::move(head.waitlists)}, owners_{std::move(head.owners)},
+      sales_{head.sales}, payments_{head.payments}, ranking_{head.ranking}, cancellation_{std::move(head.cancellation)},
+      cancelled_areas_{std::move(head.cancelled_areas)}, messages_{std::move(head.messages)},
+      retention_{head.retention}, requests_{std::move(head.requests)}, recount_{head.recount} {
   if (is_defined())
     stock_.follow(*placement_.current());
 }
@@ -45,7 +46,8 @@ event_head_view event::head() const {
           .retention = retention_.state(),
           .messages = messages_.state(),
           .requests = requests_,
-          .clients = queue_.clients().state()};
+          .clients = queue_.clients().state(),
+          .recount = recount_.state()};
 }
 
 // ---- the superstep --------------------------------------------------------------------------------------------------
@@ -71,6 +73,7 @@ void event::finish(const moment& at, effects& out) {
   follow_schedule(ctx); // the messages may have opened the sale
   sync_sale_window(ctx);
   start_self_check(ctx);
+  recount_.begin_once(ctx, sales_.last_sale() != wall_time{});
   queue_.admit(ctx, conditions(at.now), waitlists_);
   queue_.follow_lists(waitlists_);
   ranking_.flush(ctx, sales_, stock_.total().confirmed - stock_.admissions().confirmed);
@@ -114,7 +117,7 @@ std::optional<log_time> event::next_deadline(const entry_time& now) const {
   for (auto due :
        {cancellation_.next_deadline(refunds), cancelled_areas_.next_deadline(refunds),
         waitlists_.next_deadline(now.log, sale.phase), waitlists_.next_share_end(now), announcement_.next_deadline(),
-        messages_.next_deadline(), schedule_.next_deadline(definition(), now)})
+        messages_.next_deadline(), recount_.next_deadline(), schedule_.next_deadline(definition(), now)})
     keep_earliest(next, due);
   return next;
 }
@@ -167,6 +170,7 @@ board_update event::board(const entry_time& now, const queue_conditions& sale) {
   waitlists_.describe(update);
   sales_.describe(update);
   payments_.describe(update);
+  recount_.describe(update);
   cancellation_.describe(update);
   return update;
 }

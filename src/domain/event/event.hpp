@@ -10,6 +10,7 @@
 #include "domain/event/event_context.hpp"
 #include "domain/event/event_placement.hpp"
 #include "domain/event/owner_directory.hpp"
+#include "domain/event/payment/booking_recount.hpp"
 #include "domain/event/payment/payment_totals.hpp"
 #include "domain/event/privacy/event_erasure.hpp"
 #include "domain/event/privacy/retention_tracker.hpp"
@@ -58,6 +59,7 @@ struct basic_event_head {
   Part<holder_messenger::stored> messages;
   Part<request_memory> requests;
   Part<client_table::stored> clients;
+  Part<booking_recount::stored> recount;
 };
 
 template <class T>
@@ -199,6 +201,7 @@ private:
   holder_messenger messages_;
   retention_tracker retention_;
   request_memory requests_; // of operators
+  booking_recount recount_;
   // These three have no stored state.
   definition_review review_;
   event_erasure erasure_;

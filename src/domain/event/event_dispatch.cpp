@@ -159,7 +159,9 @@ void event::on(event_context& ctx, const pulse&) {
   if (!queue_.is_renumbering()) { // or these would find a person under both numbers
     announcement_.advance(ctx, {current, cancellation_.is_cancelled(), sales_.sold() > 0, room(), raffle_.progress(),
                                 owners_, waitlists_.lists()});
-    messages_.advance(ctx, owners_, queue_.book(), schedule_announcement::people_per_step(current, room()));
+    auto sessions = schedule_announcement::people_per_step(current, room());
+    messages_.advance(ctx, owners_, queue_.book(), sessions);
+    recount_.advance(ctx, owners_, queue_.book(), sessions);
   }
   cancelled_areas_.advance(ctx, for_refunds(ctx.now()));
   waitlists_.advance(ctx, current, offer_screen(ctx), cancellation_.is_cancelled());
@@ -375,6 +377,7 @@ void event::remove(event_context& ctx, const std::string& by) {
   messages_ = {};
   retention_ = {};
   requests_ = {};
+  recount_ = {};
   board_.discard_changes();
 }
 

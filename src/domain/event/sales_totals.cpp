@@ -16,6 +16,7 @@ std::uint32_t sales_totals::seats_per_buyer(std::uint32_t limit_per_user) const 
 void sales_totals::add(event_context& ctx, const sale_settled& t) {
   state_.sold = static_cast<std::uint64_t>(static_cast<std::int64_t>(state_.sold) + t.seats);
   state_.revenue += t.amount;
+  state_.test_revenue += t.test_amount;
   if (t.seats > 0) {
     state_.last_sale = ctx.now().wall;
     if (ctx.is_active(schedule_level) && !t.is_by_operator && t.seats > t.extras) {
@@ -47,6 +48,7 @@ void sales_totals::detect_sell_out(event_context& ctx, const stock_counts& stock
 void sales_totals::describe(board_update& board) const {
   board.sold = state_.sold;
   board.revenue = state_.revenue;
+  board.test_revenue = state_.test_revenue;
   board.opened = state_.opened;
   board.sold_out = state_.sold_out;
   board.checked_in = state_.checked_in;

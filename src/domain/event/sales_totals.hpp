@@ -19,6 +19,7 @@ public:
     wall_time opened{};          // zero: not known
     wall_time sold_out{};        // when everything was paid for, the first time; zero: it never was
     std::uint64_t checked_in = 0;
+    std::int64_t test_revenue = 0; // the part of `revenue` that was paid with test accounts
   };
 
   sales_totals() = default;

@@ -11,17 +11,13 @@ namespace sluice::domain {
 /// of another level.
 std::uint32_t feature_level();
 
+/// That of the last release. A cluster is raised to it before it serves anybody, so only old logs have a lower one.
+constexpr std::uint32_t oldest_served_level = 8;
+
 // Level 2.
 
-/// An event can be drained.
-constexpr std::uint32_t drain_level = 2;
 /// Operators' actions are recorded in the cluster's audit log.
 constexpr std::uint32_t cluster_audit_level = 2;
-
-// Level 3.
-
-/// An event can move to another partition.
-constexpr std::uint32_t event_move_level = 3;
 
 // Level 4. From here on, machines also behave by the level of the entry that they execute (`entry_time::level`),
 // so that older entries and older nodes reach the same state.
@@ -44,8 +40,6 @@ constexpr std::uint32_t notices_level = 4;
 constexpr std::uint32_t schedule_level = 4;
 /// A definition cannot take a seat from its owner; blocks know the sale's terms.
 constexpr std::uint32_t seat_ownership_level = 4;
-/// Seats have positions.
-constexpr std::uint32_t seat_positions_level = 4;
 /// Blocks check the limit per user; a hold is extended from its deadline.
 constexpr std::uint32_t hold_terms_level = 4;
 /// A hold can be paid until it expires, even if the sale has closed.
@@ -60,8 +54,6 @@ constexpr std::uint32_t sale_checks_level = 4;
 constexpr std::uint32_t history_level = 4;
 /// Key renewal; join tokens, card numbers and plain fingerprints stay out of the log.
 constexpr std::uint32_t secrets_level = 4;
-/// Consumers of the feed.
-constexpr std::uint32_t consumers_level = 4;
 
 // Level 5. It also has `wall_correction_level`, in base/core/time/wall_correction.hpp.
 
@@ -73,14 +65,10 @@ constexpr std::uint32_t live_settings_level = 5;
 constexpr std::uint32_t sale_settings_level = 5;
 /// Identities from an external provider.
 constexpr std::uint32_t identity_provider_level = 5;
-/// Gate passes name a device.
-constexpr std::uint32_t gate_device_level = 5;
 /// Buyers can cancel only until the event's `cancelUntil`.
 constexpr std::uint32_t cancel_deadline_level = 5;
 /// Payment accounts, redirects, external checkout, refund records, and restores.
 constexpr std::uint32_t accounts_level = 5;
-/// A session lists its holds.
-constexpr std::uint32_t hold_list_level = 5;
 /// Routed holds: rules per buyer, ticket types and buyer groups.
 constexpr std::uint32_t rules_level = 5;
 /// Best available, and seats kept off sale.
@@ -93,8 +81,6 @@ constexpr std::uint32_t waiting_list_level = 5;
 constexpr std::uint32_t box_office_level = 5;
 /// Tickets, check-in, door keys and contact addresses.
 constexpr std::uint32_t tickets_level = 5;
-/// Sales reports.
-constexpr std::uint32_t reports_level = 5;
 /// Erasure and retention of personal data.
 constexpr std::uint32_t erasure_level = 5;
 /// Sender names, overlapping secrets, concurrency, and skipped or deferred records.
@@ -161,12 +147,8 @@ constexpr std::uint32_t access_record_level = 7;
 constexpr std::uint32_t issuer_level = 7;
 /// Revocations; waiting lists skip blocked users; only a verified address gives a role.
 constexpr std::uint32_t revocation_level = 7;
-/// Every node accepts mail from the others.
-constexpr std::uint32_t mail_relay_level = 7;
 /// A capacity can fall below the bookings; waiting lists and holders are notified of an area's new times and credits.
 constexpr std::uint32_t correction_level = 7;
-/// Every node serves a queue's progress, and no leader marks those who follow it as away.
-constexpr std::uint32_t far_back_level = 7;
 /// An event can have a description and a picture.
 constexpr std::uint32_t assets_level = 7;
 /// A message can go to those who had booked a cancelled event or area.
@@ -229,8 +211,12 @@ constexpr std::uint32_t erasing_deletion_level = 9;
 constexpr std::uint32_t mail_backlog_level = 9;
 /// After a restore, a sale also waits for its payments if only its ticket types have prices.
 constexpr std::uint32_t type_prices_level = 9;
+/// Its activation turns repair on, and lets the expiry of older keys end their tokens.
+constexpr std::uint32_t new_defaults_level = 9;
+/// An event counts the open money of all its bookings, and what was paid with test accounts.
+constexpr std::uint32_t recount_level = 9;
 
-/// The level that a program needs to execute this command.
+/// The level that a program needs to execute this command. Those below `checked_commands_level` need not be told apart.
 template <class Command>
 std::uint32_t level_of(const Command& c) {
   if constexpr (requires { c.level(); })

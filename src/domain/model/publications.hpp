@@ -205,6 +205,12 @@ struct board_update {
   open_money open = {};
   std::vector<lot_bound> lots =
       {}; // ascending, of a draw in steps; while it renumbers the queue, `raffle` stays closed
+  // The rest since feature level 9.
+  bool has_begun_recount = false; // see `booking_recount`
+  std::int64_t test_revenue = 0;  // part of `revenue`
+
+  /// A live cluster leaves out what was paid with test accounts.
+  std::int64_t shown_revenue(bool is_test_cluster) const { return is_test_cluster ? revenue : revenue - test_revenue; }
 
   static constexpr std::uint32_t wire_number = 1;
 
@@ -223,7 +229,7 @@ struct board_update {
     f(120, m.list_waiting)(121, m.list_offered);
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
     f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest)(246, m.overflow_waits_ms);
-    f.unless(open_money{}, 247, m.open)(248, m.lots);
+    f.unless(open_money{}, 247, m.open)(248, m.lots)(249, m.has_begun_recount)(250, m.test_revenue);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;
@@ -342,7 +348,10 @@ struct catalogue_update {
   std::string sealed_settings = {};
   std::uint32_t settings_revision = 0;
 
-  /// The one that signs tickets and links. Empty: the catalogue's leader is of a version without tickets.
+  /// The cluster serves nobody until its level has been raised.
+  bool has_old_data() const { return founded && feature_level < oldest_served_level; }
+
+  /// The one that signs tickets and links.
   const std::string& newest_ticket_secret() const {
     return ticket_secrets.newer.empty() ? ticket_secret : ticket_secrets.newer.front();
   }

@@ -79,6 +79,19 @@ void reservation_handle::count_open_money() const {
   ctx_->tell_event(change);
 }
 
+void reservation_handle::report_sale(sale_settled change) const {
+  change.test_amount = record_->counts_as_test ? change.amount : 0;
+  ctx_->tell_event(std::move(change));
+}
+
+void reservation_handle::recount() const {
+  auto& r = *record_;
+  count_open_money();
+  bool was_sold = !r.is_being_paid() && r.state != reservation_state::failed;
+  if (was_sold && r.pay.account.mode == account_mode::test && !std::exchange(r.counts_as_test, true))
+    ctx_->tell_event(sale_settled{.test_amount = split_of(r).revenue()});
+}
+
 void reservation_handle::announce() const {
   if (ctx_->now.level >= open_money_level)
     count_open_money();

@@ -9,6 +9,7 @@
 
 namespace sluice::domain {
 
+struct sale_settled;
 struct session_context;
 
 reservation_reply describe_reservation(const reservation_id& id, const reservation& r);
@@ -35,6 +36,10 @@ public:
   void move_to(reservation_state state) const;
   /// Publishes the reservation to those who watch it, and tells the event how its open money has changed.
   void announce() const;
+  /// Tells the event how its revenue and sold seats have changed.
+  void report_sale(sale_settled change) const;
+  /// Tells the event what it has not counted yet of the open money, and of a payment with a test account.
+  void recount() const;
   /// Answers the current command with the reservation.
   void respond() const;
   /// Records an event of the payment in the feed.

@@ -186,6 +186,7 @@ private:
   void on(const prepare_erasure&) { wake_partners(ctx_, state_); }
   void on(const release_session&) { release_state(ctx_, state_, !requests_.empty()); }
   void on(const adopt_session& t) { adopt_state(ctx_, state_, t); }
+  void on(const recount_bookings&) { state_.reservations.open_each(ctx_, [](reservation_handle r) { r.recount(); }); }
   void on(const rename_partners& t) { replace_partners(state_, *t.aliases); }
 
   // clang-format on

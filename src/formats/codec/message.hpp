@@ -48,7 +48,7 @@ bool is_query_for(entity_kind kind, std::string_view bytes);
 bool is_from_newer_version(std::string_view bytes);
 
 /// Whether the command defines or removes an event, or erases users of it. A leader puts only one of these for each event into a
-/// log entry: together they can need more supersteps than version 0.3 allows.
+/// log entry: each takes many supersteps.
 bool is_exclusive(std::string_view bytes);
 
 /// For people: the message as JSON, without what nobody should read in a log (cards, keys, whole plans).

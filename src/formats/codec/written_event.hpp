@@ -48,6 +48,7 @@ struct written_head {
     f(249, h.stock.reserved)(250, h.waitlists.last_share_end)(251, h.waitlists.next_share_end);
     f.unless(domain::client_table::stored{}, 252, h.clients)(253, m.count.overflow_admitted);
     f.unless(domain::open_money{}, 254, payments.open)(255, h.queue.draw)(256, h.raffle.lots);
+    f.unless(domain::booking_recount::stored{}, 257, h.recount)(258, sales.test_revenue);
   }
 };
 

@@ -345,6 +345,8 @@ config parse_options(std::span<const char* const> words, const std::string& chec
                "Only check the options and, with --join-token, join the cluster; then exit")
       ->configurable(false);
   app.add_option("--zone", c.zone, "Rack or zone of this node; a partition's replicas are spread over the zones");
+  app.add_flag("--postpone-activation", c.postpones_activation,
+               "Keep a way back from an upgrade: the new feature level waits for `sluicectl cluster activate-feature`");
   app.add_option(
          "--memory-limit-mib", c.memory_limit_mib,
          "Memory limit in MiB (0: none). At 80 %, idle sessions are evicted from memory. At 95 %, the node rejects "

@@ -20,7 +20,7 @@ std::vector<metrics::bucket> wait_buckets(const views::serving_board& board) {
 
 } // namespace
 
-void write_event_metrics(metrics::scrape& out, const views::event_view& event) {
+void write_event_metrics(metrics::scrape& out, const views::event_view& event, bool is_test_cluster) {
   auto plan = event.summary();
   if (!plan || !out.events().includes(plan->definition().id, event.is_idle()))
     return;
@@ -47,7 +47,6 @@ void write_event_metrics(metrics::scrape& out, const views::event_view& event) {
     out.gauge("sluice_line_admission_cap", "users per minute that the payment account's rate limit allows; 0: no limit",
               f.admission_cap, label);
     out.gauge("sluice_seats_sold", "seats and places paid for, refunds subtracted", f.sold, label);
-    out.gauge("sluice_sold_total", "the former name of sluice_seats_sold", f.sold, label);
     out.gauge("sluice_payments_unsettled", "payments, refunds and voids whose outcome the provider has not reported",
               f.charges_open, label);
     out.gauge("sluice_payments_stuck", "reservations whose outcome is unknown beyond the payment window",
@@ -70,7 +69,8 @@ void write_event_metrics(metrics::scrape& out, const views::event_view& event) {
               label);
     out.gauge("sluice_warm_up_failed", "1 if the last warm-up failed", f.warm.failure.empty() ? 0 : 1, label);
     if (out.with_revenue()) {
-      out.gauge("sluice_revenue_minor_units", "money captured, refunds subtracted", f.revenue, label);
+      out.gauge("sluice_revenue_minor_units", "money captured, refunds subtracted", f.shown_revenue(is_test_cluster),
+                label);
       out.gauge("sluice_money_owed_minor_units", "sum of the failed and uncertain refunds", f.money_owed, label);
     }
     out.histogram("sluice_line_wait_seconds", "how long users waited before they were admitted",

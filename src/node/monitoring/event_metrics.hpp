@@ -7,6 +7,6 @@
 namespace sluice::node {
 
 /// Writes nothing for an event that is not loaded, or that the scrape's filter leaves out.
-void write_event_metrics(metrics::scrape& out, const views::event_view& event);
+void write_event_metrics(metrics::scrape& out, const views::event_view& event, bool is_test_cluster);
 
 } // namespace sluice::node

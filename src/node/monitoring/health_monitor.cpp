@@ -118,6 +118,7 @@ diagnosis::readiness_observation health_monitor::observe_readiness() const {
   o.has_served = has_served_;
   o.are_replicas_starting = !parts_.statuses.is_complete();
   o.has_keys = parts_.server.secrets() != nullptr;
+  o.has_old_data = !o.has_keys && parts_.models.catalogue()->has_old_data();
   o.awaits_comparison = parts_.folder.awaits_comparison();
   o.is_first_start = parts_.who.cluster.empty();
   o.is_comparing_clocks = time.is_comparing;
@@ -234,7 +235,7 @@ diagnosis::observation health_monitor::observe() const {
                            .consumer_details = consumers.details,
                            .alert_destinations = parts_.alerts.failing_destinations(),
                            .overdue_erasures = overdue_erasures(*parts_.models.catalogue(), wall_now()),
-                           .logins = parts_.logins.observe(*parts_.models.catalogue())};
+                           .logins = parts_.logins.observe()};
   for (const auto& event : parts_.models.active()) // an event with a finding is never idle
     if (auto plan = event->summary())
       o.sales.push_back(observe_sale(*event, plan->definition()));
@@ -382,6 +383,7 @@ proto::NodeStatus health_monitor::status() const {
   proto::NodeStatus status;
   status.set_version(version::program_version());
   status.set_feature_level(domain::feature_level());
+  status.set_wanted_level(parts_.settings.postpones_activation ? 0 : domain::feature_level());
   status.set_serving(has_served_ && !is_stopping_);
   status.set_memory(usage.memory);
   status.set_memory_full(usage.is_memory_full);

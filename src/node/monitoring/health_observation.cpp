@@ -47,17 +47,14 @@ diagnosis::account_observation observe_account(const proto::NodeStatus::Account&
 }
 
 void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observation& out) {
-  out.feature_level = status.feature_level();
   out.disk_free = status.disk_free();
   out.is_disk_low = disk_pressure_of(status.disk_free(), status.disk_free() + status.disk_used(), false).low;
   out.is_disk_full = status.disk_full();
   out.is_memory_full = status.memory_full();
   if (auto since = status.payments_away_since_ms(); since > 0)
     out.provider_away_since = json::to_text(wall_time_from_ms(since));
-  if (status.reports_health())
-    out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
-  if (status.has_backup())
-    out.backup_destination = status.backup().destination();
+  out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
+  out.backup_destination = status.backup().destination();
   out.awaits_restart = status.awaits_restart();
   out.settings_error = status.settings_error();
   for (const auto& setting : status.settings())
@@ -102,7 +99,8 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
                        .is_member = n.role == domain::node_role::member,
                        .is_draining = n.state == domain::node_state::draining,
                        .is_reachable = control::is_responsive(view, n.id),
-                       .is_dead = n.liveness == domain::liveness::dead});
+                       .is_dead = n.liveness == domain::liveness::dead,
+                       .feature_level = n.feature_level});
     auto status = statuses.find(n.id);
     if (status == statuses.end())
       continue;

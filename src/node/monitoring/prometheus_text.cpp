@@ -11,11 +11,10 @@ namespace sluice::node {
 
 namespace {
 
-/// Prometheus reserves the suffix _total for counters. A gauge that was released with it keeps its name, but has no type.
 prometheus::MetricType prometheus_type(const metrics::sample& s) {
   using enum prometheus::MetricType;
   if (s.type == metrics::kind::gauge)
-    return s.name.ends_with("_total") ? Untyped : Gauge;
+    return Gauge;
   return s.type == metrics::kind::counter ? Counter : Histogram;
 }
 
@@ -24,7 +23,7 @@ prometheus::ClientMetric prometheus_metric(const metrics::sample& s) {
   for (const auto& [name, value] : s.labels)
     m.label.push_back({name, value});
   // The serialiser reads only the member that belongs to the family's type.
-  m.gauge.value = m.untyped.value = m.counter.value = m.histogram.sample_sum = s.value;
+  m.gauge.value = m.counter.value = m.histogram.sample_sum = s.value;
   for (const auto& b : s.buckets) {
     m.histogram.bucket.push_back({b.cumulative_count, b.upper_bound});
     m.histogram.sample_count = b.cumulative_count;

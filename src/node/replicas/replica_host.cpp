@@ -188,8 +188,7 @@ partition::config replica_host::partition_config(partition_id partition) const {
   c.consensus.seed = parts_.who.incarnation + partition.value;
   c.assigned = [map = parts_.routes.assigned()](event_number event) { return map.of_event(event); };
   actors::set_codec(c);
-  // Only until the bootstrap is complete: by then every partition has applied this step, and nodes with older programs,
-  // which do not know it, may join.
+  // Only until the bootstrap is complete: by then every partition has applied this step.
   if (!parts_.who.founded || parts_.who.epoch < parts_.who.founding_epoch) {
     c.founding = parts_.who.founding_epoch;
     c.lost = parts_.who.lost;

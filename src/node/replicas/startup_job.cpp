@@ -68,7 +68,7 @@ void startup_job::install_keys() {
   auto catalogue = parts_.models.catalogue();
   auto keys_hash = hash_of(catalogue->wrapped_keys);
   if (!catalogue->founded || catalogue->epoch < who.founding_epoch || keys_hash == installed_hash_ ||
-      awaits_comparison() || !parts_.peers.follows(*catalogue))
+      catalogue->has_old_data() || awaits_comparison() || !parts_.peers.follows(*catalogue))
     return;
   auto opened = crypto::unseal(who.seal_key, catalogue->wrapped_keys);
   auto ring = opened ? auth::key_ring::parse(*opened) : std::nullopt;

@@ -37,11 +37,9 @@ backup_coverage coverage_of(const control::node_statuses& statuses, std::uint32_
     std::optional<backup_span> best;
     for (const auto& replica : p.replicas) {
       const auto& status = *statuses.at(replica.node);
-      if (!replica.is_voter || (status.has_backup() && status.backup().destination().empty()))
+      if (!replica.is_voter || status.backup().destination().empty())
         continue;
-      all.missing.erase(p.id); // a node of version 1.0 does not say whether it has a backup
-      if (!status.has_backup())
-        continue;
+      all.missing.erase(p.id);
       const auto& b = status.backup();
       auto other = best.value_or(backup_span{});
       best = {std::min(other.from, b.restorable_from_ms() > 0 ? b.restorable_from_ms() : not_restorable),

@@ -129,11 +129,10 @@ milliseconds clock_service::step() {
 
 void clock_service::ask(node_id peer) {
   auto on_answer = [this, peer, asked = boot_now()](const result<rpc::calls::clock_time::answer>& answer) {
-    if (!answer && answer.why() != rpc::declined())
+    if (!answer)
       return;
     std::lock_guard lock{lock_};
-    agreement_.on_answer(read_machine_clocks(), peer, asked,
-                         answer ? std::optional{clock_report_from(*answer)} : std::nullopt);
+    agreement_.on_answer(read_machine_clocks(), peer, asked, clock_report_from(*answer));
     publish();
   };
   parts_.calls.ask(peer, rpc::calls::clock_time{}, on_answer);

@@ -39,7 +39,7 @@ void login_service::look() {
       client.with_metadata([](const auto&) {});
 }
 
-std::vector<diagnosis::login_observation> login_service::observe(const domain::catalogue_update& catalogue) const {
+std::vector<diagnosis::login_observation> login_service::observe() const {
   using enum login::problem;
   std::vector<diagnosis::login_observation> all;
   for (const auto& client : clients_) {
@@ -48,11 +48,6 @@ std::vector<diagnosis::login_observation> login_service::observe(const domain::c
         diagnosis::login_observation{client.settings().name, problems.reason(discovery), problems.reason(claims)});
     if (o.failure.empty())
       o.failure = problems.reason(sign_in);
-    if (catalogue.feature_level >= domain::revocation_level || client.settings().trusts_email)
-      continue;
-    for (const auto& key : catalogue.keys)
-      if (key.terms.staff.login == o.name && key.terms.staff.claim == "email")
-        o.staff_at_risk += (o.staff_at_risk.empty() ? "staff entries: " : ", ") + key.name;
   }
   return all;
 }

@@ -24,7 +24,7 @@ public:
   std::vector<login::oidc_client*> clients();
   /// Once a second: asks a provider that is down again, so that its finding ends.
   void look();
-  std::vector<diagnosis::login_observation> observe(const domain::catalogue_update& catalogue) const;
+  std::vector<diagnosis::login_observation> observe() const;
   /// No callback runs afterwards.
   void stop();
 

@@ -75,7 +75,7 @@ sale_report_service::sale_report_service(parts p) : parts_{std::move(p)} {
   parts_.metrics.add([this](metrics::scrape& out) {
     for (const auto& event : parts_.models.all())
       if (parts_.leads(event->number()))
-        write_event_metrics(out, *event);
+        write_event_metrics(out, *event, parts_.is_test);
   });
 }
 
@@ -122,11 +122,11 @@ result<std::string> sale_report_service::compute(const rpc::calls::verify& q, co
   auto plan = view ? view->plan() : nullptr;
   if (!plan)
     return rpc::declined();
-  return audit::verify_event(feed, *view, *plan, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
+  return audit::verify_event(feed, *view, *plan, facts_seal_from(q.older));
 }
 
 result<std::string> sale_report_service::compute(const rpc::calls::audit& q, const indexing::event_feed& feed) const {
-  return audit::audit_event(feed, facts_seal_from(q.older), parts_.models.catalogue()->feature_level);
+  return audit::audit_event(feed, facts_seal_from(q.older));
 }
 
 result<std::string> sale_report_service::compute(const rpc::calls::fairness& q,

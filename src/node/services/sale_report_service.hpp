@@ -21,6 +21,7 @@ public:
     std::function<std::shared_ptr<const auth::credentials>()> secrets; // null until the node knows them
     metrics::registry& metrics;
     actors::node_pools& pools;
+    bool is_test; // the cluster
   };
 
   explicit sale_report_service(parts p);

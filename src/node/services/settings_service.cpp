@@ -38,7 +38,7 @@ void settings_service::step(actors::job_scheduler::time_point now) {
     if (!is_committed_)
       folder_.commit(parts_.settings.shared.id);
     is_committed_ = true;
-    if (!parts_.peers.follows(*catalogue) || catalogue->feature_level < domain::cluster_settings_level ||
+    if (!parts_.peers.follows(*catalogue) || catalogue->has_old_data() ||
         (catalogue->sealed_settings.empty() && parts_.settings.shared.id.empty()))
       return;
     follow(*catalogue, now >= next_certificate_check_);

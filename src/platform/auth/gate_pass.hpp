@@ -14,8 +14,8 @@ struct gate_pass {
   event_number event;
   ticket_number ticket;
   wall_time given{};    // when the turn was claimed
-  std::string device{}; // that claimed it, as the block list names it; must be empty below feature level 5
-  // Of a user whom the organiser names; empty below feature level 7. The login has only its id, serial and key.
+  std::string device{}; // that claimed it, as the block list names it
+  // Of a user whom the organiser names. The login has only its id, serial and key.
   std::uint64_t person = 0;
   login_ref login = {};
 };

@@ -72,7 +72,7 @@ std::string login_sealer::seal(login_use use, const login& who) const {
   w.field("sub", who.user).field("name", who.name).field("email", who.email);
   w.field("rvn", who.ref.serial).field("verified", who.is_email_verified ? 1 : 0);
   auto claims = json::canonical_json(who.claims);
-  if (claims.size() > claims_bytes_max) // an older node sees no claims
+  if (claims.size() > claims_bytes_max)
     w.field("packed", packed_claims(std::exchange(claims, "{}")));
   w.key("claims").raw(claims).end_object();
   return seal_json(tag_of('L', use), text);

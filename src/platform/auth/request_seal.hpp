@@ -33,7 +33,7 @@ private:
   std::vector<secret> secrets_;
 };
 
-/// The fingerprint that clusters below feature level 4 use: a hash without a secret.
+/// A hash without a secret, for a request that has no card number, and as logs from below feature level 4 have it.
 domain::idempotency plain_fingerprint(const std::string& key, std::string_view request);
 
 } // namespace sluice::auth

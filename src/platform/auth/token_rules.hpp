@@ -41,11 +41,6 @@ inline token_times admission_token_times(wall_time now, const token_times& visit
   return fits ? visit : token_times{now, now + length};
 }
 
-/// Version 0.2 refuses a token dated before the event began to require proof of identity, at `proof_from`.
-constexpr wall_time issue_time(wall_time issued, wall_time proof_from, wall_time now) {
-  return issued < proof_from && proof_from <= now + clock_grace ? proof_from : issued;
-}
-
 /// `may_be_live` returns whether the token's ticket may be waiting, admitted or inside; it is called only after the
 /// token's end. The time of issue is not checked: a signed token from the future only shows that some clock was wrong.
 template <class MayBeLive>

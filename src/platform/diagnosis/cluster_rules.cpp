@@ -333,7 +333,7 @@ void note_drain(const cluster_observation& o, const peer_observation& n, finding
 
 void note_versions(const cluster_observation& o, findings& out) {
   std::map<std::string, node_names> versions;
-  auto common_level = o.nodes.front().feature_level; // 0 if a node has not reported its own
+  auto common_level = o.nodes.front().feature_level;
   for (const auto& n : o.nodes) {
     common_level = std::min(common_level, n.feature_level);
     if (!n.version.empty())
@@ -347,12 +347,10 @@ void note_versions(const cluster_observation& o, findings& out) {
   }
   auto level = std::to_string(common_level);
   if (common_level > o.feature_level)
-    add(out, code::feature_level_available, "all nodes support feature level " + level,
-        "use it with: sluicectl cluster activate-feature " + level + "; older versions cannot join after that");
-  if (common_level >= domain::cancel_deadline_level && o.feature_level < domain::cancel_deadline_level)
-    add(out, code::cancel_deadline_inactive,
-        "until feature level " + std::to_string(domain::cancel_deadline_level) +
-            " is active, buyers can cancel for a full refund even after the event");
+    add(out, code::feature_level_available,
+        "all nodes support feature level " + level + ", but it is not active, so the faults that it corrects remain",
+        "start all nodes without --postpone-activation, or run: sluicectl cluster activate-feature " + level +
+            "; older versions cannot join after that");
 }
 
 void note_replicas(const cluster_observation& o, findings& out) {

@@ -68,7 +68,10 @@ void check_leaders(const readiness_observation& o, findings& out) {
 void check_keys(const readiness_observation& o, findings& out) {
   if (o.has_keys)
     return;
-  if (o.awaits_comparison)
+  if (o.has_old_data)
+    add(out, code::waiting_for_peers, "the cluster's data is from before version 1.1, and waits to be upgraded",
+        "stop every node that still runs such a version, and start it with this one");
+  else if (o.awaits_comparison)
     add(out, code::restore_unverified, "sales are being compared with the payment provider",
         "if this lasts, check that the provider is reachable and lists its payments");
   else
@@ -159,7 +162,7 @@ findings diagnose_node(const node_observation& o) {
     add(out, code::log_time_ahead,
         "the log of " + named_partitions(o.future_partitions) +
             " has a time in the future, so scheduled steps of its events happen early",
-        "check the clocks; the time is corrected once feature level 5 is active");
+        "check the clocks; the leader corrects the time once most of them agree");
   for (const auto& peer : o.rejected_peers) {
     auto& f = add(out, code::peer_rejected, "this node rejects connections from node " + peer,
                   "stop that process, or correct its settings. If this cluster was recovered or restored from that "

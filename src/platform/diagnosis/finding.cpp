@@ -33,7 +33,7 @@ constexpr std::array code_table{
     entry(code::node_rolled_back, "NODE_ROLLED_BACK", severity::warning, scope::node),
     entry(code::clock_jumped, "CLOCK_JUMPED", severity::warning, scope::node),
     entry(code::clocks_differ, "CLOCKS_DIFFER", severity::warning, scope::node),
-    // From feature level 5 a leader corrects it within a second.
+    // A leader corrects it within a second.
     entry(code::log_time_ahead, "LOG_TIME_AHEAD", severity::critical, scope::sale, 5),
     entry(code::peer_rejected, "PEER_REJECTED", severity::warning, scope::node),
     entry(code::certificate_expiring, "CERTIFICATE_EXPIRING", severity::warning, scope::node),
@@ -97,12 +97,11 @@ constexpr std::array code_table{
     entry(code::erasure_overdue, "ERASURE_OVERDUE", severity::warning, scope::sale, 10),
     entry(code::login_failing, "LOGIN_FAILING", severity::warning, scope::node),
     entry(code::login_claims_ignored, "LOGIN_CLAIMS_IGNORED", severity::notice, scope::node),
-    entry(code::staff_address_unverified, "STAFF_ADDRESS_UNVERIFIED", severity::notice, scope::sale),
     entry(code::alert_delivery_failing, "ALERT_DELIVERY_FAILING", severity::warning, scope::sale),
     entry(code::node_draining, "NODE_DRAINING", severity::notice, scope::cluster),
     entry(code::versions_differ, "VERSIONS_DIFFER", severity::notice, scope::cluster),
-    entry(code::feature_level_available, "FEATURE_LEVEL_AVAILABLE", severity::notice, scope::cluster),
-    entry(code::cancel_deadline_inactive, "CANCEL_DEADLINE_INACTIVE", severity::notice, scope::cluster),
+    // It must not hold up a roll-back, as a finding about the cluster would.
+    entry(code::feature_level_available, "FEATURE_LEVEL_AVAILABLE", severity::warning, scope::sale, 60),
     entry(code::replica_surplus, "REPLICA_SURPLUS", severity::notice, scope::cluster),
     entry(code::replica_copying, "REPLICA_COPYING", severity::notice, scope::cluster),
     entry(code::replica_rejoining, "REPLICA_REJOINING", severity::notice, scope::cluster),

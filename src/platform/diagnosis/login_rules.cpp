@@ -10,16 +10,12 @@ findings diagnose_logins(const observation& o) {
       if (detail.empty())
         return;
       auto& f = add(out, id, "login " + login.name + what, fix);
-      f.node = f.scope == scope::node ? o.readiness.node : "";
+      f.node = o.readiness.node;
       f.subject = "login " + login.name;
       f.detail = detail;
     };
     report(code::login_failing, login.failure, " signs nobody in", "check the provider, and the login's options");
     report(code::login_claims_ignored, login.ignored_claims, " has sent claims that cannot be used", "");
-    report(
-        code::staff_address_unverified, login.staff_at_risk,
-        " gives roles by address, which from feature level 7 the provider must have verified",
-        "if it sends no email_verified, use `staff add --claim` or the login's option trust-email before you activate that level");
   }
   return out;
 }

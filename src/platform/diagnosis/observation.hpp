@@ -26,6 +26,7 @@ struct readiness_observation {
   bool has_served = false; // the node has been ready before
   bool are_replicas_starting = false;
   bool has_keys = false;
+  bool has_old_data = false;             // whose feature level has not been raised yet
   bool awaits_comparison = false;        // of restored data with the payment provider
   bool is_first_start = false;           // the node belonged to no cluster when it started
   bool are_payments_suspended = false;   // its payment provider is not known to be the cluster's
@@ -177,7 +178,7 @@ struct account_observation {
   std::vector<refused_call_observation> refused_calls{};
 };
 
-/// A node that has not been removed. The fields from `feature_level` on are empty unless its status is fresh.
+/// A node that has not been removed. The fields after `feature_level` are empty unless its status is fresh.
 struct peer_observation {
   node_number id = 0;
   std::string name{};
@@ -244,7 +245,6 @@ struct login_observation {
   std::string name{};
   std::string failure{};
   std::string ignored_claims{};
-  std::string staff_at_risk{}; // the entries that feature level 7 may lock out
 };
 
 /// By what a live cluster would refuse, with its fix: the ids of the events that have this fault, and are not closed.

@@ -23,7 +23,7 @@ void check_account(const peer_observation& n, const account_observation& a, find
     f.subject = "account " + label;
     f.detail = detail;
   };
-  if (!a.name.empty() && !a.unreachable_since.empty()) // the default account has a field that older nodes send too
+  if (!a.name.empty() && !a.unreachable_since.empty()) // the default account has a field of its own
     report(code::provider_unreachable,
            "the provider of " + account + " has not answered node " + n.name + " since " + a.unreachable_since +
                ", so its payments wait or fail while holds still expire",

@@ -7,7 +7,7 @@
 
 namespace sluice::rpc::calls {
 
-/// To any node: the caller's demand. The answer is the called node's. Version 0.2 declines it.
+/// To any node: the caller's demand. The answer is the called node's.
 struct payment_demand {
   struct entry {
     std::string account;

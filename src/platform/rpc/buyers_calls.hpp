@@ -13,9 +13,8 @@ struct buyer_query {
   std::vector<std::uint32_t> partitions;
   std::vector<std::string> users = {}; // whose records are wanted
   std::string email = {};              // whose users are wanted
-  bool catches_up = true;              // nodes of version 0.4 update their index first only if asked
 
-  static void fields(auto& m, auto& f) { f(1, m.partitions)(2, m.users)(3, m.email)(4, m.catches_up); }
+  static void fields(auto& m, auto& f) { f(1, m.partitions)(2, m.users)(3, m.email); }
 };
 
 /// A copy of a feed record.

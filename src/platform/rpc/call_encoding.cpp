@@ -7,7 +7,7 @@ namespace sluice::rpc::encoding {
 namespace {
 
 constexpr char marker = '!';
-constexpr std::string_view refusal_marker = "!!"; // in a proof, version 1.0 reads it as `not_found`
+constexpr std::string_view refusal_marker = "!!";
 constexpr std::string_view slots_moving = "moving";
 constexpr std::string_view slots_settled = "settled";
 constexpr std::string_view node_is_warm = "warm";

@@ -5,7 +5,7 @@
 
 namespace sluice::rpc::calls {
 
-/// To any member: its control::clock_report. Version 0.2 declines it.
+/// To any member: its control::clock_report.
 struct clock_time {
   struct answer {
     std::int64_t machine_us = 0; // Unix time

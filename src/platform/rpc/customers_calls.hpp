@@ -1,4 +1,4 @@
-// The calls between nodes behind rpc::customers. Nodes of feature level 4 and below do not answer them.
+// The calls between nodes behind rpc::customers.
 #pragma once
 
 #include "base/core/time/time.hpp"

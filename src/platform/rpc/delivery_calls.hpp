@@ -18,7 +18,7 @@ struct feed_page {
 };
 
 /// To any node: a long poll for new feed records. The node replies as soon as its version differs from `known`, and
-/// within a second otherwise. Nodes of feature level 4 and below ignore `known` and reply at once.
+/// within a second otherwise.
 struct feed_written {
   struct answer {
     std::uint64_t version = 0; // changes whenever the node writes feed records
@@ -35,7 +35,7 @@ struct feed_written {
 struct consumer_warnings {
   struct texts {
     std::vector<std::string> all;
-    std::vector<std::string> details = {}; // one for each, for operators; none from version 0.4
+    std::vector<std::string> details = {}; // one for each, for operators
 
     static void fields(auto& m, auto& f) { f(1, m.all)(2, m.details); }
   };
@@ -47,7 +47,7 @@ struct consumer_warnings {
   static void fields(auto&, auto&) {}
 };
 
-/// To the same leader, from feature level 7: a mail for the sender of an event's mail webhook.
+/// To the same leader: a mail for the sender of an event's mail webhook.
 struct send_mail {
   struct mail {
     std::string id;

@@ -1,5 +1,4 @@
-// The calls between nodes behind rpc::derived_state. They have no arguments, and callers ignore their outcome. Version 0.4
-// declines both, which is still a round trip.
+// The calls between nodes behind rpc::derived_state. They have no arguments, and callers ignore their outcome.
 #pragma once
 
 #include "platform/rpc/calls.hpp"

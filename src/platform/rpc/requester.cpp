@@ -6,6 +6,7 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
+#include <format>
 
 namespace sluice::rpc {
 
@@ -22,6 +23,16 @@ std::span<const std::string> ids_for(const std::map<partition_id, std::vector<st
   return found == all.end() ? std::span<const std::string>{} : found->second;
 }
 
+domain::refusal inactive_level_refusal(std::uint32_t needed, std::uint32_t active) {
+  return {errc::action_not_allowed,
+          std::format("this needs feature level {}, and the cluster is at {}; upgrade all nodes, and see: sluicectl "
+                      "cluster status",
+                      needed, active),
+          {},
+          std::nullopt,
+          error_cause::feature_level};
+}
+
 } // namespace
 
 requester::requester(boost::asio::io_context& context, actors::router& routes, const limits& settings,
@@ -31,7 +42,14 @@ requester::requester(boost::asio::io_context& context, actors::router& routes, c
       std::min<std::size_t>(settings_.in_flight_max, 1u << (index_bits - 1)); // the rest: uncounted ones
 }
 
-requester::waiting* requester::enter(const entity_ref& to, on_reply done) {
+requester::waiting* requester::enter(const entity_ref& to, std::uint32_t level, on_reply done) {
+  if (level > known_level_)
+    known_level_ = active_level_();
+  if (level > known_level_ && known_level_ > 0) {
+    if (done)
+      done(inactive_level_refusal(level, known_level_), 0);
+    return nullptr;
+  }
   if (in_flight_.load(std::memory_order_relaxed) >= settings_.in_flight_max) {
     if (done)
       done(domain::refusal{errc::overloaded, "too many requests are under way", {}}, 0);

@@ -3,6 +3,7 @@
 
 #include "actors/messages.hpp"
 #include "actors/router.hpp"
+#include "domain/model/feature_level.hpp"
 #include "domain/model/replies.hpp"
 #include "formats/codec/message.hpp"
 
@@ -38,13 +39,13 @@ public:
 
   template <entity_kind Kind, domain::is_for<Kind> Command>
   void propose(const entity_at<Kind>& to, const Command& command, on_reply done) {
-    if (auto* w = enter(to, std::move(done)))
+    if (auto* w = enter(to, domain::level_of(command), std::move(done)))
       send(*w, codec::encode(command), false);
   }
 
   template <entity_kind Kind, domain::is_query_for<Kind> Query>
   void ask(const entity_at<Kind>& to, const Query& query, on_reply done) {
-    if (auto* w = enter(to, std::move(done)))
+    if (auto* w = enter(to, domain::level_of(query), std::move(done)))
       send(*w, codec::encode(query), true);
   }
 
@@ -56,6 +57,9 @@ public:
 
   /// `wake` is called for each new request, for a host that ticks only while the requester is busy.
   void on_work(std::function<void()> wake) { wake_ = std::move(wake); }
+
+  /// Refuses from now on what needs a higher feature level than `active` returns. 0: the level is not known yet.
+  void check_levels(std::function<std::uint32_t()> active) { active_level_ = std::move(active); }
 
   void take(std::vector<partition::answer_out> answers, std::vector<partition::refusal_out> refusals) override;
 
@@ -77,7 +81,7 @@ private:
     std::string request_id; // see actors::request_scope
   };
 
-  waiting* enter(const entity_ref& to, on_reply done);
+  waiting* enter(const entity_ref& to, std::uint32_t level, on_reply done);
   waiting* find(std::uint64_t number);
   void finish(waiting& w, const domain::reply& reply, log_index version);
   bool is_astray(const waiting& w) const;
@@ -92,6 +96,8 @@ private:
   std::atomic<std::uint64_t>& in_flight_; // requests in flight on all threads
   std::uint8_t port_;
   std::function<void()> wake_ = [] {};
+  std::function<std::uint32_t()> active_level_ = [] { return 0U; };
+  std::uint32_t known_level_ = 0; // what that last returned
   std::vector<waiting> requests_;
   std::vector<std::uint32_t> free_;
   std::uint64_t generation_ = 0;

@@ -50,7 +50,7 @@ struct order_log {
   event_number event;
   std::uint32_t hops = 0;
   log_index after = 0;
-  std::string form = {}; // "compact": a draw in steps is not listed. Version 1.0 neither sends nor reads it
+  std::string form = {}; // "compact": a draw in steps is not listed
 
   static void fields(auto& m, auto& f) { f(1, m.event)(2, m.hops)(3, m.after).rest(4, m.form); }
 };

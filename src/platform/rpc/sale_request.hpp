@@ -45,10 +45,10 @@ struct sale_request {
   std::vector<std::string> accepted; // mismatches
   std::string reason;                // for accepting them
   bool with_state = false;           // replay: also the whole state of the entities
-  // Of a search; a leader below feature level 5 ignores them:
+  // Of a search:
   std::string reference;      // a reservation's id, the shop's order id, or one of the provider's ids
   bool lists_refunds = false; // instead of reservations; `state` is a refund's, or "owed"
-  // Of a report, with `place` as its area and `count` as its rows; see services/reports/report_query.hpp. Feature level 5.
+  // Of a report, with `place` as its area and `count` as its rows; see services/reports/report_query.hpp.
   std::string report;
   std::string grouping;
   std::string cursor;

@@ -18,6 +18,8 @@ admission_job::admission_job(parts p)
 }
 
 void admission_job::step(time_point now) {
+  if (parts_.models.catalogue()->feature_level < domain::oldest_served_level)
+    return;
   if (auto catalogue = parts_.models.catalogue(); std::exchange(catalogue_, catalogue) != catalogue) {
     visits_.forget_deleted(parts_.models);
     activity_.forget_deleted(parts_.models);
@@ -38,12 +40,14 @@ void admission_job::step(time_point now) {
     outflow_.look(now, *event);
     order_.look(now, event);
     led.push_back(event);
+    // An event learns of an activation with its next entry, which nobody else may cause once its sale is over.
+    if (catalogue_->feature_level >= domain::recount_level &&
+        event->with_board([](const auto& board) { return board.known() && !board.figures().has_begun_recount; }))
+      commands_.propose(event->number(), domain::pulse{});
   }
-  auto level = parts_.models.catalogue()->feature_level;
-  presence_.step(now, led, others, level);
+  presence_.step(now, led, others);
   clients_.step(now, led, parts_.secrets());
-  if (level >= domain::accounts_level)
-    caps_.step(now, led);
+  caps_.step(now, led);
 }
 
 /// Warns when the gate begins to fail open, and writes the audit entry once the event's partition has a leader again.

@@ -24,7 +24,7 @@ domain::set_blocked_clients blocked_clients(const views::ban_list& bans, std::st
 void client_watch::step(std::chrono::steady_clock::time_point now,
                         const std::vector<std::shared_ptr<views::event_view>>& led,
                         const std::shared_ptr<const auth::credentials>& secrets) {
-  if (!secrets || led.empty() || models_.catalogue()->feature_level < domain::clients_level)
+  if (!secrets || led.empty())
     return;
   auto wall = led.front()->clock().wall();
   bool has_expired = std::ranges::any_of(blocked_.blocks, [wall](const auto& block) { return block.until <= wall; });

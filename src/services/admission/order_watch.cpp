@@ -3,7 +3,6 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/auth/credentials.hpp"
 #include "platform/auth/order_proof.hpp"
 #include "services/admission/decisions.hpp"
@@ -95,9 +94,8 @@ void order_watch::draw(const indexing::event_feed& feed, const views::event_view
   auto order = read_on(feed, *secrets, plan->definition().id);
   auto root = hex_of(order.root(order.count_up_to(raffle.entrants)));
   auto secret = auth::order_secrets{*secrets->keys}.raffle_secret(feed.event, phase);
-  bool has_steps = parts_.models->catalogue()->feature_level >= domain::stepped_draw_level;
   parts_.commands->propose(feed.event, domain::draw_places{auth::raffle_seed(secret, root, raffle.value), root, phase,
-                                                           has_steps ? domain::draw_places::usual_step : 0});
+                                                           domain::draw_places::usual_step});
 }
 
 void order_watch::state(const indexing::event_feed& feed, const views::event_view& event) {

@@ -1,6 +1,5 @@
 #include "services/admission/presence_watch.hpp"
 
-#include "domain/model/feature_level.hpp"
 #include "platform/views/json/views.hpp"
 
 #include <algorithm>
@@ -17,7 +16,7 @@ constexpr std::size_t tickets_a_command = 10'000;
 } // namespace
 
 void presence_watch::step(time_point now, const std::vector<std::shared_ptr<views::event_view>>& led,
-                          const std::vector<node_id>& others, std::uint32_t feature_level) {
+                          const std::vector<node_id>& others) {
   bool are_visitors_reconnecting = grace_.update(now, others);
   bool lacks_node = far_back_grace_.update(now, others);
   std::erase_if(fronts_, [now](const auto& front) { return front.second.is_outdated(now); });
@@ -28,7 +27,7 @@ void presence_watch::step(time_point now, const std::vector<std::shared_ptr<view
     }
     auto exempt = event->with_board([&](const auto& board) { return fronts_[event->number()].update(now, board); });
     exempt.may_lack_requests |= lacks_node;
-    if (auto due = are_visitors_reconnecting ? std::nullopt : due_soon(*event, feature_level))
+    if (auto due = are_visitors_reconnecting ? std::nullopt : due_soon(*event))
       poll_.ask(event->number(), due->first, due->second, others, [this, event, exempt](const silences& heard) {
         if (auto silent = find_silent(*event, heard, exempt); !silent.tickets.empty())
           commands_.propose(event->number(), silent);
@@ -36,20 +35,17 @@ void presence_watch::step(time_point now, const std::vector<std::shared_ptr<view
   }
 }
 
-std::optional<span> due_soon(const views::event_view& event, std::uint32_t feature_level) {
-  // A pause or a sell-out can end at any moment. Below this level, though, being away starts a timeout.
-  bool keeps_turns = feature_level >= domain::kept_turn_level;
-  auto due = event.with_board([keeps_turns](const views::serving_board& board) -> std::optional<span> {
+std::optional<span> due_soon(const views::event_view& event) {
+  return event.with_board([](const views::serving_board& board) -> std::optional<span> {
     const auto& f = board.figures();
-    using enum domain::event_phase;
-    bool lets_in = f.phase == queueing || f.phase == open || f.phase == draining || f.phase == prequeue;
-    if (!board.known() || f.waiting <= board.away() || !(keeps_turns ? f.phase != closed : lets_in))
+    // A pause or a sell-out can end at any moment.
+    if (!board.known() || f.waiting <= board.away() || f.phase == domain::event_phase::closed)
       return std::nullopt;
     auto soon = std::uint64_t{f.admission.users_per_minute} * static_cast<std::uint64_t>(near.count()) / 60;
     // Lanes may be ahead of the rest.
     auto lanes = f.waiting - board.waiting_in(0);
     auto most = std::min<std::uint64_t>(soon + f.admission.max_active_users + lanes, silence_poll::tickets_max - 1);
-    if (keeps_turns && board.awaits_draw()) // anybody may be drawn first
+    if (board.awaits_draw()) // anybody may be drawn first
       most = silence_poll::tickets_max - 1;
     auto last = std::min<std::uint64_t>(f.now_serving.value + most, f.last_ticket.value);
     span s{{f.now_serving.value + 1}, {static_cast<std::uint32_t>(last)}};
@@ -58,10 +54,6 @@ std::optional<span> due_soon(const views::event_view& event, std::uint32_t featu
     s.second.value = std::min(s.second.value, s.first.value + silence_poll::tickets_max - 1);
     return s.first <= s.second ? std::optional{s} : std::nullopt;
   });
-  // Before the sale: only once it is about to open, as places of people who are away do not last as long as others.
-  auto first = due && !keeps_turns ? views::look_up(event, due->first) : std::nullopt;
-  bool is_early = first && first->phase == domain::event_phase::prequeue && first->wait.soonest_seconds > near.count();
-  return is_early ? std::nullopt : due;
 }
 
 domain::mark_away find_silent(const views::event_view& event, const silences& heard,

@@ -16,8 +16,7 @@ namespace sluice::admission {
 
 /// The first and the last of the entries whose turn comes within minutes, or would if admission began now.
 /// Before a draw, that may be any entrant.
-std::optional<std::pair<ticket_number, ticket_number>> due_soon(const views::event_view& event,
-                                                                std::uint32_t feature_level);
+std::optional<std::pair<ticket_number, ticket_number>> due_soon(const views::event_view& event);
 /// Those of them who have been silent for too long.
 domain::mark_away find_silent(const views::event_view& event, const silences& heard, const heartbeat_exemption& exempt);
 
@@ -29,7 +28,7 @@ public:
 
   /// Call once a second with the events that this node leads, even if there are none. `others` are the reachable nodes.
   void step(time_point now, const std::vector<std::shared_ptr<views::event_view>>& led,
-            const std::vector<node_id>& others, std::uint32_t feature_level);
+            const std::vector<node_id>& others);
 
 private:
   rpc::event_port& commands_;

@@ -109,6 +109,7 @@ constexpr std::array alert_texts{
     alert_text{"PROXY_NOT_TRUSTED", msg("A sale is not protected against scripts"),
                msg("Name your proxy in --trusted-proxy on every node.")},
     alert_text{"NOTICES_LATE", msg("Notices to buyers are late"), msg("Check the mail server or the receiver.")},
+    alert_text{"FEATURE_LEVEL_AVAILABLE", msg("An upgrade is not finished"), msg("Activate the new feature level.")},
     alert_text{"BACKUP_OVERDUE", msg("A backup is overdue"), msg("Check the backup folder and the node's log.")},
     alert_text{"BACKUP_LAGGING", msg("The continuous backup is behind"), msg("Check the backup destination.")},
     alert_text{"BACKUP_MAINTENANCE_FAILING", msg("Base backups cannot be made or deleted"),

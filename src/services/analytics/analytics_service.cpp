@@ -18,8 +18,8 @@ void analytics_service::ask_leader(const Question& q, rpc::on_text done) {
         if (r)
           return done(std::move(r->text));
         done(error{errc::node_not_ready,
-                   "the node that leads this event does not answer, is still reading the event's "
-                   "records, or runs an older version; try again, and see `sluicectl cluster status`"});
+                   "the node that leads this event does not answer, or is still reading the event's "
+                   "records; try again, and see `sluicectl cluster status`"});
       });
 }
 

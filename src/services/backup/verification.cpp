@@ -15,7 +15,7 @@ namespace sluice::backup {
 namespace {
 
 /// The report of `sluicectl verify`.
-json::document recount(storage::log_store& store, const stored_event& e, std::uint32_t level) {
+json::document recount(storage::log_store& store, const stored_event& e) {
   indexing::event_feed feed{&store,      e.view.number(),
                             e.partition, 0,
                             {},          [&store](const auto& page) { return indexing::facts_page(store, page); }};
@@ -24,7 +24,7 @@ json::document recount(storage::log_store& store, const stored_event& e, std::ui
     feed.before = slot->stays;
     feed.index_shift = slot->index_shift;
   }
-  return *json::parse_json(audit::verify_event(feed, e.view, e.plan, std::nullopt, level));
+  return *json::parse_json(audit::verify_event(feed, e.view, e.plan, std::nullopt));
 }
 
 /// Returns the failures.
@@ -32,7 +32,7 @@ std::vector<std::string> recount_events(storage::log_store& store, const replay_
                                         std::ostream& report) {
   std::vector<std::string> failures;
   each_stored_event(store, replayed, [&](const stored_event& e) {
-    auto counted = recount(store, e, replayed.catalogue.feature_level);
+    auto counted = recount(store, e);
     const auto& id = e.plan.definition().id;
     report << "event    " << id << ": " << counted.find("confirmed")->integer << " of "
            << counted.find("capacity")->integer << " sold\n";

@@ -33,6 +33,7 @@ policies action_runner::load_policies() const {
                            .feature_level = who.feature_level};
   stored.address = parts_.network.address();
   stored.zone = parts_.zone;
+  stored.version = version::program_version();
   for (const auto& p : who.peers)
     stored.peers.push_back({p.node, p.name, p.address, p.disk});
   std::set<partition_id> departed;
@@ -121,7 +122,7 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
   command.role = parts_.is_bridge ? domain::node_role::bridge : domain::node_role::member;
   command.version = version::program_version();
   command.feature_level = domain::feature_level();
-  if (parts_.published.feature_level() >= domain::repair_level)
+  if (parts_.published.feature_level() >= domain::oldest_served_level) // older data cannot hold a zone yet
     command.zone = parts_.zone;
   auto on_reply = [reply_to, self = who.self](const std::optional<domain::reply>& reply) {
     const auto* no = reply ? std::get_if<domain::refusal>(&*reply) : nullptr;
@@ -136,6 +137,19 @@ void action_runner::run(const propose_announcement&, const controller_ref& reply
   parts_.catalogue.propose(command, proposal_timeout, std::move(on_reply));
 }
 
+void action_runner::run(const propose_activation& a) {
+  parts_.catalogue.propose(domain::activate_feature{a.level, "node " + parts_.who.name}, level_activator::retry_after,
+                           [](const auto&) {});
+}
+
+void action_runner::run(const announce_absent_node& a) {
+  const auto& n = a.node;
+  logging::warn("cluster.upgraded-without name={}: start that node with this version, or remove it", n.name);
+  parts_.catalogue.propose(domain::announce_node{n.id, n.name, n.peer_address, n.http_address, n.disk, n.role,
+                                                 n.version, domain::oldest_served_level},
+                           level_activator::retry_after, [](const auto&) {});
+}
+
 void action_runner::run(const store_founding& a) {
   const auto& who = parts_.who;
   remember_cluster(parts_.store, a.value.cluster, a.value.epoch);
@@ -146,6 +160,7 @@ void action_runner::run(const store_feature_level& a) {
   if (auto why = too_old_for(a.level); !why.empty())
     fail_stop(why, __FILE__, __LINE__, "install the newer version and start it again");
   remember_feature_level(parts_.store, a.level);
+  logging::info("cluster.feature-level level={}", a.level);
   parts_.published.raise_feature_level(a.level);
 }
 

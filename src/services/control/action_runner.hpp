@@ -52,6 +52,8 @@ private:
   void run(const remove_lost_event& a, const controller_ref& reply_to);
   void run(const store_founding& a);
   void run(const store_feature_level& a);
+  void run(const propose_activation& a);
+  void run(const announce_absent_node& a);
   void run(const refuse_nodes& a);
   void run(const set_peers& a);
   void run(const confirm_following& a);

@@ -52,8 +52,6 @@ void address_exchange::receive(node_id from, const std::string& addresses) {
   std::lock_guard lock{lock_};
   if (claims)
     book_.learn(*claims, from, links_.inbound());
-  else if (addresses.empty())
-    book_.forget(from);
   update_links();
 }
 

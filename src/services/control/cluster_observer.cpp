@@ -34,8 +34,8 @@ node_report report_from(const proto::NodeStatus& status) {
   report.settings_revision = status.settings_revision();
   report.awaits_restart = status.awaits_restart();
   report.rejects_settings = !status.settings_error().empty();
-  if (status.reports_health())
-    report.health = health_from(status);
+  report.wanted_level = status.wanted_level();
+  report.health = health_from(status);
   for (const auto& r : status.replicas()) {
     raft::membership members;
     for (auto voter : r.members().voters())
@@ -72,7 +72,8 @@ cluster_view cluster_observer::view() const {
   cluster_view view{.self = self_,
                     .catalogue = models_.catalogue(),
                     .leaders = routed_leaders(routes_),
-                    .known_removed = network_.is_removed()};
+                    .known_removed = network_.is_removed(),
+                    .has_old_version = network_.links().has_rejected_process()};
   for (const auto& n : view.catalogue->nodes)
     view.nodes.try_emplace(n.id);
   for (const auto& [id, received] : transport_.statuses())

@@ -68,8 +68,6 @@ void cluster::await(std::function<bool()> condition, milliseconds timeout,
 }
 
 void cluster::note(const domain::note_deed& deed) {
-  if (feature_level() < domain::note_deed::level())
-    return;
   catalogue_->propose(deed, std::chrono::minutes{10}, [deed](const std::optional<domain::reply>& reply) {
     if (!reply)
       logging::warn("audit.not-written what=\"{}\" subject={} detail=\"{}\"", deed.what, deed.subject, deed.detail);

@@ -21,6 +21,7 @@ struct cluster_options {
   std::string join_token;
   std::string authority_fingerprint; // from the join token, if the node is to get its certificate from the cluster
   std::string zone;
+  bool postpones_activation = false; // of a new feature level
   link::tls_files cluster_tls;
   bool insecure_peers = false; // allows other machines to connect as nodes without TLS
 };

@@ -82,8 +82,7 @@ std::string cluster::describe(std::string_view findings_json) const {
   w.begin_object().field("clusterId", catalogue->cluster_id).field("epoch", catalogue->epoch);
   w.field("version", version::program_version()).field("replication", catalogue->replication);
   w.field("featureLevel", catalogue->feature_level).field("answeredBy", parts_.who->name);
-  if (catalogue->feature_level >= domain::repair_level)
-    w.field("repairAfterSeconds", catalogue->repair_after_seconds);
+  w.field("repairAfterSeconds", catalogue->repair_after_seconds);
   if (!catalogue->sealed_settings.empty())
     w.field("settingsRevision", catalogue->settings_revision);
   w.key("nodes").begin_array();

@@ -40,6 +40,7 @@ void step_policies(controller_pointer self) {
   policy.heartbeat.step(seen, out);
   policy.membership.step(seen, out);
   if (policy.membership.is_current(*seen.cluster.catalogue)) {
+    policy.activator.step(seen, out);
     policy.guard.step(seen, out);
     policy.balancer.step(seen, out);
     policy.sweeper.step(seen, out);

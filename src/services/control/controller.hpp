@@ -6,6 +6,7 @@
 #include "services/control/policy/heartbeat.hpp"
 #include "services/control/policy/leader_balancer.hpp"
 #include "services/control/policy/leader_monitor.hpp"
+#include "services/control/policy/level_activator.hpp"
 #include "services/control/policy/lost_event_sweeper.hpp"
 #include "services/control/policy/membership.hpp"
 #include "services/control/policy/observation.hpp"
@@ -127,6 +128,7 @@ struct policies {
   leader_balancer balancer{};
   leader_monitor monitor{};
   provider_guard guard{};
+  level_activator activator{};
   lost_event_sweeper sweeper{std::nullopt};
 };
 

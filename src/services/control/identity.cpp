@@ -126,7 +126,7 @@ proto::Joined ask_cluster(const cluster_options& settings, const identity& id, c
   proto::Hello hello;
   hello.set_protocol(1);
   hello.set_name(id.name);
-  hello.set_join(codec::encode(request)); // older programs read only this, with the token's hash
+  hello.set_join(codec::encode(request));
   hello.set_join_token(settings.join_token);
   hello.set_answers_probe(true); // see peer_network's constructor
   hello.set_public_key(public_key);

@@ -4,7 +4,6 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/model/feature_level.hpp"
 #include "formats/codec/message.hpp"
 #include "services/control/policy/peer_address.hpp"
 #include "sluice/peer.pb.h"
@@ -19,7 +18,7 @@ namespace sluice::control {
 
 namespace {
 
-// The joining node waits for 15 s. Version 0.2 waits for 10 s, and is not probed.
+// The joining node waits for 15 s.
 constexpr std::chrono::seconds probe_timeout{5};
 constexpr std::chrono::seconds join_timeout{8};
 
@@ -96,10 +95,8 @@ void handle_join_request(const join_context& context, const link::join_request& 
     return done({}, "the certificate of the joining node is for '" + request.certified + "', not for '" +
                         command->name + "'");
   auto catalogue = context.models.catalogue();
-  // The node must present the token itself, since its hash is in logs and backups. Older programs send only the hash;
-  // from feature level 4 on they cannot join.
-  if (!request.token.empty() || catalogue->feature_level >= domain::secrets_level)
-    command->token_hash = crypto::sha256_hex(request.token);
+  // The node must present the token itself, since its hash is in logs and backups.
+  command->token_hash = crypto::sha256_hex(request.token);
   if (!catalogue->founded)
     return done({}, "this cluster is not founded yet; try again");
   if (auto why = why_not_admit(command->peer_address, context.who.name, context.network.address()); !why.empty())
@@ -108,7 +105,7 @@ void handle_join_request(const join_context& context, const link::join_request& 
   auto welcome = [context](const domain::reply& admitted) {
     return welcome_for(std::get<domain::joined_reply>(admitted), context);
   };
-  if (!request.answers_probe || command->disk == 0) // the catalogue refuses disk 0
+  if (command->disk == 0) // the catalogue refuses disk 0
     return propose_join(context, *command, welcome, std::move(done));
   auto on_probed = [context, command = *command, welcome, done = std::move(done)](const std::string& error) {
     if (error.empty())

@@ -28,7 +28,6 @@ struct delivery_job {
   wall_time due{}; // of a retry
   host_time settled_at{};
   std::uint64_t streak = 0;        // of the breaker, if the failure counted against the receiver
-  bool is_listable = true;         // of a skipped notice: whether it is worth a dead letter below `delivery_level`
   feed_offset passes = {};         // the positions that the offset reaches with this record
   std::uint64_t purge_version = 0; // when the read of `line` began
   bool is_urgent = false;          // it has no lane
@@ -114,7 +113,7 @@ private:
   std::multiset<std::string> unfetched_events_;
 };
 
-/// The reasons of letters that have not failed. Below `delivery_level` only these texts mark them.
+/// The reasons of letters that have not failed.
 constexpr std::string_view awaits_earlier_text = "waits for an earlier record of the same user";
 constexpr std::string_view awaits_answer_text = "the receiver has not answered yet";
 

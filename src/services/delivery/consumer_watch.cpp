@@ -97,13 +97,8 @@ void consumer_watch::stop() {
   senders_.stop();
 }
 
-bool consumer_watch::relays_mail() const {
-  return parts_.sending.models->catalogue()->feature_level >= domain::mail_relay_level;
-}
-
 void consumer_watch::send(direct_mail mail) {
   constexpr unsigned tries = 15; // enough for an election
-  has_own_links_ = !relays_mail();
   pass_on(mail, tries);
 }
 
@@ -115,8 +110,6 @@ void consumer_watch::pass_on(const direct_mail& mail, unsigned tries) {
       logging::warn("login.mail-failed event={}: the event has no working mail webhook; see `sluicectl webhook list`",
                     mail.event);
   };
-  if (!relays_mail())
-    return senders_.send(mail, done);
   parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), rpc::calls::send_mail{{mail}},
                            [done](const result<rpc::calls::accepted>& answer) { done(static_cast<bool>(answer)); });
 }
@@ -137,12 +130,12 @@ std::shared_ptr<const std::vector<domain::consumer_terms>> consumer_watch::known
   return terms_;
 }
 
-void consumer_watch::run_senders(const std::vector<domain::consumer>& all, bool leads) {
+void consumer_watch::run_senders(const std::vector<domain::consumer>& all) {
   std::set<std::string> webhooks;
   for (const auto& c : all)
-    if (leads ? c.terms.is_webhook() : c.terms.is_mail())
+    if (c.terms.is_webhook())
       webhooks.insert(c.name);
-  senders_.keep(std::move(webhooks), leads);
+  senders_.keep(std::move(webhooks));
 }
 
 /// They lead to the original's shop and buyers. Their secrets tell them apart, since a clone has another key.
@@ -163,16 +156,13 @@ void consumer_watch::lead() {
     return;
   if (parts_.is_clone)
     delete_inherited_webhooks(*all);
-  run_senders(*all, true);
+  run_senders(*all);
   measure(*all);
 }
 
 void consumer_watch::follow() {
-  bool sends_links = !relays_mail() && has_own_links_;
-  if (!sends_links)
-    senders_.keep({});
-  if (auto all = ask_consumers(false); all && sends_links)
-    run_senders(*all, false);
+  senders_.keep({});
+  ask_consumers(false); // for `known_terms`
   auto told = rpc::awaited<result<rpc::calls::consumer_warnings::answer>>(queue_.stop_token(), [&](auto done) {
     parts_.asked->ask_leader(parts_.routes->partition_of(consumers_group), rpc::calls::consumer_warnings{}, done);
   });

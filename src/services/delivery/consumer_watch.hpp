@@ -56,11 +56,9 @@ public:
 private:
   /// Empty unless this node leads the consumers.
   std::vector<consumer_figures> figures() const;
-  /// Below this level the leader may not accept mail, so each node runs senders for its own links.
-  bool relays_mail() const;
   void pass_on(const direct_mail& mail, unsigned tries);
   std::optional<std::vector<domain::consumer>> ask_consumers(bool with_all_letters);
-  void run_senders(const std::vector<domain::consumer>& all, bool leads);
+  void run_senders(const std::vector<domain::consumer>& all);
   void delete_inherited_webhooks(std::vector<domain::consumer>& all) const;
   void lead();
   void follow();
@@ -68,7 +66,6 @@ private:
 
   parts parts_;
   webhook_dispatcher senders_;
-  std::atomic<bool> has_own_links_{false};
   mutable std::mutex lock_;
   std::vector<consumer_figures> figures_;
   warning_list warnings_;

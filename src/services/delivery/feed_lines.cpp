@@ -60,7 +60,7 @@ void describe_recipient(feed_line& line, event_number event, const domain::fact&
 feed_lines::feed_lines(const views::read_models& models, const feed_request& request, feed_batch& to,
                        const std::string& public_url)
     : models_{models}, catalogue_{models.catalogue()}, request_{request}, batch_{to}, now_{wall_now()} {
-  if (catalogue_->ticket_secret.empty()) // its leader runs an older version
+  if (catalogue_->ticket_secret.empty()) // the catalogue has not arrived
     return;
   links_ = {public_url, [public_url, catalogue = catalogue_](const reservation_id& id, std::uint32_t generation) {
               auto key = tickets::ticket_signer{catalogue->newest_ticket_secret()}.booking_key_of(id, generation);

@@ -33,11 +33,7 @@ public:
 private:
   bool is_full() const { return report_.outcomes.size() >= report_outcomes_max; }
 
-  bool has_kinds() const { return at_.level >= domain::delivery_level; }
-
   void add(domain::fact_outcome outcome) {
-    if (!has_kinds())
-      outcome.kind = outcome_kind::failure;
     // The entity takes its rest from the last failure, and the sender reads the end of a rest as an operator's resume.
     if (!outcome.reason.empty() && !outcome.is_final)
       outcome.wait = std::max(outcome.wait, at_.hold);
@@ -79,8 +75,7 @@ private:
       return false;
     }
     if (outcome.kind == outcome_kind::skipped) {
-      if (has_kinds() || (job.is_listable && take_room(reserved_room)))
-        add(outcome);
+      add(outcome);
       return false;
     }
     // If only an operator can make room, the report exceeds the limit, which pauses the webhook.
@@ -119,12 +114,12 @@ private:
 
 } // namespace
 
-letter_list letter_list_of(const std::vector<domain::letter>& stored, std::uint32_t level) {
+letter_list letter_list_of(const std::vector<domain::letter>& stored) {
   letter_list list{{}, domain::consumers::letters_max, false};
   for (const auto& l : stored) {
     list.ids.insert(l.last.fact);
     list.has_retries = list.has_retries || !l.is_dead();
-    if (list.room > 0 && (level < domain::delivery_level || !domain::is_replaceable(l)))
+    if (list.room > 0 && !domain::is_replaceable(l))
       --list.room;
   }
   return list;

@@ -12,11 +12,10 @@ struct letter_list {
   bool has_retries = false; // some are not dead, so room may appear without an operator
 };
 
-letter_list letter_list_of(const std::vector<domain::letter>& stored, std::uint32_t level);
+letter_list letter_list_of(const std::vector<domain::letter>& stored);
 
 struct report_context {
   host_time now;
-  std::uint32_t level = 0;  // the cluster's active feature level
   std::uint64_t streak = 0; // see receiver_breaker::streak
   milliseconds hold{};      // what is left of a Retry-After
 };

@@ -19,7 +19,7 @@ public:
   using time_point = std::chrono::steady_clock::time_point;
 
   /// The least time between two polls of a node, and between two wake-ups for new records. It batches the records of a
-  /// busy sale, and is the polling interval for nodes of older versions, which reply at once.
+  /// busy sale.
   static constexpr std::chrono::milliseconds interval_min{15};
 
   struct poll {

@@ -32,7 +32,6 @@ struct hosted_sender {
 
 struct keep_webhooks {
   std::set<std::string> names;
-  bool reads_feed = true;
 };
 
 struct offer_mail {
@@ -95,7 +94,7 @@ protected:
   behavior_type make_behavior() override {
     actors::stop_on_exceptions(*this);
     return {
-        [this](const keep_webhooks& m) { unless_stopped([&] { keep(m.names, m.reads_feed); }); },
+        [this](const keep_webhooks& m) { unless_stopped([&] { keep(m.names); }); },
         [this](const offer_mail& m) { unless_stopped([&] { m.done(accept(m.mail)); }); },
         [this](const sender_input& m) { unless_stopped([&] { take(m); }); },
         [this](const dispatcher_tick&) {
@@ -130,7 +129,6 @@ private:
   sender_time now() {
     if (auto latest = parts_.models->catalogue(); latest != catalogue_) {
       catalogue_ = std::move(latest);
-      time_.level = catalogue_->feature_level;
       time_.purge_version = domain::purge_version(catalogue_->erasures);
       time_.is_erasing = domain::is_erasing(catalogue_->erasures);
     }
@@ -155,16 +153,15 @@ private:
     return true;
   }
 
-  void keep(std::set<std::string> names, bool reads_feed) {
-    bool is_same_role = std::exchange(reads_feed_, reads_feed) == reads_feed;
+  void keep(std::set<std::string> names) {
     std::erase_if(senders_, [&](const auto& s) {
-      if (is_same_role && names.erase(s.second.name) > 0)
+      if (names.erase(s.second.name) > 0)
         return false;
       client_->cancel(s.first);
       return true;
     });
     for (const auto& added : names)
-      senders_.emplace(++last_sender_, hosted_sender{added, webhook_sender{added, rpc::new_request_id(), reads_feed}});
+      senders_.emplace(++last_sender_, hosted_sender{added, webhook_sender{added, rpc::new_request_id()}});
     step_all();
   }
 
@@ -359,7 +356,6 @@ private:
   std::uint64_t last_sender_ = 0;
   std::size_t share_ = 1;
   mail_budget link_budget_;
-  bool reads_feed_ = true;
   bool is_ticking_ = false;
   bool is_draining_ = false;
 };
@@ -373,8 +369,8 @@ webhook_dispatcher::~webhook_dispatcher() {
   stop();
 }
 
-void webhook_dispatcher::keep(std::set<std::string> names, bool reads_feed) {
-  caf::anon_send(handle_->actor, keep_webhooks{std::move(names), reads_feed});
+void webhook_dispatcher::keep(std::set<std::string> names) {
+  caf::anon_send(handle_->actor, keep_webhooks{std::move(names)});
 }
 
 void webhook_dispatcher::send(direct_mail mail, std::function<void(bool)> done) {

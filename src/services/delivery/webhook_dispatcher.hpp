@@ -42,7 +42,7 @@ public:
   ~webhook_dispatcher();
 
   /// Runs exactly these webhooks from here on. The requests of others are cancelled.
-  void keep(std::set<std::string> names, bool reads_feed = true);
+  void keep(std::set<std::string> names);
   /// `done` learns whether a sender has taken it.
   void send(direct_mail mail, std::function<void(bool)> done);
   /// Connects to a mail server, and logs in. `done` gets why that fails; empty: it works.

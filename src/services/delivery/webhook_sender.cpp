@@ -66,8 +66,6 @@ void webhook_sender::on_hook(const sender_time& now, const domain::consumer* hoo
     next_call_ = now.steady + call_retry_delay;
     return;
   }
-  if (!reads_feed_) // another sender moves the offset
-    passed_ = hook_.offset = hook->offset;
   bool is_continued = continues(*hook);
   if (!is_continued && !asks_for_letters_) {
     has_hook_ = false;
@@ -86,9 +84,8 @@ void webhook_sender::on_hook(const sender_time& now, const domain::consumer* hoo
   confirmed_rank_ = asked_rank_;
   if (!asks_for_letters_)
     return;
-  letters_ = letter_list_of(hook->letters, now.level);
-  if (reads_feed_)
-    backlog_.set_letters(hook->letters);
+  letters_ = letter_list_of(hook->letters);
+  backlog_.set_letters(hook->letters);
   unavailable_.clear();
   next_refresh_ = now.steady + refresh_interval;
   if (!is_running(now))
@@ -258,10 +255,8 @@ bool webhook_sender::withdraw(const sender_time& now, backlog::rank rank) {
     return false;
   job.outcome.reason = what == handling::ignore ? "the record no longer has a notice for this webhook" : reason;
   job.outcome.is_final = true;
-  // Below `delivery_level` dead letters cannot be replaced, so a deleted event's notices must not fill the list.
-  if (what != handling::undeliverable && (what != handling::orphaned || now.level < domain::delivery_level)) {
+  if (what != handling::undeliverable && what != handling::orphaned) {
     job.outcome.kind = domain::outcome_kind::skipped;
-    job.is_listable = what != handling::unaddressed;
     actions_.skipped.push_back(job.outcome);
   }
   backlog_.settle(rank, now.steady);
@@ -334,7 +329,7 @@ void webhook_sender::read_ahead(const sender_time& now) {
   bool is_full = room < read_records_min || backlog_.window_bytes() >= window_bytes_max;
   if (is_full)
     room = hook_.terms.is_mail() ? urgent_.room() : 0;
-  if (!reads_feed_ || open_read_ != 0 || now.steady < next_read_ || room < read_records_min)
+  if (open_read_ != 0 || now.steady < next_read_ || room < read_records_min)
     return;
   is_lookahead_ = is_full;
   open_read_ = ++numbers_;
@@ -358,8 +353,7 @@ bool webhook_sender::prepare_report(const sender_time& now) {
   next_report_ = now.steady + report_interval;
   has_progress_ = false;
   domain::report_sent report{name_, hook_.generation, passed_};
-  collect_progress(backlog_, letters_, {now.steady, now.level, breaker_.streak(), breaker_.hold_left(now.steady)},
-                   report);
+  collect_progress(backlog_, letters_, {now.steady, breaker_.streak(), breaker_.hold_left(now.steady)}, report);
   passed_ = report.offset;
   // A count of deliveries ends the rest that the entity has stored for a Retry-After.
   if (!breaker_.is_held(now.steady) || hook_.rests_until == wall_time{})

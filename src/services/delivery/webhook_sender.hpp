@@ -15,7 +15,6 @@ namespace sluice::delivery {
 struct sender_time {
   host_time steady;
   wall_time wall;
-  std::uint32_t level = 0;         // the cluster's active feature level
   std::uint64_t purge_version = 0; // these two: see domain/model/privacy/erasure_progress.hpp
   bool is_erasing = false;
 };
@@ -52,9 +51,8 @@ public:
   static constexpr std::size_t window_max = 4'096;
   static constexpr std::size_t window_bytes_max = 8 * 1024 * 1024;
 
-  /// `instance` must differ between senders: it is part of their request ids. Without `reads_feed`, it sends only what it gets by `on_mail`.
-  webhook_sender(std::string name, std::string instance, bool reads_feed = true)
-      : name_{std::move(name)}, instance_{std::move(instance)}, reads_feed_{reads_feed} {}
+  /// `instance` must differ between senders: it is part of their request ids.
+  webhook_sender(std::string name, std::string instance) : name_{std::move(name)}, instance_{std::move(instance)} {}
 
   /// The answer to `ask`; null if there was none.
   void on_hook(const sender_time& now, const domain::consumer* hook, bool has_secret);
@@ -123,7 +121,6 @@ private:
 
   std::string name_;
   std::string instance_;
-  bool reads_feed_;
   std::uint64_t numbers_ = 0; // of reads, sends and reports
   sender_actions actions_;
   bool is_draining_ = false;

@@ -41,7 +41,7 @@ json::document only_used(const json::document& claims, const claims_in_use& in_u
     if (!own.items.empty())
       kept.fields.push_back({claim, std::move(own)});
   }
-  bool is_compressed = !auth::fit_into_cookie(kept, false); // only if need be, since an older node cannot read it
+  bool is_compressed = !auth::fit_into_cookie(kept, false); // only if need be
   for (auto& [claim, text] : auth::claim_values(claims, in_use.reported)) {
     if (kept.find(claim) != nullptr)
       continue;

@@ -35,9 +35,8 @@ void provider_front::call(actors::provider_request request, std::function<void(d
     auto key = event->with_board([](const views::serving_board& b) { return b.figures().sale_key; });
     request.metadata = reconciliation::payment_metadata(reconciliation::sale_name(plan->definition().id, key),
                                                         plan->placed(), request.parts);
-    if (models_.catalogue()->feature_level >= reconciliation::payment_time_level)
-      request.metadata +=
-          reconciliation::time_metadata(request.details.created) + reconciliation::price_metadata(request.parts);
+    request.metadata +=
+        reconciliation::time_metadata(request.details.created) + reconciliation::price_metadata(request.parts);
   } else if (!request.parts.empty() && !request.inquire) { // a restore finds a payment only by its metadata
     return done(try_again_soon());
   }

@@ -125,9 +125,6 @@ result<erasure_driver::progress> erasure_driver::apply(const domain::erasure& e,
   std::ranges::sort(a.erased);
   earlier.erased = std::move(a.erased);
   auto blocked = a.is_called_off ? 0 : static_cast<std::uint32_t>(a.blocked.size());
-  if (cluster_.catalogue()->feature_level < domain::free_text_level) // these levels search the letters for the user id
-    if (auto why = error_in(cluster_.redact_letters(request.user)))
-      return *why;
   if (blocked == 0 && a.last_entry && !a.is_called_off)
     if (auto why = error_in(cluster_.note_retention(request.events.front(), *a.last_entry)))
       return *why;
@@ -193,7 +190,7 @@ std::optional<error> erasure_driver::erase_batch(const batch& b, attempt& a) {
 /// Every log is trimmed, since a refused command leaves a name in a log and in no feed. Letters are cleaned just before, and
 /// get no new free text until the erasure has finished: see `is_erasing`.
 std::optional<error> erasure_driver::begin_purge(std::vector<std::string> applied) {
-  if (auto why = error_in(cluster_.redact_letters({})))
+  if (auto why = error_in(cluster_.redact_letters()))
     return why;
   for (partition_id p{0}; p.value < cluster_.partitions(); ++p.value)
     if (!cluster_.log_step({p, {}, {}}))

@@ -29,7 +29,7 @@ public:
   virtual domain::reply erase(event_number event, const domain::erase_users& command) = 0;
   virtual domain::reply ask_retention(event_number event) = 0;
   virtual domain::reply note_retention(event_number event, ticket_number last_entry) = 0;
-  virtual domain::reply redact_letters(const std::string& user) = 0;
+  virtual domain::reply redact_letters() = 0;
   virtual result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) = 0;
   virtual bool log_step(const rpc::calls::erasure_step::request& step) = 0;
 };

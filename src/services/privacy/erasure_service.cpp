@@ -16,8 +16,6 @@ erasure_service::erasure_service(context node)
     : node_{std::move(node)}, driver_{*this, [] { return hex(crypto::random_bytes<16>()); }} {}
 
 void erasure_service::tick() {
-  if (catalogue()->feature_level < domain::erasure_level)
-    return;
   std::uint64_t commands = 0;
   for (const auto& replica : node_.statuses.all())
     commands += replica.commands_total;
@@ -153,8 +151,8 @@ domain::reply erasure_service::note_retention(event_number event, ticket_number 
   return node_.commands.send(entity_ref::of_event(event), domain::note_retention{last_entry});
 }
 
-domain::reply erasure_service::redact_letters(const std::string& user) {
-  return node_.commands.send(entity_ref::of_consumers(), domain::redact_letters{user});
+domain::reply erasure_service::redact_letters() {
+  return node_.commands.send(entity_ref::of_consumers(), domain::redact_letters{});
 }
 
 result<rpc::calls::mentions::page> erasure_service::find(const rpc::calls::mentions::search& search) {

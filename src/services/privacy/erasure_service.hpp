@@ -41,7 +41,7 @@ private:
   domain::reply erase(event_number event, const domain::erase_users& command) override;
   domain::reply ask_retention(event_number event) override;
   domain::reply note_retention(event_number event, ticket_number last_entry) override;
-  domain::reply redact_letters(const std::string& user) override;
+  domain::reply redact_letters() override;
   result<rpc::calls::mentions::page> find(const rpc::calls::mentions::search& search) override;
   bool log_step(const rpc::calls::erasure_step::request& step) override;
 

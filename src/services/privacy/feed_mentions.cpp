@@ -45,13 +45,12 @@ mentions find_user(storage::log_store& store, partition_id partition, log_index 
 }
 
 mentions find_everybody(storage::log_store& store, partition_id partition, log_index after,
-                        const std::set<event_number>& events, bool drops_free_text) {
+                        const std::set<event_number>& events) {
   return find_mentions(
       store, partition, after, [](std::string_view) { return true; },
       [&](event_number event) { return events.contains(event); },
-      [=](const std::string& named, domain::fact& record) {
-        return domain::is_alias(named) ? drops_free_text && domain::has_personal_text(record)
-                                       : !domain::is_restored_owner(named);
+      [](const std::string& named, domain::fact& record) {
+        return domain::is_alias(named) ? domain::has_personal_text(record) : !domain::is_restored_owner(named);
       });
 }
 

@@ -18,6 +18,6 @@ struct mentions {
 mentions find_user(storage::log_store& store, partition_id partition, log_index after, const std::string& user);
 /// Without those who are erased, unless staff have typed a name or a reason for them since. A later call may find a user again.
 mentions find_everybody(storage::log_store& store, partition_id partition, log_index after,
-                        const std::set<event_number>& events, bool drops_free_text = true);
+                        const std::set<event_number>& events);
 
 } // namespace sluice::privacy

@@ -111,7 +111,7 @@ private:
         if (keeps_marks && alias_of(joined->user) != nullptr)
           joined->mark = feed.mark_of(event, *joined);
       bool has_changed = domain::anonymise(fact, alias_of);
-      if (feed.drops_free_text && (has_changed || std::holds_alternative<domain::cluster_changed>(fact)))
+      if (has_changed || std::holds_alternative<domain::cluster_changed>(fact))
         has_changed = domain::drop_free_text(fact) || has_changed;
       if (auto* entry = std::get_if<domain::cluster_changed>(&fact))
         if (auto list = client_lists.find(entry->subject); list != client_lists.end() && index <= list->second)
@@ -148,8 +148,7 @@ erasure_plan read_plan(const feed_access& feed, log_index after, log_index check
   feed.store.scan_feed(feed.partition, after, [&](log_index index, std::string_view bytes) {
     if (index > checkpoint)
       return false;
-    if (feed.drops_free_text)
-      plan_quotes(index, bytes, plan);
+    plan_quotes(index, bytes, plan);
     if (bytes.find(erasure_tag) != std::string_view::npos && parse_record(bytes, record))
       for (const auto& item : record.items()) {
         auto fact = item.fact().starts_with(erasure_tag) ? codec::decode_fact(item.fact()) : std::nullopt;

@@ -22,7 +22,6 @@ struct feed_access {
   /// See order_secrets::mark_of.
   std::function<std::string(event_number, const domain::user_joined&)> mark_of;
   std::function<bool()> is_stopping = [] { return false; };
-  bool drops_free_text = false; // from `free_text_level` on
 };
 
 struct rewritten_feed {

@@ -29,8 +29,7 @@ partition_service::partition_service(const context& node, const purge_job& purge
 rpc::calls::mentions::page partition_service::find(const rpc::calls::mentions::search& search) const {
   node_.log.drain_feed();
   auto found = search.user.empty() ? find_everybody(node_.store, search.partition, search.after,
-                                                    {search.events.begin(), search.events.end()},
-                                                    node_.models.catalogue()->feature_level >= domain::free_text_level)
+                                                    {search.events.begin(), search.events.end()})
                                    : find_user(node_.store, search.partition, search.after, search.user);
   if (!search.user.empty() && found.next == 0) {
     for (auto event : events_with_session(search.partition, search.user))
@@ -59,8 +58,7 @@ void partition_service::log_step(const rpc::calls::erasure_step::request& reques
                                  rpc::rpc_channel::on_answer<rpc::calls::erasure_step> done) {
   auto record = codec::decode_fact(request.record);
   bool is_valid = request.record.empty() || (record && std::holds_alternative<domain::users_erased>(*record));
-  // An older program would stop at this step.
-  if (!is_valid || !led(request.partition) || node_.models.catalogue()->feature_level < domain::erasure_level)
+  if (!is_valid || !led(request.partition))
     return done(rpc::declined());
   std::uint64_t token = 0;
   crypto::fill_random(&token, sizeof token);

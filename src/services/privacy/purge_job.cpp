@@ -154,9 +154,8 @@ std::string purge_job::rewrite_feeds(purge& p) {
   };
   for (const auto& [partition, checkpoint] : checkpoints) {
     auto write = [this, at = partition](const auto& records) { node_.indexes.replace(at, records); };
-    auto outcome = rewrite_feed({node_.store, partition, write, mark_of, [this] { return stopping_.load(); },
-                                 catalogue->feature_level >= domain::free_text_level},
-                                checkpoint);
+    auto outcome =
+        rewrite_feed({node_.store, partition, write, mark_of, [this] { return stopping_.load(); }}, checkpoint);
     if (!outcome.is_complete)
       return "the next start";
     p.records += outcome.records;

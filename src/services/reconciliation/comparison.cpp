@@ -69,10 +69,6 @@ public:
     return is_comparable(b) && !is_newer_than_list;
   }
 
-  bool undoes_strays() const { return in_.is_restored() && in_.feature_level >= domain::accounts_level; }
-
-  bool can_freeze() const { return in_.is_restored() && in_.feature_level >= domain::freeze_level; }
-
   bool needs_read(const booking& b, const provider_payment* p) const {
     if (p == nullptr)
       return b.last.state == domain::reservation_state::confirmed;
@@ -83,17 +79,16 @@ public:
 
   /// Without those that an operator has settled: by accepting them or, after a restore, by naming the refunded items.
   std::vector<mismatch> open_differences(const booking& b, const provider_payment& p) const {
-    auto all = differences(b, p, in_.feature_level);
+    auto all = differences(b, p);
     std::erase_if(all, [&](const mismatch& m) {
       return is_accepted(in_.sale->records, m) ||
-             (can_freeze() && m.kind == "PROVIDER_REFUND" && !has_unexplained_refund(b, p));
+             (in_.is_restored() && m.kind == "PROVIDER_REFUND" && !has_unexplained_refund(b, p));
     });
     return all;
   }
 
   std::optional<domain::note_provider_change> unsent_change(const booking& b, const provider_payment& p) const {
-    auto change =
-        in_.feature_level >= domain::accounts_level ? unrecorded_change(b, p, in_.feature_level) : std::nullopt;
+    auto change = unrecorded_change(b, p);
     auto sent = change ? in_.sent.find(b.last.reservation) : in_.sent.end();
     if (sent != in_.sent.end() && sent->second == sent_change_of(b, *change))
       return std::nullopt;
@@ -196,7 +191,7 @@ private:
   /// A restore freezes all bookings, and comparisons only release them. A later refund in the dashboard freezes nothing.
   bool is_frozen(const booking& b) const {
     bool has_seats = b.last.state == domain::reservation_state::confirmed || !is_comparable(b);
-    return selected_.can_freeze() && has_seats && sale_.found.freezes(b.last.reservation);
+    return in_.is_restored() && has_seats && sale_.found.freezes(b.last.reservation);
   }
 
   /// For a booking that cannot be compared in this round.
@@ -209,14 +204,14 @@ private:
 
   /// The seats of a booking that is as the backup had it may have been exchanged since, so they prove nothing.
   void note_owner(const booking& b) {
-    if (selected_.can_freeze() && b.last.state == domain::reservation_state::confirmed && b.changed > in_.restored_at)
+    if (in_.is_restored() && b.last.state == domain::reservation_state::confirmed && b.changed > in_.restored_at)
       stock_.mark_resold(domain::wanted_of(b.last.parts));
   }
 
   void compare_unknown(const account_payments& list, const reservation_id& id, const provider_payment& p) {
     if (auto began = time_in(p.metadata); began < in_.restored_at)
       to_.last_lost_payment = std::max(to_.last_lost_payment, began);
-    bool is_stray = is_unfinished(p) && selected_.undoes_strays();
+    bool is_stray = is_unfinished(p) && in_.is_restored();
     if (p.is_stale || (is_stray && !p.read_for))
       to_.is_complete = false;
     else if (is_stray)
@@ -269,13 +264,12 @@ private:
     if (is_accepted(sale_.records, m))
       return;
     auto refunded = p.report.refunded.value_or(0);
-    bool is_in_doubt = refunded > 0 && selected_.can_freeze();
+    bool is_in_doubt = refunded > 0 && in_.is_restored();
     if (is_in_doubt) // before it is booked, so that it is never without the freeze
       to_.frozen.insert(lost.reservation);
     auto kept = is_in_doubt ? stock_.without_resold(lost.parts, lost.amount, refunded) : lost.parts;
     // After a refund, some of the hold's seats may have a later buyer, whom the hold has kept from claiming them.
-    if (refunded == 0 && in_.feature_level >= domain::hold_check_level &&
-        lost.currency == sale_.placed->definition.currency)
+    if (refunded == 0 && lost.currency == sale_.placed->definition.currency)
       stock_.end_paid_hold(lost.reservation, kept);
     if (lost.parts.empty() || lost.currency != sale_.placed->definition.currency) {
       m.remedy = std::string{lost.parts.empty() ? "its seats are not in the event" : "the event has another currency"} +
@@ -289,9 +283,8 @@ private:
       m.is_certain = refunded == 0;
       if (refunded == 0)
         stock_.mark_resold(kept);
-      lost.has_all_items = kept == lost.parts && in_.feature_level >= domain::correction_level;
-      if (in_.feature_level >= domain::correction_level)
-        lost.paid = places_.value().paid_in(p.metadata);
+      lost.has_all_items = kept == lost.parts;
+      lost.paid = places_.value().paid_in(p.metadata);
       lost.parts = std::move(kept);
       m.lost_sale = std::move(lost);
     } else {
@@ -323,8 +316,7 @@ private:
       to_.provider = list_outcome::away;
     else if (to_.lacks_a_list && to_.provider != list_outcome::listed)
       to_.provider = list_outcome::not_offered;
-    to_.needs_operator =
-        sale_.found.awaits_list && to_.lacks_a_list && !in_.is_over && in_.feature_level >= domain::freeze_level;
+    to_.needs_operator = sale_.found.awaits_list && to_.lacks_a_list && !in_.is_over;
     to_.awaits_list = sale_.found.awaits_list && (!has_caught_up || to_.provider == list_outcome::away);
   }
 
@@ -354,7 +346,7 @@ std::vector<wanted_read> reads_wanted(const comparison_input& in) {
   std::vector<wanted_read> wanted;
   selected.each_unknown([&](std::size_t account, const reservation_id& id, const provider_payment& p) {
     // Undoing a payment that was captured since it was listed would refund a sale.
-    if (p.is_stale || (is_unfinished(p) && selected.undoes_strays()))
+    if (p.is_stale || (is_unfinished(p) && in.is_restored()))
       wanted.push_back({account, id, p.report.ref, {}});
   });
   selected.each_booking([&](std::size_t account, const booking& b, const provider_payment* p) {
@@ -373,12 +365,8 @@ comparison compare(const comparison_input& in) {
 }
 
 sent_change sent_change_of(const booking& b, const domain::note_provider_change& change) {
-  return {b.changed,
-          change.report.refunded,
-          change.report.refunds,
-          change.report.dispute,
-          change.report.dispute_amount(),
-          change.level()};
+  return {b.changed, change.report.refunded, change.report.refunds, change.report.dispute,
+          change.report.dispute_amount()};
 }
 
 mismatch unlisted_payments(const domain::placed_event& placed) {

@@ -30,7 +30,6 @@ struct sent_change {
   std::vector<domain::refund_report> refunds = {};
   domain::dispute_state dispute{};
   std::int64_t dispute_amount = 0;
-  std::uint32_t level = 0; // a higher one may record more of the same report
 
   friend bool operator==(const sent_change&, const sent_change&) = default;
 };
@@ -41,7 +40,6 @@ struct comparison_input {
   const std::map<reservation_id, sent_change>& sent;
   std::string sale_name;
   wall_time now{};
-  std::uint32_t feature_level = 0;
   wall_time restored_at{}; // zero: the cluster was never restored
   bool is_over = false;    // see `sale_status`
 

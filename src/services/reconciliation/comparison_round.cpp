@@ -283,7 +283,6 @@ comparison_input comparison_round::input_of(const context& c) const {
           c.sale.sent,
           sale_name(c.sale.id(), c.sale.status.sale_key),
           c.now.wall,
-          c.node.catalogue->feature_level,
           c.node.catalogue->restored_at,
           c.sale.status.is_over(c.now.wall)};
 }

@@ -22,8 +22,6 @@ std::string payment_metadata(const std::string& sale, const domain::placed_event
 
 bool is_of_sale(std::string_view metadata, const std::string& sale);
 
-/// A provider may compare a retry with the first request, so all nodes must add the time.
-constexpr std::uint32_t payment_time_level = 7;
 /// "; at=1900000000", which follows the rest.
 std::string time_metadata(wall_time began);
 /// "; prices=5050*2,8150", which follows the time: one price for each entry of `payment_metadata`, those of seats first. Empty if

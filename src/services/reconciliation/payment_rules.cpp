@@ -20,6 +20,7 @@ using domain::reservation_state;
 struct refund_range {
   std::int64_t least = 0;
   std::int64_t most = 0;
+  std::int64_t from_dashboard = 0; // of `most`
 };
 
 refund_range refunds_of(const booking& b, bool with_dashboard) {
@@ -34,6 +35,7 @@ refund_range refunds_of(const booking& b, bool with_dashboard) {
     auto amount = r.amount - (with_dashboard ? 0 : r.unassigned);
     range.least += r.state == refund_state::succeeded ? amount : 0;
     range.most += amount;
+    range.from_dashboard += r.source == domain::refund_source::provider ? amount : 0;
   }
   return range;
 }
@@ -50,18 +52,17 @@ std::int64_t missing_of(const booking& b, const provider_payment& p) {
   return b.last.amount - p.report.amount.value_or(b.last.amount) + p.report.refunded.value_or(0);
 }
 
-domain::note_provider_change change_of(const booking& b, domain::payment_report report, std::uint32_t feature_level) {
+domain::note_provider_change change_of(const booking& b, domain::payment_report report) {
   domain::note_provider_change change{b.last.reservation, std::move(report),
                                       static_cast<std::uint32_t>(b.refunds.size())};
-  if (feature_level >= domain::unassigned_level)
-    change.revision_known = b.revision;
+  change.revision_known = b.revision;
   return change;
 }
 
 /// A refund that was paid by hand, or by a lost dispute, explains nothing at the provider.
-std::int64_t recorded_total(const booking& b, std::uint32_t feature_level) {
+std::int64_t recorded_total(const booking& b) {
   auto total = refunds_of(b, true).most;
-  if (feature_level >= domain::unassigned_level && !domain::was_settled_by_hand(b.refunds, b.revision))
+  if (!domain::was_settled_by_hand(b.refunds, b.revision))
     for (const auto& r : b.refunds)
       total -= r.state == refund_state::resolved && r.replaced_by == 0 && !r.may_be_at_provider() ? r.amount : 0;
   return total;
@@ -85,8 +86,7 @@ domain::dispute_state reported_dispute(const booking& b, const provider_payment&
 
 class payment_comparer {
 public:
-  payment_comparer(const booking& b, const provider_payment& p, std::uint32_t feature_level)
-      : b_{b}, p_{p}, feature_level_{feature_level} {}
+  payment_comparer(const booking& b, const provider_payment& p) : b_{b}, p_{p} {}
 
   std::vector<mismatch> run() && {
     if (!p_.state)
@@ -111,9 +111,7 @@ public:
               "Then accept the mismatch");
     else if (dispute() == domain::dispute_state::inquiry)
       add("DISPUTED", subject() + " has an inquiry from the buyer's bank" + round(),
-          feature_level_ >= domain::appeals_level
-              ? "answer the inquiry at the provider, or refund the reservation before it becomes a dispute. Then accept the mismatch"
-              : "answer the inquiry at the provider, or refund the payment in the provider's dashboard. Below feature level 6, Sluice treats an inquiry as an open dispute. Then accept the mismatch");
+          "answer the inquiry at the provider, or refund the reservation before it becomes a dispute. Then accept the mismatch");
     return std::move(found_);
   }
 
@@ -133,23 +131,26 @@ private:
       add("WRONG_AMOUNT", states() + " with " + money_text(amount, provider_text(currency, 3)),
           "settle the difference at the provider, or accept the mismatch");
     } else if (auto unassigned = b_.split().unassigned; unassigned > 0 || (missing > own.most && reports_refunds(p_))) {
-      add_provider_refund(std::max(missing - own.most, unassigned));
+      add_provider_refund(std::max(missing - own.most, unassigned), own.from_dashboard);
     } else if (missing > own.most) {
       // Without Sluice's own refunds, so that one of those does not make an accepted difference look new.
-      auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + own.most),
-                    own.most > 0 ? "Sluice's own refunds of " + money(own.most) + " are not subtracted here; " : "");
+      auto sent = own.most - own.from_dashboard;
+      auto& m = add("WRONG_AMOUNT", states() + " with " + money(r.amount - missing + sent),
+                    sent > 0 ? "Sluice's own refunds of " + money(sent) + " are not subtracted here; " : "");
       m.remedy += "settle the difference at the provider, or accept the mismatch, which records it as a refund";
-      m.on_accept = change_of(b_, {.refunded = missing}, feature_level_);
+      m.on_accept = change_of(b_, {.refunded = missing});
     } else {
       compare_refunds(own);
     }
   }
 
-  void add_provider_refund(std::int64_t amount) {
-    bool can_assign = b_.split().unassigned > 0 || (feature_level_ >= domain::unassigned_level &&
-                                                    std::ranges::none_of(b_.refunds, domain::is_unassignable));
+  /// `assigned`: of earlier such refunds. It tells this mismatch from an accepted one of the same amount.
+  void add_provider_refund(std::int64_t amount, std::int64_t assigned) {
+    bool can_assign = b_.split().unassigned > 0 || std::ranges::none_of(b_.refunds, domain::is_unassignable);
     auto& m =
-        add("PROVIDER_REFUND", subject() + " was refunded " + money(amount) + " outside Sluice",
+        add("PROVIDER_REFUND",
+            subject() + " was refunded " + money(amount) + " outside Sluice" +
+                (assigned > 0 ? ", after " + money(assigned) + " earlier" : ""),
             can_assign ? "say what it was for with `sluicectl refund assign " + to_text(b_.last.reservation) +
                              "`; until then, the seats stay sold and other refunds of the booking wait"
                        : "the refund is recorded, and the seats stay sold. To return seats without more money, use "
@@ -157,7 +158,7 @@ private:
                          "mismatch, if it remains");
     m.remedy += moved_value_remedy();
     if (can_assign)
-      m.on_accept = change_of(b_, {}, feature_level_);
+      m.on_accept = change_of(b_, {});
   }
 
   std::string moved_bookings() const {
@@ -182,8 +183,8 @@ private:
                   can_cancel ? "cancel the reservation, so that its seats go back on sale"
                              : "its seats stay sold; ask the provider, then accept the mismatch");
     m.fix = can_cancel ? mismatch::repair::cancel : mismatch::repair::none;
-    if (p_.state == payment_state::refunded && feature_level_ >= domain::unassigned_level)
-      m.on_accept = change_of(b_, {}, feature_level_); // the refund was goodwill
+    if (p_.state == payment_state::refunded)
+      m.on_accept = change_of(b_, {}); // the refund was goodwill
   }
 
   void compare_refunds(refund_range expected) {
@@ -232,7 +233,6 @@ private:
 
   const booking& b_;
   const provider_payment& p_;
-  std::uint32_t feature_level_;
   std::vector<mismatch> found_;
 };
 
@@ -269,8 +269,8 @@ bool is_comparable(const booking& b) {
   return b.last.state != reservation_state::paying && b.last.state != reservation_state::stuck;
 }
 
-std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level) {
-  return payment_comparer{b, p, feature_level}.run();
+std::vector<mismatch> differences(const booking& b, const provider_payment& p) {
+  return payment_comparer{b, p}.run();
 }
 
 bool has_unexplained_refund(const booking& b, const provider_payment& p) {
@@ -283,30 +283,23 @@ bool has_unexplained_refund(const booking& b, const provider_payment& p) {
   return unexplained > 0 || b.split().unassigned > 0 || missing_of(b, p) > refunds_of(b, true).most;
 }
 
-std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
-                                                              std::uint32_t feature_level) {
+std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p) {
   bool has_session = !b.last.user.empty();
   bool was_paid = p.state == payment_state::captured || p.state == payment_state::refunded;
   if (!has_session || !was_paid || b.last.state == reservation_state::failed)
     return std::nullopt;
   auto refunded = p.state == payment_state::refunded ? b.last.amount : p.report.refunded.value_or(0);
   bool has_records = !b.refunds.empty() || b.last.state == reservation_state::confirmed;
-  bool follows_appeals = feature_level >= domain::appeals_level;
   auto dispute = reported_dispute(b, p);
-  if (dispute == domain::dispute_state::inquiry && !follows_appeals)
-    dispute = domain::dispute_state::open;
-  bool has_new_dispute =
-      follows_appeals ? dispute != b.dispute && dispute != domain::dispute_state::none : dispute > b.dispute;
+  bool has_new_dispute = dispute != b.dispute && dispute != domain::dispute_state::none;
   bool has_news =
-      has_new_dispute || (feature_level >= domain::unassigned_level && has_new_dispute_amount(b, p)) ||
-      refunded > recorded_total(b, feature_level) ||
+      has_new_dispute || has_new_dispute_amount(b, p) || refunded > recorded_total(b) ||
       (has_records && !std::ranges::all_of(p.report.refunds, [&](const auto& r) { return is_recorded(b, r); }));
   if (!has_news)
     return std::nullopt;
-  auto change = change_of(b, p.report, feature_level);
+  auto change = change_of(b, p.report);
   change.report.dispute = dispute;
-  if (follows_appeals)
-    change.dispute_known = b.dispute;
+  change.dispute_known = b.dispute;
   if (p.state == payment_state::refunded)
     change.report.refunded = refunded;
   return change;

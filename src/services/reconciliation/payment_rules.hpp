@@ -20,13 +20,12 @@ bool has_listed_payment(const booking& b);
 bool is_comparable(const booking& b);
 
 /// Including those that an operator accepted.
-std::vector<mismatch> differences(const booking& b, const provider_payment& p, std::uint32_t feature_level);
+std::vector<mismatch> differences(const booking& b, const provider_payment& p);
 
 /// Whether the provider has returned money that Sluice did not send, and for which no operator has returned items since.
 bool has_unexplained_refund(const booking& b, const provider_payment& p);
 
 /// The refunds and the dispute that the provider reports and the session has not recorded; empty: there are none.
-std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p,
-                                                              std::uint32_t feature_level);
+std::optional<domain::note_provider_change> unrecorded_change(const booking& b, const provider_payment& p);
 
 } // namespace sluice::reconciliation

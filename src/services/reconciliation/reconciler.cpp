@@ -94,7 +94,7 @@ void reconciler::update_followers(const instant& now) {
 void reconciler::take(const instant& now, const restore_begun& in, outputs& out) {
   for (auto& known : sales_)
     abandon(known.first, known.second, out);
-  restore_.emplace(now, in, node_.catalogue->feature_level);
+  restore_.emplace(now, in);
 }
 
 /// All events share the backup, so each one may lack more than its payments.

@@ -7,7 +7,7 @@ namespace sluice::reconciliation {
 namespace {
 
 /// What the sale waits for; it may be nothing.
-domain::mismatches waits_of(const sale_status& sale, restore_loss loss, wall_time now, bool can_freeze) {
+domain::mismatches waits_of(const sale_status& sale, restore_loss loss, wall_time now) {
   const auto& d = sale.placed->definition;
   bool is_external = d.pays_externally();
   bool has_provider = !is_external && (domain::takes_money(d) || sale.has_revenue);
@@ -18,21 +18,17 @@ domain::mismatches waits_of(const sale_status& sale, restore_loss loss, wall_tim
   }
   // An event that is over sells nothing, but can still be refunded. It waits only for what needs no operator.
   bool is_over = sale.is_over(now);
-  auto found =
-      domain::stop_for_restore(*sale.placed, has_provider && (can_freeze || !is_over), is_external && !is_over);
-  if (can_freeze) {
-    found.awaits_operator = sale.awaits_operator || (!loss.is_brief && d.sells() && !is_over && !is_external);
-    found.books_lost_sales = loss.is_brief && found.awaits_list && !found.awaits_operator;
-  }
+  auto found = domain::stop_for_restore(*sale.placed, has_provider, is_external && !is_over);
+  found.awaits_operator = sale.awaits_operator || (!loss.is_brief && d.sells() && !is_over && !is_external);
+  found.books_lost_sales = loss.is_brief && found.awaits_list && !found.awaits_operator;
   return found;
 }
 
 } // namespace
 
-restore_guard::restore_guard(const instant& now, const restore_begun& restore, std::uint32_t feature_level) {
+restore_guard::restore_guard(const instant& now, const restore_begun& restore) {
   for (const auto& sale : restore.sales) {
-    stop s{
-        sale.placed->definition.id, waits_of(sale, restore.loss, now.wall, feature_level >= domain::freeze_level), {}};
+    stop s{sale.placed->definition.id, waits_of(sale, restore.loss, now.wall), {}};
     if (!s.found.is_waiting())
       continue;
     if (s.found.awaits_operator)

@@ -14,7 +14,7 @@ public:
   /// a node whose provider is gone.
   static constexpr std::chrono::seconds comparison_wait{5};
 
-  restore_guard(const instant& now, const restore_begun& restore, std::uint32_t feature_level);
+  restore_guard(const instant& now, const restore_begun& restore);
 
   /// True when the node may serve.
   bool advance(host_time now, outputs& out);

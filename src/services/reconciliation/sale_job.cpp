@@ -100,13 +100,13 @@ bool sale_job::add_settlements(const context& c, const sale_report& report) {
   auto found = report.found;
   for (const auto& m : report.mismatches)
     if (accepts(m.id)) {
-      add_acceptance(c, m, found);
+      add_acceptance(m, found);
       has_work = true;
     }
   return has_work;
 }
 
-void sale_job::add_acceptance(const context& c, const mismatch& m, domain::mismatches& found) {
+void sale_job::add_acceptance(const mismatch& m, domain::mismatches& found) {
   using role = command_queue::role;
   auto before = found;
   // The blocks stay stopped until the next comparison finds no reason for that.
@@ -118,13 +118,12 @@ void sale_job::add_acceptance(const context& c, const mismatch& m, domain::misma
     found.awaits_orders = false;
   else if (m.id == restored_id)
     found.awaits_operator = false;
-  bool records_refund = m.on_accept && !m.user.empty() && c.node.catalogue->feature_level >= domain::accounts_level;
+  bool records_refund = m.on_accept && !m.user.empty();
   // The refund first: once the mismatch is accepted, nothing would record it.
   if (records_refund) {
     commands_.add(event_call{self_, domain::ask_owner{m.on_accept->reservation}}); // see command_queue::take
     auto change = *m.on_accept;
-    if (change.revision_known)
-      change.accepted_by = request_->by.empty() ? "operator" : request_->by;
+    change.accepted_by = request_->by.empty() ? "operator" : request_->by;
     commands_.add(session_call{self_, m.user, std::move(change)});
   }
   commands_.add(
@@ -146,12 +145,6 @@ void sale_job::add_repair(const context& c, const mismatch& m) {
     return;
   }
   auto lost = *m.lost_sale;
-  if (c.node.catalogue->feature_level < domain::accounts_level) {
-    audit.reservation = lost.reservation;
-    audit.parts = std::move(lost.parts);
-    audit.amount = lost.amount;
-    return commands_.add(event_call{self_, std::move(audit)}, role::last_of_step);
-  }
   // If another event has that number, the booking cannot be found by its id, but it must still get its seats.
   if (auto number = lost.reservation.event(); number != self_.event)
     commands_.add(catalogue_call{self_, {c.sale.id(), {}, number}}, role::optional);

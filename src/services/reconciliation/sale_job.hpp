@@ -38,7 +38,7 @@ private:
   bool add_resumption(const sale_report& report);
   /// False: there is nothing to settle.
   bool add_settlements(const context& c, const sale_report& report);
-  void add_acceptance(const context& c, const mismatch& m, domain::mismatches& found);
+  void add_acceptance(const mismatch& m, domain::mismatches& found);
   void add_repair(const context& c, const mismatch& m);
 
   caller self_;

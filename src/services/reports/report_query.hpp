@@ -30,7 +30,7 @@ struct report_query {
   // Of attendees:
   attendee_form form = attendee_form::tickets;
   std::vector<std::string> claims = {}; // each has its column
-  bool with_items = false;              // of refunds: the column `items`, which only feature level 8 has
+  bool with_items = false;              // of refunds: the column `items`
   bool is_test = false;                 // of the cluster; a live one leaves test payments out of sales and totals
 };
 

@@ -194,8 +194,8 @@ result<std::string> customer_service::finish(const history_round& round) const {
   auto catalogue = parts_.models.catalogue();
   const auto& found = round.found;
   if (round.is_export && (!found.missing.empty() || found.is_truncated || !round.missing.empty()))
-    return error{errc::node_not_ready, "the export would be incomplete, because a partition did not answer or runs an "
-                                       "older version; try again, and see `sluicectl cluster status`"};
+    return error{errc::node_not_ready, "the export would be incomplete, because a partition did not answer; "
+                                       "try again, and see `sluicectl cluster status`"};
   std::string text;
   json::json_writer w{text};
   w.begin_object().field("userId", round.user).field("reference", reference_of(round.user));

@@ -72,10 +72,6 @@ TEST_CASE("address_book: claims make no members, and end with the disk", "[contr
   SECTION("removed") {
     book.set_members({listed(3, "c:1")});
   }
-  SECTION("back on a version without claims") {
-    book.forget({2});
-    CHECK(second(book) == "b:1");
-  }
   CHECK(book.claims().size() == 1);
 }
 

@@ -243,19 +243,6 @@ TEST_CASE("clock_agreement: bridges follow the members and do not vote", "[contr
   }
 }
 
-TEST_CASE("clock_agreement: beside nodes that send no reports, a node acts like a single one", "[control][clock]") {
-  cluster c{3};
-  c[2].is_old = c[3].is_old = true;
-  c.start_all();
-  CHECK(is_quiet(c.status(1)));
-  CHECK(c[1].process->has_compared_with({2}));
-  c[1].wrong_by = 8h;
-  CHECK(keep_true_time(c, clock_agreement::long_hold - 1s, {1}));
-  c.run(2s);
-  CHECK(c.time_error(1) == 8h);
-  CHECK(is_quiet(c.status(1)));
-}
-
 TEST_CASE("clock_agreement: useless answers change nothing", "[control][clock]") {
   clock_reading now{host_time{1h}, precise_wall_time{24h}};
   clock_agreement node{now, true, {node_id{2}}};

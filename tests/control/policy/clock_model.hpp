@@ -30,7 +30,6 @@ struct machine {
   microseconds steady_shift{}; // of the steady clock
   std::int64_t drift_ppm = 0;  // of both
   bool is_bridge = false;
-  bool is_old = false;    // sends no reports
   bool is_frozen = false; // its process is stopped; messages wait
   bool is_cut_off = false;
   std::optional<clock_agreement> process;
@@ -137,9 +136,7 @@ private:
   }
 
   void answer(node_id peer, std::uint32_t n, host_time asked, std::uint32_t starts) {
-    std::optional<clock_report> report;
-    if (const auto& m = machines_.at(peer.value); !m.is_old)
-      report = m.process->report(read(peer.value));
+    auto report = machines_.at(peer.value).process->report(read(peer.value));
     send(peer.value, n, [this, n, peer, asked, starts, report] {
       if (auto& m = machines_.at(n); m.starts == starts)
         m.process->on_answer(read(n), peer, asked, report);

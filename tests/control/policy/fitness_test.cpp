@@ -101,9 +101,6 @@ TEST_CASE("fitness: a broken link excludes both of its ends", "[control][fitness
   SECTION("to a bridge") {
     edit_catalogue(seen.cluster, [](auto& c) { c.nodes.at(3).role = domain::node_role::bridge; });
   }
-  SECTION("to a node of version 0.2") {
-    report_of(seen, 4).health.reset();
-  }
   CHECK(eligible(seen) == nodes({1, 2}));
 }
 

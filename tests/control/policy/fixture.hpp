@@ -51,7 +51,7 @@ inline node_report& report_of(observation& seen, std::uint32_t node) {
 }
 
 inline node_health& health_of(observation& seen, std::uint32_t node) {
-  return *report_of(seen, node).health;
+  return report_of(seen, node).health;
 }
 
 /// Breaks the link in both directions, in the reports and in the observer's connections.
@@ -105,7 +105,7 @@ inline observation healthy(std::uint32_t node_count, std::uint32_t partitions) {
   seen.replicas.assign(partitions, local);
   for (std::uint32_t n = 1; n <= node_count; ++n) {
     report.health = node_health{.connected = local.consensus.members.voters};
-    report.health->connected.erase({n});
+    report.health.connected.erase({n});
     seen.cluster.nodes[{n}] = {true, report};
   }
   for (std::uint32_t p = 0; p < partitions; ++p)

@@ -251,31 +251,4 @@ TEST_CASE("leader_balancer: a pin ends with a forced round or with the leadershi
   CHECK(balance(balancer, seen, round::periodic).size() == 1);
 }
 
-TEST_CASE("leader_balancer: no partition goes back and forth with a node of version 0.2", "[control][balancer]") {
-  leader_balancer balancer;
-  auto seen = healthy(3, 3);
-  report_of(seen, 2).health.reset();
-  SECTION("a newer node is preferred") {
-    health_of(seen, 1).is_clock_wrong = true;
-    CHECK(targets(hand_over_within(balancer, seen, 5s)) == nodes({3}));
-  }
-  SECTION("only a forced round balances towards it") {
-    report_of(seen, 3).health.reset();
-    CHECK(hand_over_within(balancer, seen, 30s).empty());
-    CHECK(balance(balancer, seen, round::periodic).empty());
-    CHECK(balance(balancer, seen, round::forced).size() == 2);
-  }
-  SECTION("a partition that it returns stays, unless it can see the fault") {
-    report_of(seen, 3).health.reset();
-    health_of(seen, 1).is_clock_wrong = true;
-    CHECK(hand_over_within(balancer, seen, 5s).size() == 3);
-    for (std::uint32_t p = 0; p < 3; ++p)
-      set_leader(seen, p, 1, 3);
-    CHECK(hand_over_within(balancer, seen, 30s).empty());
-    health_of(seen, 1).is_clock_wrong = false;
-    report_of(seen, 1).disk_full = true;
-    CHECK(hand_over_within(balancer, seen, 5s).size() == 3);
-  }
-}
-
 } // namespace leader_balancer_test

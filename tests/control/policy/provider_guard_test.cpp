@@ -13,14 +13,12 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// One letter for each node's provider, from node 1. '?': it has not reported; '-': it runs version 0.2.
+/// One letter for each node's provider, from node 1. '?': it has not reported.
 observation with_providers(std::string_view letters) {
   auto seen = healthy(static_cast<std::uint32_t>(letters.size()), 1);
   for (std::uint32_t n = 1; n <= letters.size(); ++n) {
     if (letters[n - 1] == '?')
       seen.cluster.nodes[{n}] = {};
-    else if (letters[n - 1] == '-')
-      report_of(seen, n).health.reset();
     else
       health_of(seen, n).settings[std::string{provider_setting}] = letters.substr(n - 1, 1);
   }
@@ -58,7 +56,7 @@ TEST_CASE("shared_settings: only members outvote a value", "[control][settings]"
 }
 
 TEST_CASE("provider_guard: a node pays once no other provider can have more members", "[control][settings]") {
-  for (const char* letters : {"a", "aaa", "aa?", "aab", "a--", "abc", "aaa??"}) {
+  for (const char* letters : {"a", "aaa", "aa?", "aab", "abc", "aaa??"}) {
     CAPTURE(letters);
     CHECK(guarded_node{}.may_pay(with_providers(letters)));
   }

@@ -50,7 +50,7 @@ TEST_CASE("restart_planner: a node restarts a moment after the one before it is 
     first.serving = true;
   }
   SECTION("it waits for a majority with its new payment provider") {
-    first.health->payments_suspended = true;
+    first.health.payments_suspended = true;
   }
   CHECK_FALSE(r.restarts_within(2s));
   CHECK(r.restarts_within(5s));

@@ -367,6 +367,34 @@ TEST_CASE("catalogue: a feature is active once every member knows it, and then n
   CHECK(c.refuses(cluster::announcing(1, "a", 11)) == errc::version_too_old);
 }
 
+TEST_CASE("catalogue: level 9 turns repair on, and lets the expiry of older keys end their tokens",
+          "[domain][catalogue]") {
+  cluster c;
+  c.found(c.level = key_expiry_level - 1);
+  c.does(add_key{"shop", "1", key_role::caller, {}, "root", {.expires = morning + std::chrono::hours{1}}});
+  c.does(add_key{"lasting", "2", key_role::caller});
+  auto upgraded = cluster::announcing(1, "a", 11);
+  upgraded.feature_level = new_defaults_level;
+  c.does(upgraded);
+  c.does(activate_feature{c.level = oldest_served_level, "root"});
+  auto repair = GENERATE(0U, 60U);
+  c.does(set_repair{repair, "root"});
+  CHECK_FALSE(c.machine.next_deadline({{}, morning}));
+  SECTION("by an activation") {
+    c.does(activate_feature{new_defaults_level, "root"});
+  }
+  SECTION("by a restore") {
+    auto first = c.machine.state().nodes.at({1});
+    c.does(found_cluster{"c", "keys", {}, first, 2});
+  }
+  CHECK(c.published.back().repair_after_seconds == (repair == 0 ? 300 : repair));
+  CHECK(c.machine.next_deadline({{}, morning}) == log_time{} + std::chrono::hours{1});
+  CHECK(c.machine.state().keys.at("lasting").tokens == tokens_at_expiry::kept);
+  c.does(set_repair{0, "root"});
+  c.does(activate_feature{new_defaults_level, "root"});
+  CHECK(c.published.back().repair_after_seconds == 0);
+}
+
 TEST_CASE("catalogue: whatever changes the cluster is told once, with who asked", "[domain][catalogue]") {
   cluster c;
   auto join = [&](const std::string& name, std::uint64_t disk) {

@@ -24,9 +24,7 @@ struct term {
     return consequences_of(area_edits(before, file), {before, file, taken, &audience});
   }
 
-  bool is_refused(std::uint32_t level = correction_level) const {
-    return needs_confirmation(area_edits(before, file), taken, level);
-  }
+  bool is_refused() const { return needs_confirmation(area_edits(before, file), taken); }
 
   event_definition before;
   event_definition file;
@@ -62,7 +60,6 @@ TEST_CASE_METHOD(term, "consequences: a cut counts only below the bookings", "[d
   file.areas[0].capacity = 1;
   CHECK(listed().at(0).kind == consequence_kind::cut);
   CHECK(is_refused());
-  CHECK_FALSE(is_refused(correction_level - 1));
 }
 
 TEST_CASE_METHOD(term, "consequences: new credits name those above the limit", "[domain]") {

@@ -114,10 +114,9 @@ TEST_CASE("catalogue: below level 6, buyer groups stay once somebody has joined"
   g.file.buyer_groups = {{"a"}, {"b"}};
   g.apply();
   g.enter("ann");
-  auto before = g.file;
   g.file.buyer_groups = {{"c"}, {"b"}, {"a"}};
   CHECK(g.refused(g.queue, define_event{g.file, 0, "operator"}) == errc::event_in_sale);
-  keep_buyer_group_order(before, g.file);
+  g.file.buyer_groups = {{"a"}, {"b"}, {"c"}};
   CHECK(g.get<event_reply>(g.queue, define_event{g.file, 0, "operator"}).revision == 2);
 }
 

@@ -159,7 +159,7 @@ class Operator(ContractCase):
         scraped = {role: str(node.client(key).get("/metrics").body)
                    for role, key in {**keys, "nobody": None, "unknown": "slk_x"}.items()}
         self.assertEqual({role for role, text in scraped.items() if money in text.replace("\\", "")}, {"viewer", "operator"})
-        self.assertTrue(all("sluice_sold_total" in text for text in scraped.values()))
+        self.assertTrue(all("sluice_seats_sold" in text for text in scraped.values()))
 
     def test_no_route_shows_a_viewer_access_codes_or_clients(self):
         node = self.node

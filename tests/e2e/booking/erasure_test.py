@@ -301,8 +301,6 @@ class OnOneNode(Case):
         self.assertEqual({place.split(":")[0] for place in places(node, user, *others)}, {user, *others})
         node.build = new
         node.start()
-        self.assert_problem(post(node, "/admin/v1/erasures", {"userId": user}), 409, "ACTION_NOT_ALLOWED")
-        self.ctl(node, "cluster", "activate-feature", "5")
         erase(node, userId=user)
         erase(node, userId=others[0])
         self.assertIn("finished", self.ctl(node, "event", "erase", "gone", "--yes", "--wait", "90"))

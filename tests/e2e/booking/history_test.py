@@ -21,9 +21,10 @@ def await_history(nodes, times):
     wait_for(lambda: all(node.log_text().count("history.began") >= times for node in nodes), 30, "history begins", 0.1)
 
 
-def replayed(node, event, at, user):
+def replayed(node, event, at, user=None):
+    """The user's session and block A or, without a user, the event."""
     def answered():
-        answer = ask(node, f"/admin/v1/events/{event}/replay", at=at, block="A", user=user, state="true")
+        answer = ask(node, f"/admin/v1/events/{event}/replay", at=at, state="true", **({"block": "A", "user": user} if user else {}))
         return answer.status != 503 and answer
     answer = wait_for(answered, 30, "a replay", 0.2)
     return answer.json.get("entities", answer)

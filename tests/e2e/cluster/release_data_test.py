@@ -4,12 +4,13 @@ import time
 import unittest
 
 from backups import Destination, await_copied, destroy, now_text
-from harness import Case, Customer, definition, main, wait_for
+from harness import LIVE, Case, Customer, definition, main, wait_for
 from history_test import await_history, replayed
 from programs import PROGRAMS, has_option
-from readers import ask, facts
+from readers import facts
 from release_upgrade_test import SLOW_CARD, ReleasedCluster
-from released import SELECTED
+from released import LAST, SELECTED
+from upgrade_test import await_activation
 
 PATIENT = {"activeTtlSeconds": 900, "claimWindowSeconds": 900}
 
@@ -25,18 +26,7 @@ def as_known_to(old, new):
 
 def state_at(node, at, user):
     """Of the event, its block and the user's session."""
-    parts = replayed(node, "show", at, user)
-    whole = wait_for(lambda: (a := ask(node, "/admin/v1/events/show/replay", at=at, state="true")).status != 503 and a, 30, "a replay", 0.2)
-    return {**whole.json["entities"], **parts}
-
-
-def activate(node):
-    def common_level():
-        levels = {n.get("featureLevel", 0) for n in node.admin("GET", "/cluster")["nodes"]}
-        return len(levels) == 1 and min(levels) > SELECTED.level and min(levels)
-    level = wait_for(common_level, 30, "all nodes report the new feature level", 0.2)
-    node.admin("POST", "/cluster/actions/activate-feature", {"level": level})
-    wait_for(lambda: node.admin("GET", "/cluster")["featureLevel"] == level, 30, f"level {level} is active", 0.2)
+    return {**replayed(node, "show", at), **replayed(node, "show", at, user)}
 
 
 class Sale:
@@ -115,7 +105,7 @@ class StoredData(Case):
         payer.http, sale.holder.http = node.client(), node.client()
         payer.await_state(payment, "CONFIRMED")
 
-        activate(node)
+        await_activation(nodes)
         sale.holder.await_state(sale.holder.pay(sale.hold), "CONFIRMED")
         for one in nodes:
             one.kill()
@@ -139,6 +129,19 @@ class OneNode(StoredData):
         node = self.released_node("killed")
         self.kill_and_upgrade([node], self.provider, node.start)
 
+    def test_a_live_cluster_leaves_the_release_s_test_payments_out_of_its_revenue(self):
+        if not has_option(SELECTED.programs / "sluiced", "--payment-mode"):
+            raise unittest.SkipTest(f"version {SELECTED.version} does not know test accounts")
+        node = self.released_node("rehearsed", "--payment-mode", "test")
+        node.put_event(definition("show"))
+        Customer(node, "show").enter().buy("A-1-1")
+        node.act("show", "close")
+        self.assertEqual(node.stats("show")["revenue"], 5000)
+        node.stop()
+        node.build = PROGRAMS
+        node.start(env=LIVE)
+        wait_for(lambda: node.stats("show")["revenue"] == 0, 60, "the closed event is recounted", 0.2)
+
     def test_a_backup_that_spans_an_activation(self):
         if not has_option(SELECTED.programs / "sluiced", "--backup-destination"):
             raise unittest.SkipTest(f"version {SELECTED.version} has no continuous backup")
@@ -150,7 +153,7 @@ class OneNode(StoredData):
         before = dict(sale.bookings), now_text()
         old.kill()
         old.build = PROGRAMS
-        activate(old.start())
+        await_activation([old.start()])
         sale.sell(2)
         await_copied(old)
         destroy(old)
@@ -167,6 +170,42 @@ class OneNode(StoredData):
 class ThreeNodes(StoredData, ReleasedCluster):
     def test_a_killed_cluster(self):
         self.kill_and_upgrade(self.cluster.nodes, self.provider, self.cluster.restart_all)
+        self.assert_no_replica_diverged()
+
+
+@unittest.skipIf(SELECTED.level >= LAST.level, "a rolling upgrade is possible")
+class NoRollingUpgrade(StoredData, ReleasedCluster):
+    def test_an_older_node_is_refused_until_all_have_stopped(self):
+        first, second, third = self.cluster.nodes
+        sale = Sale(first)
+        sale.sell(1)
+
+        def start_refused(node):
+            self.assertEqual(node.stop(), 0)
+            node.build = PROGRAMS
+            node.start(wait=False)
+            wait_for(lambda: "stop all nodes once" in node.log_text(), 30, f"{node.title} says why it is not ready")
+            self.assertEqual(node.client().get("/readyz").status, 503)
+        start_refused(second)
+        wait_for(lambda: "stop all nodes once" in first.log_text(), 30, "the older node says it too")
+        second.stop()
+        second.build = SELECTED.programs  # nothing has changed yet
+        second.start()
+        self.cluster.await_replicated()
+
+        start_refused(first)
+        start_refused(second)
+        wait_for(lambda: "before version 1.1" in str(first.client().get("/readyz").json["reasons"]), 30, "the majority waits")
+        self.assert_problem(first.client(first.key).get("/admin/v1/events/show/stats"), 503, "NODE_NOT_READY")
+        third.kill()  # the others do without it
+        for node in (first, second):
+            wait_for(lambda: node.client().get("/readyz").status == 200, 60, f"{node.title} serves", 0.2)
+        self.assertEqual(first.describe()["featureLevel"], LAST.level)
+        self.assert_has_bookings(first, sale.bookings)
+        third.build = PROGRAMS
+        third.start()
+        await_activation(self.cluster.nodes)
+        self.assert_whole(third, sale)
         self.assert_no_replica_diverged()
 
 

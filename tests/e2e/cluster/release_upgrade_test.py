@@ -1,5 +1,5 @@
-"""Rolling upgrades from the real sluiced of the last release, or of the version that SLUICE_RELEASE names. Unlike upgrade_test.py,
-whose old node is built from today's source, these show whether old and new nodes compute the same from one log."""
+"""Rolling upgrades from the real sluiced of the last release. Unlike upgrade_test.py, whose old node is built from today's source,
+these show whether old and new nodes compute the same from one log."""
 
 import datetime
 
@@ -9,8 +9,9 @@ from harness import Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from order_witness import Line, read_log
 from programs import PROGRAMS
-from released import LAST, SELECTED
+from released import SELECTED
 from shopper import History
+from upgrade_test import await_activation
 
 SLOW_CARD = "4000000000000150"
 # Node number and the program it gets. Node 1 is rolled back once.
@@ -37,17 +38,6 @@ class ReleasedCluster(ClusterCase):
         node.start()
         cls.cluster.await_replicated()
 
-    @classmethod
-    def activate(cls):
-        def common_level():
-            levels = {n.get("featureLevel", 0) for n in cls.cluster.describe()["nodes"]}
-            return len(levels) == 1 and levels.pop()
-        level = wait_for(common_level, 30, "all nodes report the same feature level", 0.2)
-        assert level >= LAST.level, level
-        if level > SELECTED.level:
-            cls.cluster.act("activate-feature", level=level)
-        wait_for(lambda: all(n.describe()["featureLevel"] == level for n in cls.cluster.nodes), 30, f"level {level} is active", 0.2)
-
     def assert_no_replica_diverged(self):
         self.cluster.await_equal_states()
         for node in self.cluster.nodes:
@@ -56,8 +46,6 @@ class ReleasedCluster(ClusterCase):
 
 class UnderLoad(HistoryChecks, ReleasedCluster):
     """Buyers compete for seats throughout. In every mix of versions, each version leads the event for a while."""
-
-    OPTIONAL_PAYMENT_FIELDS = ("holdId", "amount", "createdAt")  # before 1.0, a 202 had fewer fields
 
     @classmethod
     def setUpClass(cls):
@@ -72,7 +60,7 @@ class UnderLoad(HistoryChecks, ReleasedCluster):
                 for leader in {node.build: node for node in cls.cluster.nodes}.values():
                     cls.cluster.make_lead(leader, cls.cluster.homes["show"])
                     load.await_answers(200, 120)
-            cls.activate()
+            await_activation(cls.cluster.nodes)
             load.await_answers(200, 120)
         load.check()
         cls.node = cls.cluster[1]
@@ -112,7 +100,7 @@ class CarriedOver(ReleasedCluster):
             payer.await_state(payment, "CONFIRMED")
             self.assertEqual([self.place_in(c.http.get(c.base + "/queue", c.token).json) for c in waiting], places)
             self.assert_no_replica_diverged()
-        self.activate()
+        await_activation(self.cluster.nodes)
 
         for customer in (inside, holder, booker, *waiting):
             customer.http.close()  # the restarts closed their connections
@@ -159,7 +147,7 @@ class LargeRaffles(ReleasedCluster):
         self.draw("drawn")
         for member in self.cluster.nodes:
             self.restart_as(member.number, PROGRAMS)
-        self.activate()
+        await_activation(self.cluster.nodes)
         self.draw("gathered")
         for event, customer in first.items():
             own = node.client().get(customer.base + "/queue", customer.token).json

@@ -1,16 +1,21 @@
-"""A loaded cluster of the program before this one becomes one of this program, node by node, and nobody notices. What only the
-new one understands is refused until all run it and an operator says so; from then on the old one is turned away."""
+"""A loaded cluster at the last release's feature level is upgraded node by node, and nobody notices. The new level activates itself
+after the last node, unless that is postponed; from then on the old program is turned away."""
 import time
 
 from cluster import ClusterCase
 from cluster_load_test import SHOW, Guest, Load, Stroller
-from harness import Customer, definition, main, wait_for
+from harness import Case, Customer, definition, main, wait_for
 from history_checks import HistoryChecks
 from programs import PROGRAMS
+from readers import ask
 from shopper import History
 
-OLD = PROGRAMS / "level-1"
+OLD = PROGRAMS / "level-8"
 NEWEST = 9  # see src/domain/model/feature_level.hpp
+
+
+def await_activation(nodes):
+    wait_for(lambda: all(n.admin("GET", "/cluster")["featureLevel"] == NEWEST for n in nodes), 30, f"level {NEWEST} is active", 0.2)
 
 
 class Upgrade(HistoryChecks, ClusterCase):
@@ -33,22 +38,15 @@ class Upgrade(HistoryChecks, ClusterCase):
             cls.run_as(cls.cluster[1], OLD)  # an operator who thinks better of it
             for node in cls.cluster.nodes:
                 cls.upgrade(node)
+            await_activation(cls.cluster.nodes)
             cls.after = time.monotonic()
             cls.tell("activate too much", "activate-feature", NEWEST + 1)
-            cls.tell("move before level 3", "move", "show", 1)
-            node = cls.cluster.any()
-            cls.told["default deadline"] = node.admin("POST", "/events/terms/plan", definition("terms"))
-            cls.told["own deadline"] = node.client(node.key).post("/admin/v1/events/terms/plan",
-                                                                  definition("terms", cancelUntil="48h"))
-            cls.tell("activate", "activate-feature", NEWEST)
-            wait_for(lambda: all(n.describe()["featureLevel"] == NEWEST for n in cls.cluster.nodes), 10, "everybody knows")
             # What a node said of itself before it was restarted is shown until it speaks again.
             wait_for(lambda: cls.levels_now()[1] == [NEWEST] * 3, 10, lambda: f"everybody runs the new one; {cls.levels_now()}")
             cls.levels.append(cls.levels_now())
             load.await_answers(100)
             load.await_variety("join", "claim", "hold", "pay")
         load.check()
-        cls.cluster.any().act("show", "drain")
         cls.node = cls.cluster[1]
 
     @classmethod
@@ -79,13 +77,11 @@ class Upgrade(HistoryChecks, ClusterCase):
     @classmethod
     def upgrade(cls, node):
         cls.run_as(node, PROGRAMS)
-        client = node.client(node.key)
         if node is not cls.cluster.nodes[-1]:
             cls.tell(f"activate with {node.number} of 3", "activate-feature", NEWEST)
-        cls.told[f"drain with {node.number} of 3"] = client.post("/admin/v1/events/show/actions/drain", {})
 
     def test_the_old_program_is_another(self):
-        self.assertEqual(self.levels[0], (1, [1, 1, 1]))
+        self.assertEqual(self.levels[0], (NEWEST - 1, [NEWEST - 1] * 3))
         self.assertEqual(self.levels[1], (NEWEST, [NEWEST] * 3))
 
     def test_no_request_failed(self):
@@ -98,26 +94,7 @@ class Upgrade(HistoryChecks, ClusterCase):
             code, said = self.told[f"activate with {upgraded} of 3"]
             self.assertEqual(code, 1, said)
             self.assertIn("VERSION_TOO_OLD", said)
-        for upgraded in (1, 2, 3):
-            answer = self.told[f"drain with {upgraded} of 3"]
-            self.assert_problem(answer, 409, "ACTION_NOT_ALLOWED")
-            self.assertIn("activate-feature 2", answer.json["detail"])
         self.assertIn("VERSION_TOO_OLD", self.told["activate too much"][1])
-        self.assertIn("activate-feature 3", self.told["move before level 3"][1])
-        self.assertEqual(self.told["activate"][0], 0, self.told["activate"])
-
-    def test_the_cancellation_deadline_waits_for_its_level(self):
-        self.assertIn("activate-feature 5", str(self.told["default deadline"]["warnings"]))
-        self.assert_problem(self.told["own deadline"], 409, "ACTION_NOT_ALLOWED")
-        self.assertIn("activate-feature 5", self.told["own deadline"].json["detail"])
-        self.assertNotIn("activate-feature", str(self.cluster.any().put_event(definition("terms", cancelUntil="48h"))))
-
-    def test_from_then_on_it_works_everywhere(self):
-        for node in self.cluster.nodes:
-            wait_for(lambda: node.client().get("/api/v1/events/show/status").json["phase"] in ("DRAINING", "SOLD_OUT"), 10,
-                     f"{node.title} says that it drains")
-            late = Customer(node, "show", f"late-{node.number}")
-            self.assert_problem(late.http.post(late.base + "/queue", {"userId": late.user}), 409, "EVENT_CLOSED")
 
     def test_the_old_program_is_turned_away(self):
         node = self.cluster[3]
@@ -140,6 +117,28 @@ class Upgrade(HistoryChecks, ClusterCase):
     def test_every_node_proves_the_sale(self):
         for node in self.cluster.nodes:
             self.assert_adds_up(node, "show")
+
+
+class Postponed(Case):
+    def test_it_keeps_a_way_back_and_the_activation_recounts(self):
+        node = self.make_node("--payment-mode", "test", provider=self.make_provider().start())
+        node.build = OLD
+        node.start().put_event(definition("show"))
+        Customer(node, "show", "ann").enter().buy("A-1-1")
+        node.act("show", "close")
+        usual = node.options
+        for build, options in ((PROGRAMS, (*usual, "--postpone-activation")), (OLD, usual), (PROGRAMS, (*usual, "--postpone-activation"))):
+            node.stop()
+            node.build, node.options = build, options
+            told = node.start().ctl("cluster", "status", "--wait", "10")
+            self.assertEqual(told.returncode, 0, told)
+        self.assertIn(f"level {NEWEST - 1}", told.stdout)
+        self.assertEqual(node.ctl("cluster", "activate-feature", str(NEWEST)).returncode, 0)
+        await_activation([node])
+        number = node.stats("show")["eventNumber"]
+        wait_for(lambda: "countsAsTest" in str(ask(node, "/admin/v1/inspect/entity", kind="session", event=number, user="ann").json), 60,
+                 "the closed event is recounted", 0.2)
+        self.assertEqual(node.stats("show")["revenue"], 5000)  # a test cluster counts test payments
 
 
 if __name__ == "__main__":

@@ -9,8 +9,6 @@ from harness import wait_for
 class HistoryChecks:
     """For a Case with a `node`, a `provider` and a `history` of the event "show", which has ended."""
 
-    OPTIONAL_PAYMENT_FIELDS = ()  # that the first answer to a payment may lack
-
     def test_tickets_follow_the_order_of_joining(self):
         joins = sorted(self.history.of("join"), key=lambda o: o["asked"])
         tickets = [o["answer"]["ticketNumber"] for o in joins]
@@ -117,8 +115,7 @@ class HistoryChecks:
             if o["name"] == "hold":
                 self.assertEqual((again.status, again.json), (o["status"], o["answer"]), o)
             else:  # the same reservation, in its current state
-                absent = set(self.OPTIONAL_PAYMENT_FIELDS) - o["answer"].keys()
-                lasting = operator.itemgetter(*{"reservationId", "holdId", "amount", "createdAt"} - absent)
+                lasting = operator.itemgetter("reservationId", "holdId", "amount", "createdAt")
                 self.assertIn(f"/holds/{again.json['holdId']}/", o["path"])
                 self.assertEqual((again.status, lasting(again.json)), (o["status"], lasting(o["answer"])), o)
             other = {"area": "floor", "quantity": 3} if o["name"] == "hold" else {"method": "card", "card": "4111111111111111"}

@@ -10,7 +10,7 @@ RELEASED_GUIDE = REPOSITORY / "tests" / "e2e" / "released_samples" / "a38c6ecf" 
 README_DEBIAN = REPOSITORY / "tools" / "packaging" / "README.Debian"
 
 # The placeholders whose values an operator copies from an earlier command's output.
-PRINTED = {"TOKEN": r"^token +(\S+)", "BACKUP": r"^backup +(\S+)", "CLUSTER_ID": r"^cluster +([^\s,]+)", "LEVEL": r"activate-feature (\d+)"}
+PRINTED = {"TOKEN": r"^token +(\S+)", "BACKUP": r"^backup +(\S+)", "CLUSTER_ID": r"^cluster +([^\s,]+)"}
 PLACEHOLDER = re.compile(rf"\b({'|'.join(['NODE', 'ADDRESS', 'OLD_ADDRESS', 'SAMPLE', 'PEER', 'EVENT', 'ZONE', 'DESTINATION', *PRINTED])})\b")
 MAY_FAIL = "# may exit with code 1"
 

@@ -25,4 +25,4 @@ RELEASES = {row[0]: Release(*row) for row in ROWS}
 LAST = RELEASES[ROWS[-1][0]]
 OLD_BIN = os.environ.get("SLUICE_OLD_BIN")
 SELECTED = built_in(pathlib.Path(OLD_BIN)) if OLD_BIN else RELEASES[os.environ.get("SLUICE_RELEASE") or LAST.version]
-LEVEL_4 = RELEASES["0.2"]  # for tests that need a feature level to activate
+LEVEL_4 = RELEASES["0.2"]  # the oldest that can be built

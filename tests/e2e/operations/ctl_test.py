@@ -364,7 +364,7 @@ class NodeCommands(CtlCase):
         token = next(line.split()[1] for line in made.splitlines() if line.startswith("token"))
         self.assertRegex(made, f"sluiced --name NAME --data DIR --listen .* --join .* --join-token {token}")
         self.assertIn(f"--name {name} ", self.ctl_json("cluster", "replace", name, "--ttl", "1")[0]["command"])
-        self.assertNotEqual(self.ctl_json("cluster", "join")[0]["token"], token)
+        self.assertNotEqual(self.ctl_json("cluster", "token")[0]["token"], token)
         self.assertIn("last active member", self.ctl("cluster", "drain", name, code=1).stderr)
         self.assertIn("drain", self.ctl("cluster", "remove", name, code=1).stderr)
         self.assertIn("NODE_UNKNOWN", self.ctl("cluster", "remove", "nobody", code=1).stderr)

@@ -170,8 +170,7 @@ class WithPrometheus(Case):
 
     def test_2_promtool_accepts_the_metrics(self):
         text = self.node.client(self.node.key).get("/metrics").body.decode()
-        for name in ("sluice_seats_sold", "sluice_sold_total"):
-            self.assertRegex(text, name + r'\{event="show"\} \d')
+        self.assertRegex(text, r'sluice_seats_sold\{event="show"\} \d')
         done = subprocess.run(["promtool", "check", "metrics"], input=text, capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 

@@ -20,9 +20,9 @@ from hosts import Network, isolate
 from installation import BUYERS, EVENT, PRICE, PROVIDER, PROXY, SITE, Installation, ReleasedInstallation, put_package
 from manual import README_DEBIAN, Manual, Operator
 from memory_bucket import MemoryBucket
-from released import LEVEL_4
+from released import LAST
 
-UPGRADE_SECTIONS = {"Upgrade each node", "Activate the feature level"}
+UPGRADE_SECTIONS = {"Upgrade each node"}
 CONVERSION = "Convert a cluster that has its own certificates"
 # All of the test's buyers have one address, and it verifies no backup.
 TRUE_WARNINGS = (f"event {EVENT} has one address or network", "the continuous backup was never verified")
@@ -33,8 +33,8 @@ def setUpModule():
     folder = pathlib.Path(tempfile.mkdtemp(prefix="sluice-package-"))
     unittest.addModuleCleanup(shutil.rmtree, folder)
     packages.current = make_package(folder)
-    if not LEVEL_4.missing:
-        packages.released = repack(packages.current, LEVEL_4.programs / "sluiced", "0.1.0", folder)
+    if not LAST.missing:
+        packages.released = repack(packages.current, LAST.programs / "sluiced", "1.1.0", folder)
 
 
 class Story(Case):
@@ -264,7 +264,7 @@ class OwnCertificates(ClusterStory):
         self.assert_sells("n1", "n2", "n3", "n4", "ops")
 
 
-@unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
+@unittest.skipIf(LAST.missing, LAST.missing)
 class ClusterUpgrade(ClusterStory):
     @classmethod
     def setUpClass(cls):
@@ -279,7 +279,7 @@ class ClusterUpgrade(ClusterStory):
         self.site.form()
         self.site.open_shop()
         self.assert_sells("n1", "n2", "n3")
-        self.assertEqual(self.levels(), (LEVEL_4.level, [LEVEL_4.level] * 3))
+        self.assertEqual(self.levels(), (LAST.level, [LAST.level] * 3))
 
     def test_2_upgrade_with_a_rollback(self):
         site = self.site
@@ -288,13 +288,12 @@ class ClusterUpgrade(ClusterStory):
         with site.shop.busy():
             site.upgrade(site.nodes["n2"], packages.current)
             site.upgrade(site.nodes["n2"], packages.released)
-            self.assertEqual(self.levels(), (LEVEL_4.level, [LEVEL_4.level] * 3))
+            self.assertEqual(self.levels(), (LAST.level, [LAST.level] * 3))
             for host in site.nodes.values():
                 site.upgrade(host, packages.current)
-            site.follow("Activate the feature level")
         self.assert_sells("n1", "n2", "n3")
+        wait_for(lambda: self.levels()[0] > LAST.level, 30, "the new level activates itself", 0.5)
         active, supported = self.levels()
-        self.assertGreater(active, LEVEL_4.level)
         self.assertEqual(supported, [active] * 3)
         self.assertFalse(site.operator.unfinished() & UPGRADE_SECTIONS)
 
@@ -378,7 +377,7 @@ class Single(SingleStory):
         self.assertEqual(self.operator.unfinished(), {"UPGRADE"})
 
 
-@unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
+@unittest.skipIf(LAST.missing, LAST.missing)
 class SingleUpgrade(SingleStory):
     @classmethod
     def setUpClass(cls):
@@ -392,7 +391,8 @@ class SingleUpgrade(SingleStory):
         self.buy("A-1-1")
         put_package(self.host, packages.current)
         self.follow("UPGRADE")
-        self.assertGreater(int(self.operator.printed["LEVEL"]), LEVEL_4.level)
+        wait_for(lambda: json.loads(self.host.shell("sluicectl --json cluster status").stdout)["cluster"]["featureLevel"] > LAST.level, 30,
+                 "the new level activates itself", 0.5)
         self.buy("A-1-2")
         self.assertRegex(self.host.shell("sluicectl --json verify concert").stdout, r'"confirmed":2\b')
 

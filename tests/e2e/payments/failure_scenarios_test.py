@@ -199,18 +199,13 @@ class Money(Case):
         Customer(nodes["no-list"], "show").enter().hold("A-1-3")
 
     def test_4_payments_that_no_list_shows_stop_the_sale_until_an_operator_accepts(self):
-        old = self.make_node(name="level-1", provider=self.provider)
-        old.build = PROGRAMS / "level-1"
-        old.start().put_event(definition("show"))
-        old.admin("POST", "/backups", {})
-        Customer(old, "show").enter().buy("A-1-2")
-        cluster = old.admin("GET", "/cluster")["clusterId"]
-        old.stop()
-        restored = self.start("from-level-1", "--restore", next((old.data / "backups").iterdir()))
-        old.build = PROGRAMS
-        self.assertEqual(old.ctl("cluster", "recover", "--unsafe", "--data", str(old.data), cluster).returncode, 0)
-        self.assertEqual([m["id"] for m in old.start().act("show", "reconcile")["mismatches"]], ["unlisted"], "a recovery, too")
-        old.kill()
+        restored = self.make_node(name="level-3", provider=self.provider).start()
+        restored.put_event(definition("show"))
+        cluster = restored.admin("GET", "/cluster")["clusterId"]
+        restored.stop()
+        subprocess.run([PROGRAMS / "spoil-state", restored.data, "feature-level", "3"], check=True)  # as version 0.1 left it
+        self.assertEqual(restored.ctl("cluster", "recover", "--unsafe", "--data", str(restored.data), cluster).returncode, 0)
+        self.assertEqual([m["id"] for m in restored.start().act("show", "reconcile")["mismatches"]], ["unlisted"])
         self.assert_problem(Customer(restored, "show").enter().try_hold({"seats": ["A-1-2"]}), 409, "SALE_STOPPED")
         restored.stop()
         told = restored.start().ctl("reconcile", "show", "--repair")

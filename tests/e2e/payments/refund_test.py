@@ -238,7 +238,7 @@ class CancelledEvent(RefundCase):
 
 @unittest.skipIf(LEVEL_4.missing, LEVEL_4.missing)
 class OlderReservations(RefundCase):
-    def test_bookings_of_version_0_2_are_refunded_once_level_5_is_active(self):
+    def test_bookings_of_version_0_2_are_refunded(self):
         self.node.build = LEVEL_4.programs
         self.node.start()
         self.node.put_event(definition("old"))
@@ -247,9 +247,6 @@ class OlderReservations(RefundCase):
         self.assertEqual(self.node.stop(), 0)
         self.node.build = PROGRAMS
         self.node.start()
-        self.assertIn("activate-feature 5", self.refund(first, expect=1))
-        self.assertIn("activate-feature 5", self.ctl("event", "cancel", "old", "--reason", "storm", "--yes", expect=1))
-        wait_for(lambda: self.node.ctl("cluster", "activate-feature", "5").returncode == 0, 30, "level 5 is activated", 0.2)
 
         self.refund(first, "--seat", "A-1-2")
         self.assertEqual((self.shown(first)["userId"], self.provider.money(first)["net"]), ("ann", 5000))

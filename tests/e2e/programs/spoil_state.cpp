@@ -1,6 +1,7 @@
 // Does to a stopped node what no checksum tells. What failing memory might have done: the state one partition keeps is
 // another's no more. Or what somebody might have done who would like the past to be another: a text in its facts is another
 // of the same length.   spoil-state STORE-FOLDER PARTITION [TEXT OTHER-TEXT]
+// It also sets one of the node's own facts.   spoil-state STORE-FOLDER NAME VALUE
 #include "base/storage/rocks_store.hpp"
 #include "sluice/log_entry.pb.h"
 
@@ -53,11 +54,15 @@ int spoil_state(storage::rocks_store& store, partition_id partition) {
 } // namespace
 
 int main(int count, char** arguments) {
-  if (count != 3 && count != 5)
+  if (count < 3 || count > 5)
     return std::fputs("usage: spoil-state STORE-FOLDER PARTITION [TEXT OTHER-TEXT]\n", stderr), 2;
   storage::rocks_settings settings;
   settings.folder = arguments[1];
   storage::rocks_store store{settings};
+  if (count == 4) {
+    store.put_fact(arguments[2], arguments[3]);
+    return 0;
+  }
   partition_id partition{static_cast<std::uint32_t>(std::atoi(arguments[2]))};
   return count == 3 ? spoil_state(store, partition) : spoil_facts(store, partition, arguments[3], arguments[4]);
 }

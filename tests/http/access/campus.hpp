@@ -10,7 +10,7 @@
 namespace sluice::test {
 
 struct campus {
-  explicit campus(std::uint32_t level = domain::revocation_level) : node{level} {
+  campus() {
     node.services().node.logins = {&students, &alumni};
     node.fakes().accounts.url = "http://tickets.example";
     node.put_event("term", {}, with_login("campus"));

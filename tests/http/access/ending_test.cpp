@@ -177,12 +177,11 @@ TEST_CASE_METHOD(campus, "access: what is issued after a revocation is valid, wh
   CHECK(after.try_hold({"A-1-1"}).status == 201);
 }
 
-TEST_CASE("access: from level 7, only a verified address gives a role", "[http][access]") {
-  auto level = GENERATE(6U, 7U);
-  campus c{level};
+TEST_CASE("access: only a verified address gives a role", "[http][access]") {
+  campus c;
   c.node.admin("POST", "/staff", R"({"name":"ann","role":"admin","login":"campus","value":"ann@example.edu"})");
   auto ann = c.login_of("campus", "ann");
-  CHECK(c.open_console(ann).status == (level == 6 ? 200 : 401));
+  CHECK(c.open_console(ann).status == 401);
   ann.is_email_verified = true;
   CHECK(c.open_console(ann).status == 200);
 }

@@ -140,19 +140,18 @@ TEST_CASE_METHOD(two_events, "scope: a limited key's reissue ends the customer's
   CHECK(node.get("/api/v1/reservations", token_at("gala")).status == 200);
 }
 
-TEST_CASE("access: from level 8, the expiry of a new key ends the tokens that it obtained", "[http][access]") {
-  auto level = GENERATE(7U, 8U);
-  test_node node{level};
+TEST_CASE("access: the expiry of a key ends the tokens that it obtained", "[http][access]") {
+  test_node node;
   node.put_event("shop", {}, R"("identity":"keyed")");
   auto expiry = json::to_text(wall_time_from_ms(node.now()) + 1h);
   auto key =
       node.admin("POST", "/keys", R"({"name":"shop","role":"caller","expiresAt":")" + expiry + "\"}").text("/key");
   auto token = node.post("/api/v1/events/shop/queue", R"({"userId":"ann"})", key).text("/token");
-  CHECK(node.admin("GET", "/keys").has("/keys/1/keepsTokens") == (level == 7));
+  CHECK_FALSE(node.admin("GET", "/keys").has("/keys/1/keepsTokens"));
   node.pass(59min, 1min);
   CHECK(node.get("/api/v1/reservations", token).status == 200);
   node.pass(1min, 1s);
-  CHECK(node.get("/api/v1/reservations", token).status == (level == 7 ? 200 : 401));
+  CHECK(node.get("/api/v1/reservations", token).status == 401);
 }
 
 } // namespace scope_test

@@ -1,5 +1,4 @@
 // `fairShare` and the removal of a client, as browsers, scripts and staff see them.
-#include "domain/model/feature_level.hpp"
 #include "support/test_node.hpp"
 
 #include <catch2/catch.hpp>
@@ -19,8 +18,6 @@ const std::string script = "203.0.113.7";
 struct show {
   test_node node;
   unsigned users = 0;
-
-  explicit show(std::uint32_t level = domain::feature_level()) : node{level} {}
 
   http_response join_from(const std::string& address, const std::string& more = {}, header_fields fields = {}) {
     fields.emplace_back("X-Forwarded-For", address);
@@ -174,13 +171,6 @@ TEST_CASE_METHOD(show, "clients: staff can end a hold that is not being paid for
   buyer.pay(paid);
   CHECK_THAT(end(paid).problem(), Contains("PAYMENT_RUNNING"));
   CHECK(end("/api/v1/events/show/holds/none").problem() == "404 HOLD_UNKNOWN");
-}
-
-TEST_CASE("clients: below the feature level, joins work and have no client", "[http][clients]") {
-  show old{domain::clients_level - 1};
-  old.node.put_event("show");
-  CHECK(old.join_from(script).status == 200);
-  CHECK(old.node.get("/admin/v1/events/show/clients", test_node::admin_key).problem() == "409 ACTION_NOT_ALLOWED");
 }
 
 } // namespace clients_test

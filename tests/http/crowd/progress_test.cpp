@@ -68,13 +68,4 @@ TEST_CASE("progress: a stream tells its client that it is far back, but not at o
   CHECK_THAT(stream->response().value().body, Catch::Contains(R"("farBack":{"lane":0,)"));
 }
 
-TEST_CASE("progress: nobody is far back while a node of version 0.4 may lead", "[http][queue]") {
-  test_node node{6};
-  node.put_event("show", R"("maxActiveUsers":1)");
-  fill(node);
-  auto joined = customer{node, "show", "last"}.join();
-  CHECK(joined.number("/waitingUsers") == 5'000);
-  CHECK_FALSE(joined.has("/farBack"));
-}
-
 } // namespace crowd_progress_test

@@ -232,8 +232,10 @@ bool limit_checker::is_exempt(const sale& s, const purchase& p) {
 }
 
 std::uint32_t limit_checker::counted(event_number event, const purchase& p) const {
+  const auto& blocks = stock_.placed(event)->blocks; // may lack one that this entry has added
   auto count = p.count_without([&](block_number area) {
-    return stock_.was_cancelled(event, area) || stock_.placed(event)->blocks.at(area.value - 1).id == parking_area;
+    return stock_.was_cancelled(event, area) ||
+           (area.value <= blocks.size() && blocks[area.value - 1].id == parking_area);
   });
   return count - std::min(count, p.replaced);
 }

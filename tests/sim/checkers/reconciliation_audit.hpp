@@ -16,7 +16,10 @@ public:
 
   /// Below feature level 5, `auditor` stands in for the reconciler.
   static bool is_hosted(const scene& run) {
-    return run.settings.is_audited && run.options.level_max >= domain::accounts_level && run.settings.level_5_from == 0;
+    return run.settings.is_audited && run.options.level_max >= domain::oldest_served_level &&
+           run.settings.level_5_from + run.settings.level_6_from + run.settings.level_7_from +
+                   run.settings.level_8_from ==
+               0;
   }
 
   void begin();

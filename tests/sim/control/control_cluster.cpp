@@ -80,7 +80,7 @@ void sim_cluster::transfer_and_pin(partition_id partition, node_id to) {
 
 void sim_cluster::rebalance() {
   for (auto& [id, node] : nodes) {
-    if (!node.is_up || node.is_legacy)
+    if (!node.is_up)
       continue;
     observe(id, node);
     auto seen = node.running.seen;
@@ -272,7 +272,7 @@ void sim_cluster::execute(node_id id, sim_node& node, const control::action& wha
       edit_catalogue([&](auto& c) { c.nodes.at(proposal->node.value - 1).liveness = proposal->liveness; });
   } else if (const auto* hand_over = std::get_if<control::transfer_leadership>(&what)) {
     ++changes;
-    transfers += node.is_legacy ? 0 : 1;
+    ++transfers;
     transfer(partitions[hand_over->partition.value], hand_over->to);
   } else if (const auto* deletion = std::get_if<control::delete_replica>(&what)) {
     ++changes;
@@ -284,7 +284,7 @@ void sim_cluster::execute(node_id id, sim_node& node, const control::action& wha
 
 void sim_cluster::call_provider(node_id id, sim_node& node) {
   auto& process = node.running;
-  if (!node.is_legacy && process.verdict.payments_suspended && plan.bug != planted_bug::pays_while_suspended) {
+  if (process.verdict.payments_suspended && plan.bug != planted_bug::pays_while_suspended) {
     process.watch = {};
     return;
   }

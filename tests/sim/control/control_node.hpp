@@ -31,7 +31,6 @@ enum class planted_bug : std::uint8_t {
   pays_while_suspended, // a node calls a provider that the members have not confirmed
   always_ready,         // a node is ready although a leader is behind a broken link
   forgets_pin,          // an operator's transfer is not pinned
-  trusts_legacy,        // a node of version 0.2 is taken for a healthy node of this version
   assumes_peers_run,    // the placer takes every node for reachable
   hides_other_leaders,  // or sees no other leader's report
   forgets_zones,        // or no zones
@@ -60,13 +59,11 @@ struct sim_node {
     control::provider_guard guard;
     control::settings_verdict verdict;
     payments::provider_watch watch;
-    std::map<partition_id, std::pair<log_term, host_time>> legacy_tenures;
     bool is_probing = false;
     bool is_serving = false;
   };
 
   bool is_bridge = false;
-  bool is_legacy = false; // it runs version 0.2
   bool is_up = true;
   bool is_disk_full = false;
   bool is_clock_wrong = false;

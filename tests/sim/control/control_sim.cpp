@@ -44,13 +44,7 @@ public:
       cluster_.add_node(domain::node_role::member);
     if (random_.coin())
       cluster_.add_node(domain::node_role::bridge);
-    if (random_.below(5) == 0)
-      for (auto& [id, node] : cluster_.nodes) {
-        node.is_legacy = random_.coin();
-        has_legacy_ = has_legacy_ || node.is_legacy;
-      }
-    if (has_legacy_)
-      return;
+    random_.below(5); // keeps the runs of the seeds that once failed
     zones_ = random_.below(4);
     for (const auto& [id, node] : cluster_.nodes)
       choose_zone(id);
@@ -66,8 +60,6 @@ public:
     settle(cluster_.transfers, "while several faults last");
     heal();
     settle(cluster_.changes, "after the faults have ended");
-    if (has_legacy_)
-      return;
     cluster_.rebalance(); // removes the storm's pins
     settle(cluster_.changes, "after a rebalance");
     check_converged();
@@ -135,7 +127,7 @@ private:
         each.reaches_provider = reaches;
       return;
     case 5:
-      return misconfigure(has_legacy_ ? node_id{} : id); // version 0.2 does not report its settings
+      return misconfigure(id);
     case 6:
     case 7:
       return cut_link(id);
@@ -364,7 +356,6 @@ private:
 
   simulation::chance random_;
   sim_cluster cluster_;
-  bool has_legacy_ = false;
   std::uint64_t zones_ = 0; // below 2: the nodes name none
 };
 

@@ -25,9 +25,7 @@ TEST_CASE("control simulation: every checker holds", "[sim][control][seeds]") {
 }
 
 TEST_CASE("control simulation: seeds that once failed", "[sim][control]") {
-  CHECK(run_seed(13'121).empty());      // a cycle through a node of version 0.2 and two unfit nodes
   CHECK(run_seed(20'108).empty());      // only one of two nodes receives the reports of a leader that is cut off
-  CHECK(run_seed(31'924).empty());      // a successor of version 0.2 loses the election every time
   CHECK(run_seed(194'901'066).empty()); // after a split, leaders begin copies before they have each other's reports
 }
 
@@ -41,7 +39,6 @@ TEST_CASE("control simulation: the checkers find each planted bug", "[sim][contr
       {planted_bug::pays_while_suspended, "charges the wrong account"},
       {planted_bug::always_ready, "is ready but cannot sell"},
       {planted_bug::forgets_pin, "transfer is undone"},
-      {planted_bug::trusts_legacy, "partitions keep moving"},
       {planted_bug::assumes_peers_run, "live copies"},
       {planted_bug::hides_other_leaders, "more than two partitions at a time"},
       {planted_bug::forgets_zones, "not spread over the zones"},

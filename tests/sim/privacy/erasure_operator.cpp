@@ -140,8 +140,7 @@ void erasure_operator::check_feed(sim_disk& disk, partition_id partition) {
     for (const auto& r : records)
       rewritten[r.index] = r.record;
   };
-  privacy::rewrite_feed({disk, partition, keep, [](auto, const auto&) { return std::string{"mark"}; },
-                         [] { return false; }, run_.level() >= domain::free_text_level},
+  privacy::rewrite_feed({disk, partition, keep, [](auto, const auto&) { return std::string{"mark"}; }},
                         disk.checkpoint_index(partition));
   std::set<erased_people::key> named;  // after the rewrite
   std::set<erased_people::key> erased; // here; in the partitions that an event has left, a node's driver does it

@@ -138,9 +138,6 @@ private:
     } else if (now >= p.availability_due) {
       p.availability_due = now + availability_every;
       poll(p, measure::availability);
-    } else if (now >= p.readiness_due) {
-      p.readiness_due = now + readiness_every;
-      poll(p, measure::readiness);
     } else {
       rest(p);
     }
@@ -188,7 +185,7 @@ private:
   /// The pages' `backoff`.
   void retry(person& p, nanoseconds wanted_by_node = {}) {
     abort_call(p);
-    if (p.is_polling && (p.step == measure::availability || p.step == measure::readiness))
+    if (p.is_polling && p.step == measure::availability)
       return rest(p);
     if (p.step == measure::readiness) // the checkout does without it
       return next_purchase_step(p);
@@ -246,7 +243,6 @@ private:
   void continue_waiting(person& p, const answer& a) {
     switch (p.step) {
     case measure::availability:
-    case measure::readiness:
       return p.is_polling ? rest(p) : go(p, p.token.empty() ? measure::join : measure::ticket);
     case measure::join:
       p.token = text_field(a.body, "token");
@@ -258,7 +254,7 @@ private:
         return;
       set_far(p, far_back::of(a.body, clock::now()));
       p.has_joined_far_back = p.far.has_value();
-      return go(p, p.far ? measure::progress : plan_.has_progress ? measure::ticket : measure::availability);
+      return go(p, p.far ? measure::progress : measure::ticket);
     case measure::ticket:
       ++run_.entry_reads;
       if (!take_entry(p, a.body, false))
@@ -311,17 +307,14 @@ private:
 
   void settle(person& p) {
     record_.settled(p);
-    if (p.is_watching && p.availability_due == never) {
+    if (p.is_watching && p.availability_due == never)
       p.availability_due = clock::now() + scaled(availability_every, chance());
-      if (!plan_.has_progress)
-        p.readiness_due = clock::now() + scaled(readiness_every, chance());
-    }
     rest(p);
   }
 
   void rest(person& p) {
     p.is_resting = true;
-    wake_at(p, std::max(clock::now(), std::min({p.news_due, p.availability_due, p.readiness_due})));
+    wake_at(p, std::max(clock::now(), std::min(p.news_due, p.availability_due)));
   }
 
   static measure far_step(person& p, time_point now) {
@@ -404,7 +397,7 @@ private:
   }
 
   void next_purchase_step(person& p) {
-    auto steps = purchase_steps(plan_);
+    auto steps = purchase_steps();
     if (p.purchase_steps_begun == steps.size()) {
       record_.got_tickets(p);
       return finish(p);

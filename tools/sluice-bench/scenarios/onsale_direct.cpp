@@ -57,7 +57,7 @@ private:
     connections_.recount(lane);
     auto& b = browsers_[lane / 2];
     auto step = std::exchange(b.step, std::nullopt);
-    if (step == measure::event || step == measure::availability || step == measure::untagged_plan)
+    if (step == measure::event || step == measure::availability)
       if (auto tag = header_field(a, "ETag"); !tag.empty())
         b.etags[*step] = tag;
     listener_.answered(lane / 2, a);

@@ -10,42 +10,13 @@
 namespace sluice::bench::onsale {
 
 std::string_view name_of(measure m) {
-  constexpr std::array<std::string_view, measure_count> names{"page",
-                                                              "icon",
-                                                              "event",
-                                                              "status",
-                                                              "availability",
-                                                              "join",
-                                                              "ticket",
-                                                              "progress",
-                                                              "bundle",
-                                                              "stream",
-                                                              "readiness",
-                                                              "claim",
-                                                              "planState",
-                                                              "plan",
-                                                              "planStream",
-                                                              "untaggedPlan",
-                                                              "holds",
-                                                              "reservations",
-                                                              "hold",
-                                                              "ownHold",
-                                                              "pay",
-                                                              "reservation",
-                                                              "tickets",
-                                                              "leave",
-                                                              "firstPosition",
-                                                              "drawnPosition",
-                                                              "frontUpdate",
-                                                              "backUpdate",
-                                                              "farUpdate",
-                                                              "notice",
-                                                              "farNoticeVisible",
-                                                              "farNoticeHidden",
-                                                              "turn",
-                                                              "lateTurn",
-                                                              "reconnect",
-                                                              "clientDelay"};
+  constexpr std::array<std::string_view, measure_count> names{
+      "page",        "icon",        "event",      "status",     "availability",     "join",
+      "ticket",      "progress",    "bundle",     "stream",     "readiness",        "claim",
+      "planState",   "plan",        "planStream", "holds",      "reservations",     "hold",
+      "pay",         "reservation", "tickets",    "leave",      "firstPosition",    "drawnPosition",
+      "frontUpdate", "backUpdate",  "farUpdate",  "notice",     "farNoticeVisible", "farNoticeHidden",
+      "turn",        "lateTurn",    "reconnect",  "clientDelay"};
   return names.at(static_cast<std::size_t>(m));
 }
 

@@ -44,7 +44,6 @@ struct person {
   time_point blocked_until; // the page takes the progress for blocked, and uses a stream
   time_point stream_lost = never;
   time_point availability_due = never;
-  time_point readiness_due = never;
   request_counts requests{};
   std::string token;
   std::string subject; // of the next request: the hold or the reservation

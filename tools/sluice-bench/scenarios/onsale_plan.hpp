@@ -17,8 +17,7 @@ using person_index = std::uint32_t;
 struct crowd_plan {
   std::vector<sockaddr_in> nodes;
   bool has_tls = false;
-  bool has_cdn = false;      // each client process is an edge
-  bool has_progress = false; // false: the nodes, and thus the page, are of version 0.4
+  bool has_cdn = false; // each client process is an edge
   bool has_raffle = false;
   std::uint64_t awake = 0; // hidden pages with more people ahead rest for good; 0: none does
   std::string event;

@@ -2,21 +2,14 @@
 
 namespace sluice::bench::onsale {
 
-std::span<const measure> purchase_steps(const crowd_plan& sale) {
+std::span<const measure> purchase_steps() {
   using enum measure;
   static constexpr std::array steps{claim,
                                     // The choice of seats.
                                     event, plan_state, holds, plan, reservations, plan_stream, hold,
                                     // The checkout and the receipt.
                                     event, readiness, pay, event, tickets};
-  static constexpr std::array steps_of_0_4{claim, event, plan_state, holds, plan, reservations, plan_stream, hold,
-                                           // The checkout.
-                                           event, untagged_plan, readiness, own_hold, pay,
-                                           // The receipt.
-                                           reservation, event, untagged_plan, tickets};
-  if (sale.has_progress)
-    return steps;
-  return steps_of_0_4;
+  return steps;
 }
 
 bool is_stream(measure step) {
@@ -25,7 +18,7 @@ bool is_stream(measure step) {
 
 bool is_cacheable(measure step) {
   return step < measure::join || step == measure::progress || step == measure::bundle || step == measure::plan_state ||
-         step == measure::plan || step == measure::untagged_plan;
+         step == measure::plan;
 }
 
 std::string request_of(const crowd_plan& plan, const person& p, std::string_view fields) {
@@ -74,14 +67,10 @@ std::string request_of(const crowd_plan& plan, const person& p, std::string_view
     return build("GET " + event + "/plan?tag=" + plan.hall_tag);
   case measure::plan_stream:
     return build("GET " + event + "/plan/stream?ping=true");
-  case measure::untagged_plan:
-    return build("GET " + event + "/plan");
   case measure::holds:
     return build("GET " + event + "/holds", true);
   case measure::reservations:
     return build("GET /api/v1/reservations", true);
-  case measure::own_hold:
-    return build("GET " + event + "/holds/" + p.subject, true);
   case measure::hold:
     return build("POST " + event + "/holds", true, "Idempotency-Key: hold-" + user + "\r\n",
                  R"({"best":{"allowSplit":true,"quantity":)" + std::to_string(party_size) + "}}");

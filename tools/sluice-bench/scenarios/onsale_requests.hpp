@@ -10,10 +10,9 @@ namespace sluice::bench::onsale {
 constexpr std::chrono::seconds progress_every{6};
 constexpr std::chrono::seconds progress_hidden_every{15};
 constexpr std::chrono::seconds availability_every{10}; // in a visible page
-constexpr std::chrono::seconds readiness_every{15};    // likewise, in version 0.4
 
 /// A buyer's requests, from the turn to the tickets.
-std::span<const measure> purchase_steps(const crowd_plan& sale);
+std::span<const measure> purchase_steps();
 
 bool is_stream(measure step);
 /// The response is the same for everybody, and says that shared caches may keep it.

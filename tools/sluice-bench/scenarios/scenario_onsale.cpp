@@ -60,9 +60,9 @@ std::size_t processes_for(double connections) {
 }
 
 /// Sets the numbers of clients and bridges that the command line has left open.
-void choose_processes(settings& s, bool has_progress) {
+void choose_processes(settings& s) {
   auto connections = static_cast<double>(s.people) * (1.02 + s.watching);
-  if (s.has_cdn && has_progress) { // only the first to join and the front of the queue have streams
+  if (s.has_cdn) { // only the first to join and the front of the queue have streams
     auto admissions_per_second = static_cast<double>(s.seats) / party_size / s.sale_seconds;
     connections = std::min(connections, 6'000 + admissions_per_second * (s.away_seconds > 0 ? 130 : 30));
   }
@@ -98,7 +98,6 @@ crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
   wish.users_per_minute =
       static_cast<std::uint32_t>(std::max<std::size_t>(60, std::min(s.people * 6 / 1'000, by_seats)));
   make_event(cluster.admin(), wish);
-  plan.has_progress = cluster.admin().get("/api/v1/events/" + plan.event + "/progress").status != 404;
   return plan;
 }
 
@@ -183,7 +182,6 @@ private:
       report_.add("cdnModel",
                   "each client process is an edge: it leaves out cache hits, sends misses, and pools up to " +
                       std::to_string(edge_pool_size) + " connections to each node; each stream has its own");
-    report_.add("pageRequests", plan_.has_progress ? "current" : "0.4");
     report_.add("killed", s_.spares_nodes ? "none" : s_.bridges > 0 ? "a bridge and the leader" : "the leader");
     report_.add("bridges", static_cast<double>(s_.bridges), "");
     report_.add("clientProcesses", static_cast<double>(s_.clients), "");
@@ -528,7 +526,7 @@ int run_sale(settings s) {
     s.all.node_words.insert(s.all.node_words.end(), {"--trusted-proxy", edge_addresses});
   local_cluster cluster{s.all, s.has_tls};
   auto plan = put_on_sale(s, cluster);
-  choose_processes(s, plan.has_progress);
+  choose_processes(s);
   for (std::size_t i = 0; i < s.bridges; ++i)
     cluster.add_bridge();
   return sale_run{s, cluster, std::move(plan)}.run();

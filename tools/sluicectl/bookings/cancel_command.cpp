@@ -33,13 +33,12 @@ void begin_cancellation(admin_api& api, const refund_arguments& a, const json::d
   if (a.reason.empty())
     throw failure{exit_code::usage, "event cancel needs --reason, for the audit log"};
   auto path = "/admin/v1/events/" + a.subject + "/actions/cancel";
-  auto preview = a.yes ? std::nullopt : try_preview(api, path, "{}");
-  if (!a.yes)
+  auto preview = a.yes ? std::nullopt : std::optional{ask_preview(api, path, "{}")};
+  if (preview)
     confirm(
         "event cancel",
-        "Event '" + a.subject + "' has " + figure_in(preview ? preview->body : stats, "sold") +
-            " seats and places sold for " +
-            money_in_stats(stats, preview ? number_in(preview->body, "refund") : number_in(stats, "revenue")) +
+        "Event '" + a.subject + "' has " + figure_in(preview->body, "sold") + " seats and places sold for " +
+            money_in_stats(stats, number_in(preview->body, "refund")) +
             ".\nThis closes it for good, ends its queue, holds, checkouts and waiting lists, and cancels and refunds every "
             "booking.\nAll tickets stop being valid, and buyers get a notice if the event sends any. It cannot be undone."
             "\nFor bookings paid in your shop or at the box office, Sluice only records the refund: you must return the money.",
@@ -127,14 +126,12 @@ void begin_area_cancellation(admin_api& api, const refund_arguments& a) {
   if (a.reason.empty())
     throw failure{exit_code::usage, "area cancel needs --reason, for the audit log"};
   auto path = "/admin/v1/events/" + a.subject + "/areas/" + a.area + "/cancel";
-  auto preview = a.yes ? std::nullopt : try_preview(api, path, "{}");
-  if (!a.yes) {
-    auto counts = api.get("/api/v1/events/" + a.subject + "/availability").body;
-    auto dependants = preview ? printable(texts_in(preview->body, "requiredBy")) : "";
+  auto preview = a.yes ? std::nullopt : std::optional{ask_preview(api, path, "{}")};
+  if (preview) {
+    auto dependants = printable(texts_in(preview->body, "requiredBy"));
     confirm(
         "area cancel",
-        "Area '" + a.area + "' has " +
-            (preview ? figure_in(preview->body, "sold") : figure_in(area_in(counts, a), "confirmed")) +
+        "Area '" + a.area + "' has " + figure_in(preview->body, "sold") +
             " places sold.\nThis takes it out of every hold and booking, refunds it, and closes its waiting list." +
             (dependants.empty() ? ""
                                 : "\nIts buyers also lose what requires it (" + dependants +

@@ -122,7 +122,7 @@ std::string body_of_change(const change_request& request, const change_options& 
   std::string more;
   json::json_writer w{more};
   w.begin_object();
-  // A booking has had these two as fields of their own since version 0.3.
+  // A booking has these two as fields of their own.
   bool is_booking = request.path.ends_with("/reservations");
   std::vector<std::string> words;
   for (const auto& [word, is_set] : options.overrides)
@@ -161,7 +161,7 @@ std::string override_advice(admin_api& api, const change_request& request, const
 std::optional<admin_api::answer> preview_to_confirm(admin_api& api, const change_request& request,
                                                     const change_options& options) {
   try {
-    return try_preview(api, request.path, body_of_change(request, options, {}));
+    return ask_preview(api, request.path, body_of_change(request, options, {}));
   } catch (const failure& why) {
     if (options.idempotency_key.empty() || why.is_temporary())
       throw;
@@ -194,27 +194,20 @@ void add_return_options(CLI::App& command, change_options& to) {
   command.add_flag("--paid-out", to.is_paid_out, "The refund of a box office booking is handed over now");
 }
 
-std::optional<admin_api::answer> try_preview(admin_api& api, const std::string& path, const std::string& body) {
-  try {
-    return api.send(verb::post, path + "/preview", body, "previewing");
-  } catch (const failure& why) {
-    if (auto problem = problem_of(why);
-        cause_in(problem) == error_cause::feature_level || problem.text_of("code") == "NOT_FOUND")
-      return std::nullopt;
-    throw;
-  }
+admin_api::answer ask_preview(admin_api& api, const std::string& path, const std::string& body) {
+  return api.send(verb::post, path + "/preview", body, "previewing");
 }
 
 std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, const change_request& request,
                                             const change_options& options) {
   if (options.is_dry_run) {
-    auto preview = api.send(verb::post, request.path + "/preview", body_of_change(request, options, {}), "previewing");
+    auto preview = ask_preview(api, request.path, body_of_change(request, options, {}));
     auto flags = missing_overrides(preview.body, options);
     if (!flags.empty() && !s.json) { // an override can do more than lift its refusal, such as spare a buyer's parking
       auto overridden = options;
       for (const auto& word : list_in(preview.body, "overrides"))
         overridden.overrides[word.text] = true;
-      preview = api.send(verb::post, request.path + "/preview", body_of_change(request, overridden, {}), "previewing");
+      preview = ask_preview(api, request.path, body_of_change(request, overridden, {}));
     }
     put_line(s.json ? preview.text
                     : request.heading + "This would do the following:\n" + preview_text(preview.body, options) +

@@ -41,7 +41,7 @@ struct change_request {
 std::optional<admin_api::answer> run_change(const settings& s, admin_api& api, const change_request& request,
                                             const change_options& options);
 
-/// The preview of a cancellation. Empty below feature level 6, which has none.
-std::optional<admin_api::answer> try_preview(admin_api& api, const std::string& path, const std::string& body);
+/// `path`: that of the change.
+admin_api::answer ask_preview(admin_api& api, const std::string& path, const std::string& body);
 
 } // namespace sluice::ctl

@@ -130,12 +130,7 @@ void find_customer(const settings& s, const customer_arguments& a) {
   admin_api api{s};
   auto found = ask_about_customer(api, "search", a);
   if (auto by_part = a; list_in(found.body, "customers").empty() && !s.json && !std::exchange(by_part.is_partial, true))
-    try {
-      found = ask_about_customer(api, "search", by_part);
-    } catch (const failure& why) {
-      if (std::ranges::count(why.mistakes(), "/partial", &mistake::pointer) == 0) // otherwise an older node
-        throw;
-    }
+    found = ask_about_customer(api, "search", by_part);
   const auto& customers = list_in(found.body, "customers");
   if (s.json) {
     put_line(found.text);

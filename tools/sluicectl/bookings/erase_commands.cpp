@@ -148,7 +148,7 @@ std::string erasure_progress(const json::document& e) {
 
 /// Replaces the text in `a.user` by the user id that the dry run found, so that the erasure is of exactly that customer.
 void take_found_customer(admin_api& api, erase_arguments& a, const json::document& plan) {
-  auto user = text_in(plan, "userId"); // nodes of version 0.3 leave it out
+  auto user = text_in(plan, "userId");
   tell_search_limits(plan);
   if (user.empty() && list_in(plan, "events").empty())
     throw failure{exit_code::refused, "no customer matches, so nothing was erased; check the spelling with `sluicectl "

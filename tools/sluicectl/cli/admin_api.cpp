@@ -177,7 +177,7 @@ admin_api::answer admin_api::receive(verb method, const std::string& target, con
 }
 
 error_cause cause_in(const json::document& problem) {
-  return received_cause(error_cause_named(problem.text_of("cause")), problem.text_of("detail"));
+  return error_cause_named(problem.text_of("cause"));
 }
 
 json::document problem_of(const failure& why) {

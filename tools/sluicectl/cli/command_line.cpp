@@ -476,7 +476,6 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
 
   auto* token = add(cluster, a, "token", "Create a one-time join token and print the command to run on the new node",
                     [&a] { make_join_token(a.common, {}, a.ttl_seconds); });
-  token->alias("join");
   add_token_ttl(token, a);
   auto* replace = add(cluster, a, "replace",
                       "Create a join token for a node that lost its disk, so that it can rejoin under its name",
@@ -532,10 +531,9 @@ void add_cluster_commands(CLI::App& app, arguments& a) {
   add(cluster, a, "rebalance",
       "Distribute partition leaders, and partitions with only one replica, evenly across nodes",
       [&a] { rebalance_cluster(a.common); });
-  auto* feature = add(
-      cluster, a, "activate-feature",
-      "Activate a feature level after upgrading all nodes; older versions can no longer join, and it cannot be undone",
-      [&a] { activate_feature(a.common, a.number); });
+  auto* feature = add(cluster, a, "activate-feature",
+                      "Activate a postponed feature level; older versions can no longer join, and it cannot be undone",
+                      [&a] { activate_feature(a.common, a.number); });
   feature->add_option("level", a.number, "Feature level")->required()->type_name("");
 
   add_seal(add(cluster, a, "audit", "Show the audit log of changes to keys, nodes and the cluster",

@@ -135,14 +135,7 @@ void set_replication(const settings& s, std::uint32_t factor) {
 void activate_feature(const settings& s, std::uint32_t level) {
   std::string body;
   json::json_writer{body}.begin_object().field("level", level).end_object();
-  admin_api api{s};
-  for (auto cluster = api.try_get("/admin/v1/cluster"); const auto& finding : list_in(cluster.body, "findings"))
-    if (text_in(finding, "code") == "STAFF_ADDRESS_UNVERIFIED") {
-      say("sluicectl: warning: " +
-          printable(text_in(finding, "message") + " (" + text_in(finding, "detail") + "); " + text_in(finding, "fix")));
-      confirm_on_terminal(false, "These people may lose their roles.");
-    }
-  api.send(verb::post, std::string{actions} + "activate-feature", body);
+  admin_api{s}.send(verb::post, std::string{actions} + "activate-feature", body);
   tell(s, "cluster", {}, "feature level " + std::to_string(level) + " is active");
 }
 

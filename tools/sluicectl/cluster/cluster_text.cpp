@@ -27,12 +27,6 @@ bool has_state(const document& node, std::string_view state) {
   return text_in(node, "state") == state;
 }
 
-/// Older nodes do not report this: they count as reachable.
-bool reachable(const document& node) {
-  const auto* found = node.find("reachable");
-  return found == nullptr || found->boolean;
-}
-
 bool is_learner(const document& replica) {
   return text_in(replica, "kind") == "LEARNER";
 }
@@ -99,7 +93,7 @@ void add_nodes(std::vector<std::string>& lines, const node_list& nodes) {
   for (const auto& [id, node] : nodes.all()) {
     const auto* disk = node->find("diskFreeBytes");
     t.add(with_zone({nodes.name_of(id), std::to_string(id), ascii_lower_case(text_in(*node, "role")),
-                     ascii_lower_case(text_in(*node, "state")), reachable(*node) ? "yes" : "NO",
+                     ascii_lower_case(text_in(*node, "state")), flag_in(*node, "reachable") ? "yes" : "NO",
                      text_in(*node, "peerAddress"), text_in(*node, "httpAddress"), text_in(*node, "version"),
                      disk ? size_text(disk->integer) : std::string{}},
                     text_in(*node, "zone")));
@@ -128,50 +122,6 @@ void add_partitions(std::vector<std::string>& lines, const document& cluster, co
     lines.push_back(std::move(line));
 }
 
-diagnosis::peer_observation read_peer(const document& node, std::string name) {
-  const auto* disk = node.find("diskFreeBytes");
-  return {.id = static_cast<diagnosis::node_number>(number_in(node, "id")),
-          .name = std::move(name),
-          .address = text_in(node, "peerAddress"),
-          .version = text_in(node, "version"),
-          .is_member = text_in(node, "role") == "MEMBER",
-          .is_draining = has_state(node, "DRAINING"),
-          .is_reachable = reachable(node),
-          .feature_level = static_cast<std::uint32_t>(number_in(node, "featureLevel")),
-          .disk_free = static_cast<std::uint64_t>(number_in(node, "diskFreeBytes")),
-          .is_disk_low = disk != nullptr && disk->integer < disk_worth_telling,
-          .is_memory_full = flag_in(node, "memoryFull"),
-          .provider_away_since = text_in(node, "paymentProviderAwaySince")};
-}
-
-diagnosis::partition_observation read_partition(const document& p) {
-  diagnosis::partition_observation o{.id = static_cast<std::uint32_t>(number_in(p, "id")),
-                                     .leader = static_cast<diagnosis::node_number>(number_in(p, "leader")),
-                                     .term = static_cast<std::uint64_t>(number_in(p, "term")),
-                                     .applied = static_cast<std::uint64_t>(number_in(p, "index"))};
-  for (auto id : voters_of(p))
-    o.voters.push_back(static_cast<diagnosis::node_number>(id));
-  for (const auto& r : list_in(p, "replicas"))
-    o.replicas.push_back({.node = static_cast<diagnosis::node_number>(number_in(r, "node")),
-                          .is_learner = is_learner(r),
-                          .is_rejoining = flag_in(r, "rejoining"),
-                          .is_halted = flag_in(r, "halted"),
-                          .applied = static_cast<std::uint64_t>(number_in(r, "index")),
-                          .lag = static_cast<std::uint64_t>(number_in(r, "lag"))});
-  return o;
-}
-
-diagnosis::cluster_observation read_cluster(const document& cluster) {
-  diagnosis::cluster_observation o{.replication = static_cast<std::uint32_t>(number_in(cluster, "replication")),
-                                   .feature_level = static_cast<std::uint32_t>(number_in(cluster, "featureLevel"))};
-  node_list nodes{cluster};
-  for (const auto& [id, node] : nodes.all())
-    o.nodes.push_back(read_peer(*node, nodes.name_of(id)));
-  for (const auto& p : list_in(cluster, "partitions"))
-    o.partitions.push_back(read_partition(p));
-  return o;
-}
-
 template <class Predicate>
 std::vector<std::string> finding_texts(const document& cluster, const Predicate& matches) {
   std::vector<std::string> texts;
@@ -197,12 +147,9 @@ std::vector<std::string> cluster_lines(const document& cluster) {
   lines.push_back("cluster      " + printable(text_in(cluster, "clusterId")) +
                   (epoch ? ", epoch " + std::to_string(epoch->integer) : ""));
   lines.push_back("version      " + printable(text_in(cluster, "version")));
-  if (number_in(cluster, "replication") > 0)
-    lines.push_back("replication  " + figure_in(cluster, "replication"));
-  if (number_in(cluster, "featureLevel") > 0)
-    lines.push_back("features     level " + figure_in(cluster, "featureLevel"));
-  if (cluster.find("repairAfterSeconds") != nullptr)
-    lines.push_back("repair       " + repair_text(number_in(cluster, "repairAfterSeconds")));
+  lines.push_back("replication  " + figure_in(cluster, "replication"));
+  lines.push_back("features     level " + figure_in(cluster, "featureLevel"));
+  lines.push_back("repair       " + repair_text(number_in(cluster, "repairAfterSeconds")));
   lines.emplace_back();
   add_nodes(lines, nodes);
   lines.emplace_back();
@@ -212,7 +159,7 @@ std::vector<std::string> cluster_lines(const document& cluster) {
 
 diagnosis::findings cluster_findings(const document& cluster) {
   const auto* reported = cluster.find("findings");
-  return reported != nullptr ? diagnosis::from_json(*reported) : diagnosis::diagnose_cluster(read_cluster(cluster));
+  return reported != nullptr ? diagnosis::from_json(*reported) : diagnosis::findings{};
 }
 
 std::vector<std::string> cluster_troubles(const document& cluster) {
@@ -287,14 +234,15 @@ bool is_settled(const document& cluster) {
       return false;
   node_list nodes{cluster};
   return std::all_of(nodes.all().begin(), nodes.all().end(),
-                     [](const auto& n) { return !reachable(*n.second) || flag_in(*n.second, "serving"); });
+                     [](const auto& n) { return !flag_in(*n.second, "reachable") || flag_in(*n.second, "serving"); });
 }
 
 std::size_t held_by(const document& cluster, const std::string& name) {
-  auto seen = read_cluster(cluster);
-  for (const auto& n : seen.nodes)
-    if (n.name == name)
-      return diagnosis::partitions_held(seen, n.id);
+  for (node_list nodes{cluster}; const auto& [id, node] : nodes.all())
+    if (nodes.name_of(id) == name)
+      return static_cast<std::size_t>(std::ranges::count_if(list_in(cluster, "partitions"), [id](const auto& p) {
+        return std::ranges::contains(voters_of(p), id) || !is_silent(p, id);
+      }));
   return 0;
 }
 

@@ -17,7 +17,6 @@ constexpr std::int64_t disk_worth_telling = std::int64_t{2} << 30;
 /// /admin/v1/cluster.
 std::vector<std::string> cluster_lines(const json::document& cluster);
 
-/// The node's findings. For a node of version 0.2 or older, which reports none, they are derived from its figures.
 diagnosis::findings cluster_findings(const json::document& cluster);
 
 /// The problems of nodes and partitions, each with its fix. `cluster status` fails if there is one.

@@ -144,7 +144,8 @@ std::vector<std::string> created_with(admin_api& api, const std::string& kind, c
       creator = text_in(entry, "login") + ':' + (text_in(entry, "claim") == "email" ? text_in(entry, "value") : "");
   std::vector<std::pair<std::string, json::document>> all;
   for (auto [list, noun] : {std::pair{"keys", "key"}, {"staff", "staff"}, {"webhooks", "webhook"}}) {
-    auto answer = api.try_get(std::string{"/admin/v1/"} + list); // an older node lacks some
+    auto answer =
+        api.try_get(std::string{"/admin/v1/"} + list); // a key that has leaked must go even without this advice
     for (const auto& one : list_in(answer.body, list))
       all.emplace_back(noun, one);
   }

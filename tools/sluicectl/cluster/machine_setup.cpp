@@ -2,7 +2,6 @@
 #include "base/core/text/text_id.hpp"
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/configuration/folder.hpp"
 #include "sluicectl/cli/commands.hpp"
 #include "sluicectl/cli/fields.hpp"
@@ -118,10 +117,6 @@ private:
     auto answer = admin_api{local_api()}.get_if_available("/admin/v1/cluster");
     if (!answer)
       return;
-    auto level = std::to_string(domain::cluster_settings_level);
-    if (number_in(answer->body, "featureLevel") < domain::cluster_settings_level)
-      refuse_setup("the cluster needs feature level " + level +
-                   ": upgrade all nodes, and run `sluicectl cluster activate-feature " + level + "`");
     for (auto cluster = await_settings(local_api(), 0, start_timeout); const auto& node : list_in(cluster, "nodes")) {
       if (text_in(node, "state") == "REMOVED" || text_in(node, "name") == text_in(cluster, "answeredBy"))
         continue;

@@ -87,7 +87,7 @@ void change_log_level(const settings& s, const std::string& level, std::uint32_t
                                                                   : ""});
   s.json ? put_line(told.text) : t.print();
   if (auto missed = texts_in(told.body, "unreached"); !missed.empty())
-    say("sluicectl: these nodes are unreachable or of an older version: " + printable(missed));
+    say("sluicectl: these nodes are unreachable: " + printable(missed));
 }
 
 } // namespace sluice::ctl

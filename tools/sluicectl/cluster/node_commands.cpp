@@ -19,7 +19,7 @@ struct readiness {
   bool ready = false;
   std::vector<std::string> reasons;
   std::vector<std::string> warnings;
-  diagnosis::findings findings; // none from version 0.2 and older
+  diagnosis::findings findings;
 };
 
 readiness ask_ready(admin_api& api) {
@@ -53,10 +53,7 @@ std::string joined_parts(const std::vector<std::string>& parts) {
 /// What /readyz leaves out of its findings because it is public, such as a payment provider's reason.
 std::string details_of(const diagnosis::findings& shown, const json::document& cluster) {
   std::string text;
-  const auto* reported = cluster.find("findings");
-  if (reported == nullptr)
-    return text;
-  for (const auto& f : diagnosis::from_json(*reported)) {
+  for (const auto& f : cluster_findings(cluster)) {
     auto is_same = [&f](const auto& o) { return o.code == f.code && o.node == f.node && o.subject == f.subject; };
     if (!f.detail.empty() && std::ranges::any_of(shown, is_same))
       text += "detail   " + printable((f.subject.empty() ? f.code : f.subject) + ": " + f.detail) + "\n";
@@ -64,7 +61,7 @@ std::string details_of(const diagnosis::findings& shown, const json::document& c
   return text;
 }
 
-/// As far as the key, the feature level and the cluster's health allow: the status itself has been told.
+/// As far as the key and the cluster's health allow: the status itself has been told.
 void print_lags(settings s) {
   s.timeout_seconds = 2;
   try {

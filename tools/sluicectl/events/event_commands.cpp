@@ -341,7 +341,7 @@ public:
       report_series(settings_, api_, events);
   }
 
-  /// One code for all dry runs so far. Empty from a node of an older version.
+  /// One code for all dry runs so far.
   std::string expectation() const {
     std::string all;
     for (const auto& [id, expect] : expected_)
@@ -650,7 +650,7 @@ std::string text_of(const json::document* settings, const admission_row& row) {
   const auto* found = settings ? settings->find(row.name) : nullptr;
   using kind = json::document::kind;
   if (found == nullptr)
-    return row.text(row.usual()); // an older node, or a setting that is omitted by default
+    return row.text(row.usual()); // a setting that is omitted by default
   return found->is == kind::boolean  ? (found->boolean ? "true" : "false")
          : found->is == kind::string ? found->text
                                      : std::to_string(found->integer);

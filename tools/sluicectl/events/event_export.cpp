@@ -20,12 +20,6 @@ struct export_arguments {
   bool yes = false;
 };
 
-/// Empty: the failure is not a node's answer.
-std::string problem_code(const failure& why) {
-  auto problem = json::parse_json(why.problem(), {});
-  return problem ? text_in(*problem, "code") : std::string{};
-}
-
 class event_exporter {
 public:
   event_exporter(const settings& s, const export_arguments& given)
@@ -82,21 +76,8 @@ private:
     try {
       request_deletion(true);
     } catch (const failure& why) {
-      if (problem_code(why) == "NOT_FOUND")
-        refuse_deletion("this node's version cannot check whether that is safe; upgrade the cluster");
       throw failure{
           why.code(), given_.event + " was neither exported nor deleted: " + why.message(), {}, why.problem()};
-    }
-  }
-
-  /// Empty: the node says that it lacks the route or its feature level. Any other failure ends the export.
-  std::optional<admin_api::answer> get_if_offered(const std::string& target, const std::string& doing) {
-    try {
-      return api_.get(target, doing, true);
-    } catch (const failure& why) {
-      if (auto code = problem_code(why); code != "NOT_FOUND" && code != "ACTION_NOT_ALLOWED")
-        throw;
-      return std::nullopt;
     }
   }
 
@@ -158,17 +139,14 @@ private:
   }
 
   void copy_lists(export_file& file) {
-    auto reservations = path_ + "/reservations?limit=10000";
-    copy_pages(file, "reservation", reservations, "reservations", api_.get(reservations, "reading reservations", true));
-    // These need feature level 5. Below it, the reservations and the records have the same facts.
-    auto copy_if_offered = [&](const std::string& kind, const std::string& target, std::string_view list) {
-      if (auto first = get_if_offered(path_ + target, "reading " + std::string{list}))
-        copy_pages(file, kind, path_ + target, list, std::move(*first));
+    auto copy = [&](const std::string& kind, const std::string& target, std::string_view list) {
+      copy_pages(file, kind, path_ + target, list, api_.get(path_ + target, "reading " + std::string{list}, true));
     };
-    copy_if_offered("refund", "/refunds?limit=10000", "refunds");
-    copy_if_offered("attendee", "/reports/attendees?format=json", "rows");
+    copy("reservation", "/reservations?limit=10000", "reservations");
+    copy("refund", "/refunds?limit=10000", "refunds");
+    copy("attendee", "/reports/attendees?format=json", "rows");
     for (const char* by : {"day", "category", "ticketType", "payment"})
-      copy_if_offered(std::string{"sales."} + by, std::string{"/reports/sales?by="} + by, "rows");
+      copy(std::string{"sales."} + by, std::string{"/reports/sales?by="} + by, "rows");
   }
 
   void take_record(export_file& file, std::string_view line, std::int64_t event_number) {

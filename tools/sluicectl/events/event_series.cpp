@@ -141,9 +141,6 @@ std::vector<series_member> members_of(admin_api& api, const std::string& series)
   auto answer = api.get("/api/v1/events?series=" + percent_encoded(series)).body;
   std::map<std::pair<wall_time, std::string>, series_member> dates; // by start and id
   for (const auto& event : list_in(answer, "events")) {
-    const auto* link = event.find("series");
-    if (link == nullptr || text_in(*link, "id") != series)
-      return {}; // an older node ignores the parameter
     auto start = json::time_from(text_in(event, "startsAt"), "UTC").value_or(wall_time{});
     dates.emplace(std::pair{start, text_in(event, "id")},
                   series_member{text_in(event, "id"), start <= wall_now(), flag_in(event, "cancelled"),
@@ -153,9 +150,8 @@ std::vector<series_member> members_of(admin_api& api, const std::string& series)
   members.reserve(dates.size());
   for (auto& [order, member] : dates)
     members.push_back(std::move(member));
-  if (!members.empty()) // only then is the node known to have filtered the list
-    for (const auto& id : list_in(answer, "unavailable"))
-      members.push_back({id.text});
+  for (const auto& id : list_in(answer, "unavailable"))
+    members.push_back({id.text});
   return members;
 }
 
@@ -173,7 +169,7 @@ void keep_in_scope(admin_api& api, std::vector<std::string>& events) {
   try {
     key = api.get("/admin/v1/session").body;
   } catch (const failure& why) {
-    if (why.is_temporary()) // an older node lacks the route, and the next call reports a refused key
+    if (why.is_temporary()) // otherwise the next call reports a refused key
       throw;
   }
   if (key.find("events") == nullptr)

@@ -76,9 +76,6 @@ void add_seat_import_options(CLI::App* plan, plan_command& command) {
         ->allow_extra_args(false)
         ->type_name("ROLE:PATTERN=NEW");
   }
-  plan->add_option("--block-seats", command.options.block_seats)
-      ->check(CLI::Range(std::size_t{1}, domain::block_seats_max))
-      ->group(""); // hidden: only released scripts use it
 }
 
 void add_area_import_options(CLI::App* plan, plan_command& command) {

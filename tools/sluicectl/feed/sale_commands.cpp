@@ -17,12 +17,6 @@ std::string sale_path(const std::string& event, const std::string& what) {
   return "/admin/v1/events/" + event + "/" + what;
 }
 
-/// The event's time zone; older nodes do not name it.
-std::string time_zone_in(const json::document& told) {
-  auto zone = text_in(told, "timeZone");
-  return zone.empty() ? "UTC" : zone;
-}
-
 table reservation_table(const std::string& time_zone) {
   return table{{"RESERVATION", "MADE (" + printable(time_zone) + ")", "USER", "STATE", "COUNT", "AMOUNT", "PLACES",
                 "NUMBER", "REASON"}};
@@ -125,8 +119,8 @@ void list_reservations(const settings& s, const std::string& event, api_fields f
     for (auto page = f; page.texts["after"] != "0";) {
       auto told = api.get(sale_path(date, "reservations") + page.query(), "searching", true);
       if (shown.size() == 0)
-        shown = reservation_table(time_zone_in(told.body));
-      s.json ? put_line(told.text) : add_reservations(shown, told.body, time_zone_in(told.body));
+        shown = reservation_table(text_in(told.body, "timeZone"));
+      s.json ? put_line(told.text) : add_reservations(shown, told.body, text_in(told.body, "timeZone"));
       page.texts["after"] = figure_in(told.body, "next");
     }
   });
@@ -149,7 +143,7 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
            "; last change: " + printable(text_in(then, "lastChange")));
   table blocks{{"BLOCK", "AVAILABLE", "HELD", "CONFIRMED", "BLOCKED"}};
   table holds{{"HOLD", "STATUS", "COUNT", "SEATS"}};
-  auto bookings = reservation_table(time_zone_in(then));
+  auto bookings = reservation_table(text_in(then, "timeZone"));
   for (const auto& b : list_in(then, "blocks")) {
     blocks.add({printable(text_in(b, "id")), figure_in(b, "available"), figure_in(b, "held"), figure_in(b, "confirmed"),
                 figure_in(b, "blocked")});
@@ -162,7 +156,7 @@ void replay_event(const settings& s, const std::string& event, const api_fields&
     put_line(printable(
         text_in(*user, "userId") +
         (state.empty() ? " had not joined" : " had queue number " + figure_in(*user, "ticketNumber") + ", " + state)));
-    add_reservations(bookings, *user, time_zone_in(then));
+    add_reservations(bookings, *user, text_in(then, "timeZone"));
   }
   for (const auto* shown : {&blocks, &holds, &bookings})
     if (shown->size() > 0) {

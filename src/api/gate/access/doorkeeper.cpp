@@ -26,7 +26,7 @@ std::string random_gate_name() {
   return "gate-" + sluice::hex(crypto::random_bytes<20>());
 }
 
-/// `usual` is for older nodes, which name none.
+/// `usual` if the response lacks it.
 std::uint32_t number_in_field(const said& response, beast::string_view name, std::uint32_t usual) {
   auto text = response[name];
   std::from_chars(text.data(), text.data() + text.size(), usual);
@@ -173,7 +173,7 @@ private:
           .note(request_.address.text(), std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now()));
       return {};
     case access_step::to_waiting_page:
-      return verdict{to_waiting_page(h, request_.rule.event, (*response_)["X-Gate-Fragment"] == "keep")};
+      return verdict{to_waiting_page(h, request_.rule.event)};
     case access_step::too_early:
       return verdict{place_in_queue()};
     case access_step::deferred:

@@ -28,8 +28,6 @@ public:
     offers_.clear();
     if (files_.empty())
       then_();
-    else if (b_.services().models.catalogue()->feature_level < domain::correction_level)
-      finish_file(nullptr);
     else if (domain::has_waiting_lists(file().compared->definition()))
       count_waiting({});
     else

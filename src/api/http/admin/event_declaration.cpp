@@ -9,7 +9,6 @@
 #include "domain/model/definition/issuer.hpp"
 #include "domain/model/definition/past_date.hpp"
 #include "domain/model/definition/sale_checks.hpp"
-#include "domain/model/feature_level.hpp"
 #include "domain/model/payment/restores.hpp"
 #include "domain/model/privacy/retention.hpp"
 #include "formats/event_file/event_file.hpp"
@@ -41,8 +40,8 @@ constexpr const char* confirmation_advice =
 constexpr const char* risk_advice =
     "the file risks money, access or seats, so nothing was applied. Correct it, or if all of this is meant, confirm it with --confirm or `confirm=true`";
 
-bool allows_cuts(bridge& b, const call_ptr& c, const declared_event& declared) {
-  return is_confirmed(c) && b.services().models.catalogue()->feature_level >= domain::correction_level &&
+bool allows_cuts(const call_ptr& c, const declared_event& declared) {
+  return is_confirmed(c) &&
          std::ranges::any_of(declared.edits, [&](const auto& edit) { return edit.is_cut_below(declared.taken); });
 }
 
@@ -116,48 +115,14 @@ std::string same_performance(bridge& b, const domain::event_definition& d) {
   return {};
 }
 
-/// Removes aisles and the focal point, which imports add unasked. False if there were none.
-bool forget_seating_hints(domain::event_definition& d) {
-  bool had_any = std::exchange(d.focal_point, std::nullopt).has_value();
-  for (auto& section : d.sections)
-    for (auto& block : section.blocks)
-      for (auto& row : block.rows)
-        for (auto& seat : row.seats)
-          had_any = std::exchange(seat.aisle_after, false) || had_any;
-  return had_any;
-}
-
-void adapt_to_level(declared_event& declared, std::uint32_t level) {
-  auto& definition = declared.definition;
-  auto& doubts = declared.doubts;
-  if (level < domain::seat_positions_level && domain::has_positions(definition)) {
-    domain::forget_positions(definition);
-    doubts.push_back({"/sections", "have positions of seats, which are kept from feature level 4 on (sluicectl cluster "
-                                   "activate-feature 4)"});
-  }
-  if (level < domain::places_level && domain::has_floors_or_shapes(definition)) {
-    definition.shapes.clear();
-    for (auto& section : definition.sections)
-      section.floor.clear();
-    doubts.push_back({"/sections", "have floors or shapes, which are kept from feature level 6 on (sluicectl cluster "
-                                   "activate-feature 6)"});
-  }
-  if (level < domain::sale_settings_level && forget_seating_hints(definition))
-    doubts.push_back({"/sections", "have aisles or a focal point, which are kept from feature level 5 on (sluicectl "
-                                   "cluster activate-feature 5)"});
-  if (level < domain::cancel_deadline_level && definition.sells())
-    doubts.push_back({"/cancelUntil", "is not enforced below feature level 5: buyers can cancel for a full refund even "
-                                      "after the event (sluicectl cluster activate-feature 5)"});
-}
-
-void compare_areas(const call_ptr& c, const views::event_view& event, declared_event& declared, std::uint32_t level) {
+void compare_areas(const call_ptr& c, const views::event_view& event, declared_event& declared) {
   const auto& before = declared.compared->definition();
   declared.edits = domain::area_edits(before, declared.definition);
   declared.taken = views::taken_places_of(event, *declared.compared);
   declared.needs_confirmation =
-      !is_confirmed(c) && !is_forced(c) && domain::needs_confirmation(declared.edits, declared.taken, level);
+      !is_confirmed(c) && !is_forced(c) && domain::needs_confirmation(declared.edits, declared.taken);
   domain::add_cancellations(declared.definition, before, declared.edits, declared.taken,
-                            {is_confirmed(c), is_forced(c), level});
+                            {is_confirmed(c), is_forced(c)});
 }
 
 /// Returns the number of changes that were left out.
@@ -205,9 +170,7 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
                          const on_defined& then) {
   auto define = [&b, c, declared, tries, then](const domain::registered_reply& registered) {
     auto catalogue = b.services().models.catalogue();
-    auto seed = domain::sale_seed_of(*catalogue, declared->definition.id); // 0 below feature level 5
-    if (seed == 0)
-      crypto::fill_random(&seed, sizeof(seed));
+    auto seed = domain::sale_seed_of(*catalogue, declared->definition.id);
     bool after_restore = domain::follows_restore(*catalogue, b.clock().wall());
     auto defined = [&b, c, declared, tries, then, after_restore,
                     is_old = !registered.created](const domain::reply& reply, log_index) {
@@ -226,9 +189,9 @@ void register_and_define(bridge& b, const call_ptr& c, const std::shared_ptr<con
     domain::define_event command{declared->definition,  seed,         c->key_name,
                                  rpc::new_request_id(), is_forced(c), after_restore};
     command.has_lost_bookings = after_restore && domain::discarded_number_of(*catalogue, declared->definition.id);
-    command.allows_cuts = allows_cuts(b, c, *declared);
-    command.is_live_edit = c->req.parameter("live") == "true" && catalogue->feature_level >= domain::correction_level;
-    if (c->req.parameter("expect") && catalogue->feature_level >= domain::counter_level)
+    command.allows_cuts = allows_cuts(c, *declared);
+    command.is_live_edit = c->req.parameter("live") == "true";
+    if (c->req.parameter("expect"))
       command.expected_revision = declared->revision;
     b.partitions().propose(entity_ref::of_event(registered.number), command, defined);
   };
@@ -305,19 +268,14 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
                ", which this key does not reach, or cannot put into that series");
     return false;
   }
-  auto level = b.services().models.catalogue()->feature_level;
-  adapt_to_level(declared, level);
   auto event = b.services().models.find(declared.definition.id);
   const auto& plan = declared.compared = event ? event->plan() : nullptr;
   if (plan && declared.is_from_series &&
       domain::leave_past_date(declared.definition, plan->definition(), b.clock().wall()))
     declared.is_left_alone = true;
   if (plan)
-    compare_areas(c, *event, declared, level);
-  domain::define_event command{std::move(declared.definition), 0, c->key_name};
-  if (!b.is_active(c, command.level()))
-    return false;
-  auto& definition = declared.definition = std::move(command.definition);
+    compare_areas(c, *event, declared);
+  auto& definition = declared.definition;
   append_doubts(declared, domain::doubts_about(definition, b.clock().wall()));
   if (const auto& logo = definition.organiser.logo;
       definition.tickets && !logo.empty() && !tickets::is_printable_image(event_file::decode_data_uri(logo)))
@@ -332,17 +290,16 @@ bool prepare_declared(bridge& b, const call_ptr& c, declared_event& declared) {
                                    plan ? std::uint64_t{event->number().value} << 32 | declared.revision : 0);
   if (!plan) // while it loads, nothing could be said of what the file changes
     return !b.services().models.exists(definition.id) || !b.is_loading(c, true);
-  if (level < domain::catalogue_level)
-    domain::keep_buyer_group_order(plan->definition(), definition);
   declared.is_applied = definition == plan->definition();
   forget_known_risks(declared.doubts, plan->definition(), b.clock().wall());
-  declared.consequences = views::undone_changes(*event, *plan, definition, level, b.clock().wall());
+  declared.consequences = views::undone_changes(*event, *plan, definition,
+                                                b.services().models.catalogue()->feature_level, b.clock().wall());
   if (c->req.parameter("live") == "true") // one edit in the console may replace another
     std::erase_if(declared.consequences, [&plan](const auto& one) {
       return !one.area.empty() || std::ranges::count(plan->placed().set_live, one.pointer) > 0;
     });
-  append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall(), level));
-  append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, level, b.clock().wall()));
+  append_doubts(declared, domain::doubts_about_change(plan->definition(), definition, b.clock().wall()));
+  append_doubts(declared, views::doubts_about_sale(*event, *plan, definition, b.clock().wall()));
   return true;
 }
 
@@ -438,14 +395,11 @@ std::optional<error> write_dry_run(json::json_writer& w, bridge& b, const call_p
     return write_refusal(w, forbidden);
   bool has_buyers =
       joined || event->with_board([](const views::serving_board& board) { return board.figures().sold > 0; });
-  if (auto why = domain::issuer_refusal(current, definition);
-      !why.empty() && has_buyers && !is_forced(c) &&
-      b.services().models.catalogue()->feature_level >= domain::issuer_level)
+  if (auto why = domain::issuer_refusal(current, definition); !why.empty() && has_buyers && !is_forced(c))
     return write_refusal(w, error{errc::event_in_sale, why});
   if (auto why = refuse_unconfirmed())
     return why;
-  auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(b, c, declared),
-                                     b.services().models.catalogue()->feature_level);
+  auto tried = views::try_definition(*event, *plan, definition, is_forced(c), allows_cuts(c, declared));
   if (!tried && declared.needs_confirmation) {
     w.field("needsConfirmation", true);
     return write_refusal(w, error{tried.why().code, tried.why().detail + confirmation_advice, tried.why().cause});

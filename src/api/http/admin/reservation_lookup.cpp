@@ -83,8 +83,6 @@ private:
 } // namespace
 
 std::optional<reservation_id> reservation_in_path(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::accounts_level))
-    return std::nullopt;
   auto id = reservation_id_from(c->parameters.front());
   auto event = id ? domain::event_of(*b.services().models.catalogue(), *id) : event_number{};
   c->event = id ? b.services().models.find(event) : nullptr;

@@ -13,7 +13,7 @@ struct found_reservation {
   entity_at<entity_kind::session> session() const { return entity_ref::of_session(event, owner); }
 };
 
-/// The id in the first path parameter. Fills c->event and c->plan, and requires feature level 5. Empty: the call was
+/// The id in the first path parameter. Fills c->event and c->plan. Empty: the call was
 /// answered.
 std::optional<reservation_id> reservation_in_path(bridge& b, const call_ptr& c);
 

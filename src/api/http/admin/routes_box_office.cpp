@@ -205,11 +205,9 @@ public:
     auto& command = booking_.command;
     if (command.sale.paid_by == domain::tender::moved)
       request_.old.moved = 0;
-    if (b_.services().models.catalogue()->feature_level >= domain::pin_level) {
-      command.replaces = request_.old;
-      command.replaces->by.clear();
-      command.request_digest = digest_of(command);
-    }
+    command.replaces = request_.old;
+    command.replaces->by.clear();
+    command.request_digest = digest_of(command);
     read_without_token(b_, request_.old.event, request_.old.reservation,
                        [self = shared_from_this()](const std::string& owner, const domain::reply& reply) {
                          self->on_owner(owner, reply);
@@ -319,8 +317,7 @@ void book_for_guest(bridge& b, const call_ptr& c) {
   auto booking =
       booking_for_key(catalogue->ticket_secret, c->event->number(), discarded.value_or(c->event->number()), *key);
   booking.command.sale.by = c->key_name;
-  if (!b.is_active(c, domain::box_office_level) || !read_guest_booking(b, c, *body, booking) ||
-      !b.is_active(c, booking.command.level()))
+  if (!read_guest_booking(b, c, *body, booking))
     return;
   const auto* replaces = body->find("replaces");
   if (replaces == nullptr || replaces->is == json::document::kind::null)

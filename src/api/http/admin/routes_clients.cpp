@@ -26,8 +26,6 @@ const domain::clients_reply* clients_in(bridge& b, const call_ptr& c, const doma
 }
 
 void list_largest_clients(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::clients_level))
-    return;
   b.partitions().ask(event_of(c), domain::ask_clients{}, [&b, c](const domain::reply& reply, log_index) {
     const auto* told = clients_in(b, c, reply);
     if (told == nullptr)
@@ -143,7 +141,7 @@ private:
 };
 
 void remove_client_entries(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::clients_level) || !b.has_secrets(c))
+  if (!b.has_secrets(c))
     return;
   std::vector<domain::client_id> named;
   bool is_dry_run = false;
@@ -162,8 +160,6 @@ void end_hold_for_staff(bridge& b, const call_ptr& c) {
   auto hold = hold_in_path(*c);
   if (!hold)
     return b.fail(c, hold.why());
-  if (!b.is_active(c, domain::clients_level))
-    return;
   b.partitions().ask(
       event_of(c), domain::ask_owner{{hold->bytes}}, [&b, c, id = *hold](const domain::reply& reply, log_index) {
         if (const auto* why = std::get_if<domain::refusal>(&reply))

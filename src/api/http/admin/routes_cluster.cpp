@@ -2,7 +2,6 @@
 #include "api/http/routes.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/json/times.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/rpc/request_id.hpp"
 
 #include <boost/asio/post.hpp>
@@ -164,7 +163,7 @@ void change_repair(bridge& b, const call_ptr& c) {
       r.fail("afterSeconds",
              "must be 0 or at least " + std::to_string(repair_after_min) + ", or a restart would start a repair");
   };
-  if (read_body(b, c, false, fields) && b.is_active(c, command.level()))
+  if (read_body(b, c, false, fields))
     b.partitions().propose(entity_ref::of_catalogue(), command,
                            [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
@@ -214,14 +213,14 @@ void change_settings(bridge& b, const call_ptr& c) {
         return r.fail("settings", "must be objects with the texts `name` and `value`, each name once");
     }
   };
-  if (read_body(b, c, false, fields) && b.is_active(c, domain::share_settings::level()))
+  if (read_body(b, c, false, fields))
     b.services().node.cluster->settings().change(std::move(wanted), [&b, c](result<domain::share_settings> command) {
       asio::post(b.context(), [&b, c, command = std::move(command)] { share(b, c, command, std::nullopt); });
     });
 }
 
 void renew_authority(bridge& b, const call_ptr& c) {
-  if (!read_body(b, c, true, [](json::object_reader&) {}) || !b.is_active(c, domain::share_settings::level()))
+  if (!read_body(b, c, true, [](json::object_reader&) {}))
     return;
   bool is_last = false;
   auto command = b.services().node.cluster->settings().renew_authority(is_last);
@@ -268,9 +267,6 @@ void move_event(bridge& b, const call_ptr& c) {
   };
   if (!read_body(b, c, false, fields))
     return;
-  if (b.services().models.catalogue()->feature_level < domain::event_move_level)
-    return b.fail(c, errc::version_too_old,
-                  "moving events needs feature level 3; activate it with: sluicectl cluster activate-feature 3");
   c->parameters = {slug};
   if (!b.find_event(c))
     return;
@@ -286,7 +282,7 @@ void move_event(bridge& b, const call_ptr& c) {
         asio::post(b.context(), [&b, c, slug, partition, told, moved, error = std::move(error)] {
           if (moved == state::impossible || moved == state::not_now) {
             auto cause = moved == state::not_now ? error_cause::temporary : error_cause::none;
-            return b.fail(c, sluice::error{errc::action_not_allowed, error, received_cause(cause, error)});
+            return b.fail(c, sluice::error{errc::action_not_allowed, error, cause});
           }
           if (moved != state::begun)
             return told(moved == state::done);
@@ -325,7 +321,7 @@ void event_place(bridge& b, const call_ptr& c) {
 }
 
 void renew_keys(bridge& b, const call_ptr& c) {
-  if (!read_body(b, c, true, [](json::object_reader&) {}) || !b.is_active(c, domain::renew_keys::level()))
+  if (!read_body(b, c, true, [](json::object_reader&) {}))
     return;
   auto before = b.services().models.catalogue()->wrapped_keys;
   auto renewed = b.services().node.cluster->renew_keys(before);
@@ -339,7 +335,7 @@ void renew_keys(bridge& b, const call_ptr& c) {
 void change_ticket_secrets(bridge& b, const call_ptr& c, domain::change_ticket_secrets command) {
   command.by = c->key_name;
   command.request_id = rpc::new_request_id();
-  if (read_body(b, c, true, [](json::object_reader&) {}) && b.is_active(c, command.level()))
+  if (read_body(b, c, true, [](json::object_reader&) {}))
     b.partitions().propose(entity_ref::of_catalogue(), command,
                            [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
@@ -363,8 +359,6 @@ void rebalance(bridge& b, const call_ptr& c) {
 void note(bridge& b, const call_ptr& c, const std::string& what, const std::string& subject, const std::string& detail,
           std::function<void()> then) {
   domain::note_deed deed{what, subject, detail, c->key_name, rpc::new_request_id()};
-  if (b.services().models.catalogue()->feature_level < domain::level_of(deed))
-    return then();
   b.partitions().propose(entity_ref::of_catalogue(), deed,
                          [then = std::move(then)](const domain::reply&, log_index) { then(); });
 }

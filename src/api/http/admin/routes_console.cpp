@@ -115,7 +115,7 @@ void begin_or_renew_session(bridge& b, const call_ptr& c) {
 void end_session(bridge& b, const call_ptr& c) {
   c->extra_fields += "Set-Cookie: " + session_cookie(c->req, c->req.csrf_token, {}, {}) + "\r\n";
   auto session = b.auth().session_of(c->req);
-  if (!session || b.services().models.catalogue()->feature_level < domain::login_level)
+  if (!session)
     return answer_done(b, c, domain::done{});
   auto login = b.auth().login_of(*session);
   if (const auto* client = login ? login_client(b, login->provider) : nullptr)

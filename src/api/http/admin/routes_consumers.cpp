@@ -86,7 +86,7 @@ void list_consumers(bridge& b, const call_ptr& c) {
     };
     b.services().node.feed->lags(std::move(offsets), or_fail<std::vector<milliseconds>>(b, c, std::move(write)));
   };
-  if (has_feed(b, c))
+  if (b.has_secrets(c))
     b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{{}, true}, or_refuse(b, c, list));
 }
 
@@ -161,7 +161,7 @@ std::string read_terms(bridge& b, const call_ptr& c, json::object_reader& r, dom
   }
   auto url = terms.url;
   auto secret = read_receiver(b, r, terms);
-  if (terms.url != url && b.services().models.catalogue()->feature_level >= domain::login_level)
+  if (terms.url != url)
     terms.created_by = c->key_name;
   return secret;
 }
@@ -240,7 +240,7 @@ void find_backlog(bridge& b, const call_ptr& c, const domain::consumer_terms& te
 }
 
 void add_consumer(bridge& b, const call_ptr& c) {
-  if (!has_feed(b, c))
+  if (!b.has_secrets(c))
     return;
   auto body = json_body(c->req, b.limits());
   if (!body)
@@ -258,7 +258,7 @@ void add_consumer(bridge& b, const call_ptr& c) {
     r.fail("name", "must be 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
   auto secret = read_terms(b, c, r, command.terms);
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return;
   auto add = [&b, c, command, secret](feed_offset& offset) mutable {
     command.offset = std::move(offset);
@@ -322,7 +322,7 @@ void control(bridge& b, const call_ptr& c, domain::consumer_action action,
                                      all.at(0).offset, {},     all.at(0).terms};
     command.terms.is_webhook() == is_about_webhooks(c) ? go_on(command) : unknown();
   };
-  if (has_feed(b, c))
+  if (b.has_secrets(c))
     b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{c->parameters.front()},
                        or_refuse(b, c, found));
 }
@@ -336,7 +336,7 @@ void change_consumer(bridge& b, const call_ptr& c) {
     json::object_reader r{*body, "", mistakes};
     auto secret = read_terms(b, c, r, command.terms);
     r.finish();
-    if (b.accept(c, mistakes) && b.is_active(c, command.level()))
+    if (b.accept(c, mistakes))
       keeping_mail(b, c, command, [&b, c, command, secret] {
         decree(b, c, command, "changed", receiver_of(command.terms), 200,
                terms_json(b, command.name, command.terms, secret));
@@ -383,7 +383,7 @@ void list_skipped(bridge& b, const call_ptr& c) {
     w.end_array().end_object();
     b.answer_json(c, 200, std::move(text));
   };
-  if (has_feed(b, c))
+  if (b.has_secrets(c))
     b.partitions().ask(entity_ref::of_consumers(), domain::ask_consumers{c->parameters.front(), false, true},
                        or_refuse(b, c, write));
 }

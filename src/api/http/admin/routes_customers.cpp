@@ -97,7 +97,7 @@ void export_customer(bridge& b, const call_ptr& c) {
 /// Tells the events in which something could still be booked for the customer, and then answers.
 void note_sign_out(bridge& b, const call_ptr& c, const std::string& user, std::vector<event_number> events,
                    const std::string& answer) {
-  if (events.empty() || b.services().models.catalogue()->feature_level < domain::eligibility_level)
+  if (events.empty())
     return b.answer_json(c, 200, answer);
   auto event = entity_ref::of_event(events.back());
   events.pop_back();
@@ -112,7 +112,7 @@ void note_sign_out(bridge& b, const call_ptr& c, const std::string& user, std::v
 
 void sign_out_customer(bridge& b, const call_ptr& c) {
   auto request = customer_request_in(b, c, read_customer_id, false);
-  if (!request || !b.is_active(c, domain::revocation_level))
+  if (!request)
     return;
   find_named_customer(b, c, request->text, request->issuer, [&b, c, user = request->text](const named_customer& found) {
     if (found.issuer.empty())

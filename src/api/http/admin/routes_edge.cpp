@@ -118,7 +118,7 @@ std::vector<std::string> doubts_about(bridge& b, const domain::ban& ban) {
 void pause_offers(bridge& b, const call_ptr& c, std::vector<domain::buyer_holdings> holdings, wall_time until,
                   const std::function<void()>& then) {
   std::erase_if(holdings, [](const auto& own) { return own.entries.empty(); });
-  if (holdings.empty() || b.services().models.catalogue()->feature_level < domain::pause_offers::level())
+  if (holdings.empty())
     return then();
   auto own = std::move(holdings.back());
   holdings.pop_back();
@@ -133,8 +133,6 @@ void pause_offers(bridge& b, const call_ptr& c, std::vector<domain::buyer_holdin
 void add_block(bridge& b, const call_ptr& c, const domain::ban& ban, const named_customer& user) {
   domain::ban_client command{ban, rpc::new_request_id(),
                              (ban.reason.empty() ? "" : ban.reason + ", ") + "until " + json::to_text(ban.until)};
-  if (!b.is_active(c, command.level()))
-    return;
   std::string text;
   json::json_writer w{text};
   write_fields(w.begin_object(), ban);
@@ -157,7 +155,7 @@ void block(bridge& b, const call_ptr& c) {
   if (!ban)
     return;
   auto user = domain::user_of_client(ban->client);
-  if (user.empty() || b.services().models.catalogue()->feature_level < domain::issuer_level)
+  if (user.empty())
     return add_block(b, c, *ban, {});
   find_named_customer(b, c, user, ban->issuer, [&b, c, ban = *ban](const named_customer& found) mutable {
     if (views::all_issuers(b.services().models).size() > 1 && !entry_of(b, ban.key()))
@@ -184,7 +182,7 @@ void unblock_user(bridge& b, const call_ptr& c, const std::string& client) {
   if (!entry_of(b, key))
     return b.fail(c, errc::not_found, "this client is not blocked");
   auto resume = [&b, c, client, key](rpc::found_holdings& found) {
-    if (found.is_incomplete && b.services().models.catalogue()->feature_level >= domain::pause_offers::level())
+    if (found.is_incomplete)
       logging::warn(
           "edge.unblock-incomplete request-id={}: a waiting list may still skip the user; block and unblock them again",
           c->request_id);
@@ -200,8 +198,6 @@ void unblock_user(bridge& b, const call_ptr& c, const std::string& client) {
 
 void unblock(bridge& b, const call_ptr& c) {
   auto client = views::client_text(c->parameters.front());
-  if (!b.is_active(c, domain::lift_ban::level()))
-    return;
   if (!domain::user_of_client(client).empty())
     return unblock_user(b, c, client);
   if (auto named = b.filter().clients_named(client); named.size() == 1 && !entry_of(b, client))

@@ -187,14 +187,12 @@ void erase_customer(bridge& b, const call_ptr& c, const customer_erasure& wish) 
     if (auto why = why_blocked(found); !why.empty())
       return b.fail(c, errc::erasure_blocked, why);
     domain::request_erasure request{{}, domain::erasure_kind::customer, wish.user, {}, {}, {}, {}};
-    bool may_get_namesake = !issuer->empty() && models.catalogue()->feature_level >= domain::issuer_level &&
-                            views::all_issuers(models).size() > 1;
+    bool may_get_namesake = !issuer->empty() && views::all_issuers(models).size() > 1;
     if (may_get_namesake || found.size() < all.size()) {
       request.issuer = *issuer;
       std::ranges::transform(found, std::back_inserter(request.events), &rpc::customer_trace::event);
     }
-    if (b.is_active(c, request.level()))
-      log_erasure(b, c, std::move(request));
+    log_erasure(b, c, std::move(request));
   };
   b.services().node.erasures->trace(wish.user, or_fail<traces>(b, c, on_traced));
 }
@@ -247,7 +245,7 @@ void request_erasure(bridge& b, const call_ptr& c) {
   else if ((force || !issuer.empty()) && !event.empty())
     r.fail(force ? "force" : "issuer", "applies only to `userId`");
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, domain::erasure_level))
+  if (!b.accept(c, mistakes))
     return;
   user.empty() ? erase_everybody(b, c, event, is_dry_run) : erase_customer(b, c, {user, is_dry_run, force, issuer});
 }

@@ -73,9 +73,6 @@ void put_event(bridge& b, const call_ptr& c) {
     return;
   if (auto why = why_forbidden(b, c, declared->definition))
     return b.fail(c, *why);
-  bool force = is_forced(c);
-  if (force && !b.is_active(c, domain::define_event{{}, 0, {}, {}, force}.level()))
-    return;
   auto shared = std::make_shared<declared_event>(std::move(*declared));
   review_files(b, c, {shared}, [&b, c, shared] {
     if (auto risks = unconfirmed_risks(c, *shared); !risks.empty())
@@ -145,7 +142,7 @@ void event_action(bridge& b, const call_ptr& c) {
       r.fail("value", "must be at most 500 bytes of ordinary text");
   }
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return;
   b.partitions().propose(event_of(c), command,
                          [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
@@ -160,7 +157,7 @@ void patch_admission(bridge& b, const call_ptr& c) {
   if (mistakes.empty())
     for (auto& m : domain::check(domain::patched(c->plan->definition().admission, patch), ""))
       mistakes.push_back({errc::bad_value, std::move(m.pointer), std::move(m.detail), 0});
-  if (!b.accept(c, mistakes) || !b.is_active(c, domain::level_of(patch)))
+  if (!b.accept(c, mistakes))
     return;
   b.partitions().propose(event_of(c), domain::set_admission{patch, c->key_name, rpc::new_request_id()},
                          [&b, c](const domain::reply& reply, log_index) {

@@ -26,7 +26,7 @@ std::vector<std::string> listed_in(const call_ptr& c, std::string_view name) {
 std::optional<delivery::feed_request> feed_request_of(bridge& b, const call_ptr& c) {
   constexpr std::uint64_t limit_max = 10'000;
   delivery::feed_request r;
-  if (!has_feed(b, c))
+  if (!b.has_secrets(c))
     return std::nullopt;
   auto limit = query_number(c->req, "limit", r.limit);
   if (!limit)
@@ -104,7 +104,7 @@ void show_fact(bridge& b, const call_ptr& c) {
   auto id = delivery::fact_id_from(c->parameters.front());
   if (!id)
     return b.fail(c, errc::not_found, "this is not a valid record id");
-  if (has_feed(b, c))
+  if (b.has_secrets(c))
     b.services().node.feed->find(*id, or_fail<delivery::feed_line>(b, c, [&b, c](delivery::feed_line& line) {
       b.answer_json(c, 200, std::move(line.json));
     }));
@@ -115,7 +115,7 @@ void show_fact(bridge& b, const call_ptr& c) {
 /// False: the call was answered.
 bool names_member(bridge& b, const call_ptr& c) {
   if (is_valid_name(c->parameters[0]) && is_valid_name(c->parameters[1]))
-    return has_feed(b, c);
+    return b.has_secrets(c);
   b.fail(c, errc::bad_id, "names of consumers and members are 1 to 64 characters of A-Z a-z 0-9 . _ ~ -");
   return false;
 }

@@ -31,9 +31,8 @@ void change_group_grant(bridge& b, const call_ptr& c) {
   if (auto ends = domain::retention_ends(c->plan->definition());
       command.is_granted && ends && *ends <= b.clock().wall())
     return b.fail(c, errc::action_not_allowed, "the event's retention period has ended, so it takes no new user ids");
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(entity_ref::of_session(c->event->number(), user), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  b.partitions().propose(entity_ref::of_session(c->event->number(), user), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 } // namespace

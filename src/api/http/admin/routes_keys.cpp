@@ -130,8 +130,7 @@ std::vector<std::string> doubts_about_scope(const domain::catalogue_update& cata
 void create_key(bridge& b, const call_ptr& c) {
   auto key = is_about_staff(c) ? std::string{} : "slk_" + base32(crypto::random_bytes<25>());
   domain::add_key command{{}, key.empty() ? key : crypto::sha256_hex(key), {}, rpc::new_request_id(), c->key_name};
-  if (!read_body(b, c, false, [&](json::object_reader& r) { read_key_request(b, r, key.empty(), command); }) ||
-      !b.is_active(c, command.level()))
+  if (!read_body(b, c, false, [&](json::object_reader& r) { read_key_request(b, r, key.empty(), command); }))
     return;
   b.partitions().propose(
       entity_ref::of_catalogue(), command, [&b, c, command, key](const domain::reply& reply, log_index) {
@@ -174,7 +173,7 @@ void sign_out_staff(bridge& b, const call_ptr& c) {
         control_in(name))
       r.fail("name", "must be LOGIN:ADDRESS or LOGIN:SUB, as in the audit log, with a login of this node");
   };
-  if (read_body(b, c, false, read) && b.is_active(c, domain::revocation_level))
+  if (read_body(b, c, false, read))
     b.partitions().propose(
         entity_ref::of_catalogue(),
         domain::revoke_access{staff_subject(b.services().models, name), true, name, c->key_name, rpc::new_request_id()},

@@ -176,7 +176,7 @@ void write_letter(json::json_writer& w, const listed_letter& l, wall_time now) {
 }
 
 void list_letters(bridge& b, const call_ptr& c) {
-  if (!has_feed(b, c) || !has_only(b, c, {"kind", "consumer", "event"}))
+  if (!b.has_secrets(c) || !has_only(b, c, {"kind", "consumer", "event"}))
     return;
   auto given = [&](std::string_view name) { return c->req.parameter(name).value_or(""); };
   auto write = [&b, c](const std::vector<listed_letter>& all) {
@@ -219,7 +219,7 @@ void settle_letters(bridge& b, const call_ptr& c, const std::vector<listed_lette
 }
 
 void act_on_letters(bridge& b, const call_ptr& c) {
-  if (!has_feed(b, c))
+  if (!b.has_secrets(c))
     return;
   auto body = json_body(c->req, b.limits());
   if (!body)

@@ -48,7 +48,7 @@ void send_message(bridge& b, const call_ptr& c) {
     b.partitions().propose(event_of(c), command,
                            [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
   };
-  if (b.accept(c, mistakes) && b.is_active(c, command.level())) // the event itself refuses if it has no notices
+  if (b.accept(c, mistakes)) // the event itself refuses if it has no notices
     c->plan->definition().notices == domain::notice_languages::off ? propose() : with_mail(b, c, propose);
 }
 

@@ -167,7 +167,7 @@ void refund_for_operator(bridge& b, const call_ptr& c) {
     read_refund(r, named, command);
     command.change = read_change_terms(r, c, {.overrides = true, .returns = true, .previews_overrides = true});
   };
-  if (!read_with_reason(b, c, command.reason, read) || !b.is_active(c, command.level()))
+  if (!read_with_reason(b, c, command.reason, read))
     return;
   find_reservation(b, c, *id, [&b, c, command, named](const found_reservation& found) mutable {
     auto parts = parts_called(named, found.reservation, *c->plan);
@@ -211,13 +211,12 @@ void record_invoice_payment(bridge& b, const call_ptr& c) {
     if (command.reverses && (command.amount || command.received_as || !day.empty()))
       r.fail("reverse", "cannot be combined with amount, paidOn or paidBy; record the right payment afterwards");
   };
-  if (!b.is_active(c, command.level()) || !read_with_reason(b, c, command.reason, read))
+  if (!read_with_reason(b, c, command.reason, read))
     return;
   find_reservation(b, c, *id, [&b, c, command, day](const found_reservation& found) mutable {
     if (!day.empty())
       command.day = moment_from(day, c->plan->definition().time_zone);
-    if (b.is_active(c, command.level()))
-      b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner));
+    b.partitions().propose(found.session(), command, answer_changed(b, c, found.owner));
   });
 }
 
@@ -232,11 +231,9 @@ void resolve_for_operator(bridge& b, const call_ptr& c) {
   if (read.ec != std::errc{} || (has_stamp && *read.ptr != '_'))
     return b.fail(c, errc::bad_id, "a refund's number is the part of its id after the hyphen, such as 1");
   if (!read_with_reason(b, c, command.reason,
-                        [&](auto& r) { r.read("retry", command.retry).read("payAnyway", command.pays_anyway); }) ||
-      !b.is_active(c, command.level()))
+                        [&](auto& r) { r.read("retry", command.retry).read("payAnyway", command.pays_anyway); }))
     return;
-  if (b.services().models.catalogue()->feature_level >= domain::counter_level)
-    command.request = request_hash(c);
+  command.request = request_hash(c);
   find_reservation(b, c, *id, [&b, c, command, has_stamp](const found_reservation& found) {
     auto is_named = [&](const domain::refund_record& r) {
       return domain::refund_id(command.reservation, r).ends_with("-" + c->parameters[1]);
@@ -288,7 +285,7 @@ void resolve_failed_rebooking(bridge& b, const call_ptr& c) {
   if (!id)
     return;
   domain::resolve_rebooking command{.reservation = *id, .by = c->key_name};
-  if (b.is_active(c, command.level()) && read_with_reason(b, c, command.reason, [](auto&) {}))
+  if (read_with_reason(b, c, command.reason, [](auto&) {}))
     propose_to_owner(b, c, command);
 }
 
@@ -306,7 +303,7 @@ void preview_cancellation(bridge& b, const call_ptr& c, std::uint64_t sold, std:
     w.end_object();
     b.answer_json(c, 200, std::move(text));
   };
-  if (revenue.value_or(0) == 0 || b.services().models.catalogue()->feature_level < domain::payment_split_level)
+  if (revenue.value_or(0) == 0)
     return answer(std::to_string(revenue.value_or(0)));
   rpc::sale_request request;
   request.event = c->event->number();
@@ -319,17 +316,13 @@ template <class Command>
 void cancel_sales(bridge& b, const call_ptr& c, Command command, std::uint64_t sold,
                   std::optional<std::int64_t> revenue) {
   auto read = [&](json::object_reader& r) { command.expected = read_expectation(r, c); };
-  if (!b.is_active(c, command.level()) || !read_with_reason(b, c, command.reason, read))
+  if (!read_with_reason(b, c, command.reason, read))
     return;
-  if (!is_preview(c)) {
-    if (b.is_active(c, command.level()))
-      b.partitions().propose(event_of(c), command,
-                             [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
-    return;
-  }
-  if (!b.is_active(c, domain::counter_level) || !b.is_current(c))
-    return;
-  preview_cancellation(b, c, sold, revenue);
+  if (!is_preview(c))
+    b.partitions().propose(event_of(c), command,
+                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  else if (b.is_current(c))
+    preview_cancellation(b, c, sold, revenue);
 }
 
 void cancel_one_area(bridge& b, const call_ptr& c) {

@@ -47,7 +47,7 @@ void event_stats(bridge& b, const call_ptr& c) {
     if (!c->plan->layout().extras().empty())
       w.field("extrasSold", extras);
     w.field("sold", f.sold - std::min(f.sold, extras))
-        .field("revenue", f.revenue)
+        .field("revenue", f.shown_revenue(b.services().node.is_test))
         .field("currency", c->plan->definition().currency);
     w.field("unsettledPayments", f.charges_open)
         .field("stuckPayments", f.payments_stuck)

@@ -15,7 +15,7 @@ namespace {
 
 /// Empty: the call was answered.
 std::optional<rpc::sale_request> request_for(bridge& b, const call_ptr& c, rpc::sale_task task) {
-  if (!b.find_event(c) || !has_feed(b, c))
+  if (!b.find_event(c) || !b.has_secrets(c))
     return std::nullopt;
   rpc::sale_request r;
   r.event = c->event->number();
@@ -64,13 +64,12 @@ void search_reservations(bridge& b, const call_ptr& c) {
   r->user = c->req.parameter("user").value_or("");
   r->place = c->req.parameter("seat").value_or("");
   r->reference = c->req.parameter("ref").value_or("");
-  if (r->reference.empty() || b.is_active(c, domain::accounts_level))
-    pass_page_to_leader(b, c, *r);
+  pass_page_to_leader(b, c, *r);
 }
 
 void search_refunds(bridge& b, const call_ptr& c) {
   auto r = request_for(b, c, rpc::sale_task::search);
-  if (!r || !has_only(b, c, {"state", "after", "limit"}) || !b.is_active(c, domain::accounts_level))
+  if (!r || !has_only(b, c, {"state", "after", "limit"}))
     return;
   r->lists_refunds = true;
   pass_page_to_leader(b, c, *r);
@@ -105,7 +104,7 @@ void remove_checked_event(bridge& b, const call_ptr& c, bool force) {
   domain::control_event command{domain::event_action::remove, {}, force, c->key_name, rpc::new_request_id()};
   b.partitions().propose(event_of(c), command, [&b, c, force](const domain::reply& reply, log_index) {
     const auto* why = std::get_if<domain::refusal>(&reply);
-    if (why != nullptr && !force && received_cause(why->cause, why->detail) == error_cause::seats_owned)
+    if (why != nullptr && !force && why->cause == error_cause::seats_owned)
       return remove_checked_event(b, c, true);
     bool is_gone = why != nullptr && why->why == errc::event_unknown; // the command was repeated after a leader change
     answer_done(b, c, is_gone ? domain::reply{domain::done{}} : reply);
@@ -136,7 +135,7 @@ void delete_finished(bridge& b, const call_ptr& c) {
 void book_selections(bridge& b, const call_ptr& c) {
   auto request =
       request_for(b, c, is_preview(c) ? rpc::sale_task::preview_selections : rpc::sale_task::book_selections);
-  if (!request || !b.is_active(c, domain::selection_booking_level))
+  if (!request)
     return;
   auto body = optional_json_body(c->req, b.limits());
   if (!body)

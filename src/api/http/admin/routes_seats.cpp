@@ -61,7 +61,7 @@ std::optional<domain::set_off_sale> off_sale_command(bridge& b, const call_ptr& 
   if (auto key = idempotency_key(c->req); key && !command.places.empty())
     command.request_id =
         crypto::sha256_hex(*key + '\n' + std::string{c->req.path} + '\n' + json::canonical_json(*body)).substr(0, 32);
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return std::nullopt;
   return command;
 }

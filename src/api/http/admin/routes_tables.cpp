@@ -5,7 +5,6 @@
 #include "base/core/text/letters.hpp"
 #include "base/core/text/text_id.hpp"
 #include "base/logging/logging.hpp"
-#include "domain/model/feature_level.hpp"
 #include "domain/model/seating/places.hpp"
 #include "platform/views/json/claims_view.hpp"
 #include "services/reports/report_text.hpp"
@@ -29,7 +28,6 @@ struct table_request {
   std::size_t limit = 0;
   bool is_csv = false;
   bool is_xlsx = false;
-  bool has_booking_numbers = false;
   bool is_paged = false; // otherwise a CSV file must be whole, since nothing in it could say that it is not
   reports::text_options text;
   std::string subject; // the id of the event or series
@@ -141,8 +139,7 @@ result<table_answer> workbook_answer(const table_request& t, reports::report mad
 }
 
 result<table_answer> table_response(const table_request& t, reports::report made) {
-  if (t.has_booking_numbers)
-    reports::add_booking_numbers(made);
+  reports::add_booking_numbers(made);
   if (t.is_xlsx)
     return workbook_answer(t, std::move(made));
   net::response r;
@@ -232,19 +229,14 @@ bool has_table_parameters(bridge& b, const call_ptr& c, report_kind kind, bool i
 void report_on(bridge& b, const call_ptr& c, report_kind kind, const std::vector<event_number>& events,
                const std::string& time_zone) {
   bool is_of_all = c->parameters.empty(); // events
-  auto level = kind >= report_kind::open || c->req.parameter("disputes") ? domain::open_money_level
-               : kind == report_kind::ledger                             ? domain::billing_level
-                                                                         : domain::reports_level;
-  if (!has_table_parameters(b, c, kind, is_of_all) || !b.is_active(c, level))
+  if (!has_table_parameters(b, c, kind, is_of_all))
     return;
   auto query = query_for(b, kind, events);
-  query.with_items =
-      kind == report_kind::refunds && b.services().models.catalogue()->feature_level >= domain::group_rules_level;
+  query.with_items = kind == report_kind::refunds;
   query.is_by_time = is_of_all && kind == report_kind::ledger;
   auto request = read_table_request(c->req, std::move(query));
   if (!request)
     return b.fail(c, request.why());
-  request->has_booking_numbers = b.services().models.catalogue()->feature_level >= domain::billing_level;
   request->subject = is_of_all ? "all" : c->parameters.front();
   request->time_zone = time_zone;
   request->query.is_test = request->text.is_test = b.services().node.is_test;
@@ -310,7 +302,7 @@ void report_on_series(bridge& b, const call_ptr& c) {
 
 template <report_kind Kind>
 void report_on_all(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::payment_split_level) || b.is_loading(c, false))
+  if (b.is_loading(c, false))
     return;
   std::vector<event_number> events;
   std::set<std::string> zones;

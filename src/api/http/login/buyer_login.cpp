@@ -41,8 +41,7 @@ auth::login_ref portal_login(bridge& b, const call& c) {
   const auto& event = c.plan->definition();
   constexpr std::chrono::days year{366};
   auth::login_ref login;
-  if (event.has_verified_users() && event.sells() &&
-      b.services().models.catalogue()->feature_level >= domain::login_level) {
+  if (event.has_verified_users() && event.sells()) {
     auto now = b.clock().wall();
     login = auth::new_login_ref(std::clamp<wall_time>(event.starts_at, now, now + 100 * year) + year);
     login.is_for_one_event = !c.scope.has_series(event.series.id);

@@ -51,7 +51,7 @@ inline bool has_mail_logins(const domain::event_definition& event) {
   return event.provider.login.empty() && event.notices != domain::notice_languages::off;
 }
 
-/// The origin of a token for somebody without a login. From feature level 6, a user whom the organiser's site names gets an id, so
+/// The origin of a token for somebody without a login. A user whom the organiser's site names gets an id, so
 /// that they too can sign out.
 auth::login_ref portal_login(bridge& b, const call& c);
 

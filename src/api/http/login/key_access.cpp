@@ -93,10 +93,10 @@ void principal::keep_reaching(const route& r, std::span<const std::string> param
 principal staff_principal(const auth::login& who, std::shared_ptr<const domain::catalogue_update> catalogue,
                           wall_time now) {
   principal staff{who.provider + ':' + (who.email.empty() ? who.user : who.email), std::move(catalogue)};
-  bool has_address = who.is_email_verified || staff.catalogue->feature_level < domain::revocation_level;
   for (const auto& key : staff.catalogue->keys)
     if (const auto& match = key.terms.staff; key.terms.is_staff() && match.login == who.provider &&
-                                             !key.terms.has_expired(now) && (has_address || match.claim != "email") &&
+                                             !key.terms.has_expired(now) &&
+                                             (who.is_email_verified || match.claim != "email") &&
                                              auth::has_claim_value(who.claims, match.claim, {match.value}))
       staff.grants.push_back(&key);
   return staff;

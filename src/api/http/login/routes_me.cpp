@@ -128,7 +128,7 @@ void ask_for_link(bridge& b, const call_ptr& c) {
     if (i18n::canonical_tag(language).empty())
       r.fail("language", "must be a language tag, such as en or ko");
   };
-  if (!read_body(b, c, false, read) || !b.has_secrets(c) || !b.is_active(c, domain::login_level))
+  if (!read_body(b, c, false, read) || !b.has_secrets(c))
     return;
   if (public_url_of(b).empty())
     return b.fail(c, errc::action_not_allowed, "a link needs the option public-url on every node");
@@ -181,7 +181,6 @@ void issue_buyer_token(bridge& b, const call_ptr& c) {
   bool is_keyed = d.identity == domain::identity_mode::keyed;
   auth::user_claim named;
   if ((is_keyed && !b.authorise(c, domain::key_role::caller)) || !b.has_secrets(c) ||
-      !b.is_active(c, domain::login_level) ||
       !read_body(b, c, true, [&](json::object_reader& r) { r.read("userId", named.user, is_keyed); }))
     return;
   if (is_keyed)

@@ -126,7 +126,7 @@ private:
 
 void list_my_bookings(bridge& b, const call_ptr& c) {
   auto tokens = read_given_tokens(b, c);
-  if (!tokens || !b.is_active(c, domain::login_level))
+  if (!tokens)
     return;
   auto login = acting_login(b, c->req);
   if (!login && !c->req.csrf_token.empty())
@@ -171,18 +171,16 @@ void save_own_selection(bridge& b, const call_ptr& c) {
       return;
     if (!wanted)
       return b.fail(c, wanted.why());
-    bool keeps_seen = b.services().models.catalogue()->feature_level >= domain::correction_level;
-    command.selection = json::canonical_json(views::in_request_form(keeps_seen ? *body : hold));
+    command.selection = json::canonical_json(views::in_request_form(*body));
   }
   if (command.selection.size() > domain::save_selection::bytes_max)
     return b.fail(c, errc::too_many_seats, "the selection is too long; name fewer seats or items");
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(session_of(c), command, [&b, c](const domain::reply& reply, log_index) {
-      if (const auto* why =
-              std::get_if<domain::refusal>(&reply)) // the limit on saves also bounds the records of identities
-        return b.fail(c, *why);
-      after_noting_identity(b, c, [&b, c] { answer_done(b, c, domain::done{}); });
-    });
+  b.partitions().propose(session_of(c), command, [&b, c](const domain::reply& reply, log_index) {
+    if (const auto* why =
+            std::get_if<domain::refusal>(&reply)) // the limit on saves also bounds the records of identities
+      return b.fail(c, *why);
+    after_noting_identity(b, c, [&b, c] { answer_done(b, c, domain::done{}); });
+  });
 }
 
 } // namespace

@@ -194,7 +194,6 @@ private:
       client_.problems().set(login::problem::claims, why);
   }
 
-  /// Below feature level 7 the address still gives its role, so this warns before the activation.
   std::string why_address_is_ignored(const auth::login& who, const json::document& claims) const {
     auto catalogue = b_.services().models.catalogue();
     domain::staff_match own{provider_.name, "email",
@@ -202,7 +201,7 @@ private:
     for (const auto& key : catalogue->keys)
       if (key.terms.staff == own && !who.is_email_verified)
         return "the provider has not verified the address of the staff entry " + key.name +
-               ", so from feature level 7 it gives no role; use `staff add --claim`, or the login's option `trust-email`";
+               ", so it gives no role; use `staff add --claim`, or the login's option `trust-email`";
     return {};
   }
 
@@ -258,7 +257,7 @@ void run_sign_in(bridge& b, const call_ptr& c) {
   auto* client = login_client(b, c->parameters.front());
   if (client == nullptr)
     return b.fail(c, errc::not_found, "this node has no such login; add its section [login.NAME] to the configuration");
-  if (b.has_secrets(c) && b.is_active(c, domain::login_level))
+  if (b.has_secrets(c))
     (*std::make_shared<sign_in_step>(b, c, *client).*Step)();
 }
 
@@ -283,8 +282,7 @@ void list_buyer_logins(bridge& b, const call_ptr& c) {
   std::string text;
   json::json_writer w{text};
   write_logins(w, b, in_use);
-  bool is_active = b.services().models.catalogue()->feature_level >= domain::login_level;
-  w.field("linkByMail", sends_mail && is_active && !public_url_of(b).empty()).end_object();
+  w.field("linkByMail", sends_mail && !public_url_of(b).empty()).end_object();
   b.answer_json(c, 200, std::move(text));
 }
 

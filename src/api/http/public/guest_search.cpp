@@ -98,7 +98,7 @@ void find_guests(bridge& b, const call_ptr& c) {
     if (request.text.size() < 2 || request.text.size() > domain::guest_name_bytes_max)
       r.fail("query", "must be a booking number, or at least two letters of a name");
   };
-  if (!read_body(b, c, false, read) || !b.is_active(c, domain::tickets_level))
+  if (!read_body(b, c, false, read))
     return;
   if (!c->finds_guests)
     return b.fail(c, errc::forbidden, "this key may not find guests; create one with --finds-guests");

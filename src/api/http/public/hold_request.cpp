@@ -21,8 +21,6 @@ std::optional<domain::request_hold> prepare_hold(bridge& b, const call_ptr& c, c
     payment_key.empty() ? refuse() : refuse_unless_repeated(b, c, payment_key, refuse);
     return std::nullopt;
   }
-  if (wanted->level > 1 && !b.is_active(c, wanted->level))
-    return std::nullopt;
   auto event = c->event->number();
   auto id = make_routed_id<hold_id>(slot_of(event), event, crypto::random_bytes<14>(), c->who.ticket);
   return domain::request_hold{std::move(once), c->who.id, id, std::move(wanted->parts), std::move(wanted->best)};

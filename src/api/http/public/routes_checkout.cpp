@@ -49,8 +49,7 @@ void end_shop_checkout(bridge& b, const call_ptr& c) {
   auto hold = hold_in_path(*c);
   if (!hold)
     return b.fail(c, hold.why());
-  if (b.is_active(c, domain::accounts_level))
-    propose_for_hold(b, c, domain::release_external{*hold});
+  propose_for_hold(b, c, domain::release_external{*hold});
 }
 
 /// The session checks the event's `payment`, so that a repeat gets its answer even after that setting has changed.
@@ -71,13 +70,12 @@ void book_for_shop(bridge& b, const call_ptr& c) {
   auto late_items = read_order_parts(*c->plan, *body, r, mistakes);
   r.read("amount", command.amount, 0, domain::amount_max, true).read("currency", command.currency).finish();
   command.currency = ascii_upper_case(command.currency); // Stripe writes "eur"
-  if (!b.accept(c, mistakes) || !b.is_active(c, domain::accounts_level))
+  if (!b.accept(c, mistakes))
     return;
   // The items matter only if the hold has ended. One that the event file no longer has must not fail a hold that lives.
-  auto level = b.services().models.catalogue()->feature_level;
-  if (late_items && level >= domain::counter_level)
+  if (late_items)
     command.late_items = std::move(*late_items);
-  command.is_keyed = level >= domain::keyed_order_level;
+  command.is_keyed = true;
   propose_for_hold(b, c, command);
 }
 
@@ -118,7 +116,7 @@ void refund_for_shop(bridge& b, const call_ptr& c) {
   if (!command.all_seats && !command.amount && parts && parts->empty() && mistakes.empty())
     r.fail("amount", "name seats, an area and a quantity, an amount, or \"allSeats\": true", errc::missing_field);
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return;
   if (!parts)
     return b.fail(c, parts.why());

@@ -67,7 +67,7 @@ void return_booked_items(bridge& b, const call_ptr& c) {
   command.source = domain::refund_source::buyer;
   command.change = read_change_terms(r, c, {});
   r.finish();
-  if (b.accept(c, mistakes) && b.is_active(c, std::max(domain::exchange_level, command.level())))
+  if (b.accept(c, mistakes))
     b.partitions().propose(session_of(c), command, answer_booking(b, c));
 }
 

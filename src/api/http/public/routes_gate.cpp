@@ -66,7 +66,7 @@ bool is_blocked_at_gate(bridge& b, const call_ptr& c, const abuse::caller& who, 
 
 /// A person's page view goes to the waiting page, and comes back from there. Any other request gets the status: a
 /// redirected form would end in a 200, and look delivered.
-net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_view detail) {
+net::response gate_refusal(const call_ptr& c, errc why, std::string_view detail) {
   auto page = c->req.parameter("page").value_or("");
   const auto& verb = c->req.forwarded_method;
   bool is_page_view =
@@ -83,7 +83,7 @@ net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_v
   if (net::is_own_path(from))
     location += "&to=" + fully_percent_encoded(from);
   // A Location without a fragment lets the browser keep the visitor's own.
-  if (!net::is_own_path(from) || !may_begin_visit(*c) || !has_current_gate(b))
+  if (!net::is_own_path(from) || !may_begin_visit(*c))
     location += "#/event/" + id;
   net::response r;
   r.status = 302;
@@ -92,16 +92,15 @@ net::response gate_refusal(bridge& b, const call_ptr& c, errc why, std::string_v
 }
 
 void send_to_queue(bridge& b, const call_ptr& c, bool has_room) {
-  auto r = gate_refusal(b, c, errc::unauthenticated, "join the queue and claim your turn first");
+  auto r = gate_refusal(c, errc::unauthenticated, "join the queue and claim your turn first");
   if (has_room)
     r.field("X-Gate-Room", "true");
-  if (has_current_gate(b))
-    r.field("X-Gate-Fragment", "keep");
+  r.field("X-Gate-Fragment", "keep"); // for gates of version 1.1
   b.answer(c, std::move(r));
 }
 
 void keep_waiting(bridge& b, const call_ptr& c, const views::ticket_view& place) {
-  auto r = gate_refusal(b, c, errc::not_admitted, "the turn has not come yet");
+  auto r = gate_refusal(c, errc::not_admitted, "the turn has not come yet");
   if (!c->event->is_stale())
     r.field("X-Queue-Position", std::to_string(place.users_ahead + 1));
   r.field("Retry-After", std::to_string((views::poll_after_ms(place) + 999) / 1000));
@@ -127,22 +126,21 @@ net::response gate_approval(ticket_number ticket) {
 }
 
 /// No other site may end a visit from within its own page.
-bool ends_visit(bridge& b, const net::request& check) {
+bool ends_visit(const net::request& check) {
   bool is_embedded = check.fetch_site == "cross-site" && check.fetch_dest != "document";
-  return check.parameter("end") == "1" && !is_embedded && check.purpose.empty() &&
-         b.services().models.catalogue()->feature_level >= domain::visit_limit_level;
+  return check.parameter("end") == "1" && !is_embedded && check.purpose.empty();
 }
 
 /// Counts the request as a use of the visit. Tells the proxy the visit's timeout, and how often a lasting connection must
 /// ask again.
-net::response use_visit(bridge& b, const call_ptr& c, ticket_number visit) {
+net::response use_visit(const call_ptr& c, ticket_number visit) {
   const auto& d = c->plan->definition();
   auto timeout_ms = std::uint64_t{d.admission.visit_seconds()} * 1'000;
   auto r = gate_approval(visit);
   r.field("X-Gate-Visit-Ms", std::to_string(timeout_ms));
   if (d.gate == domain::gate_mode::renewed)
     r.field("X-Gate-Renew-Ms", std::to_string(timeout_ms / 4));
-  if (ends_visit(b, c->req))
+  if (ends_visit(c->req))
     c->event->visits_ended().used(visit);
   if (is_background(c->req))
     return r;
@@ -163,14 +161,14 @@ void admit_visitor(bridge& b, const call_ptr& c, const abuse::caller& who, ticke
     return b.answer(c, std::move(r));
   }
   c->event->new_visitors().confirm(visit);
-  b.answer(c, use_visit(b, c, visit));
+  b.answer(c, use_visit(c, visit));
 }
 
 void admit_newcomer(bridge& b, const call_ptr& c, const abuse::caller& who) {
   enter_at_once(b, c, who, [&b, c](const instant_visit& visit) {
     if (!visit.passes)
       return send_to_queue(b, c, true);
-    auto r = visit.ticket ? use_visit(b, c, visit.ticket) : gate_approval({});
+    auto r = visit.ticket ? use_visit(c, visit.ticket) : gate_approval({});
     if (visit.ticket) {
       give_gate_pass(b, c, visit.ticket, r);
       r.field("X-Queue-Token", visit.token);
@@ -204,12 +202,10 @@ void gate(bridge& b, const call_ptr& c) {
   auto who = b.filter().caller_of(*c, {});
   auto shown = credentials_of(b, c);
   if (is_blocked_at_gate(b, c, who, shown))
-    return b.answer(c, gate_refusal(b, c, errc::client_blocked, "blocked for a while"));
+    return b.answer(c, gate_refusal(c, errc::client_blocked, "blocked for a while"));
   if (d.admission.mode == domain::admission_mode::off && c->event->with_board(views::is_open_to_all))
     return b.answer(c, gate_approval({}));
-  // Below that level, the waiting page could claim the visit again, and would send the visitor back here.
-  bool is_closed = b.services().models.catalogue()->feature_level >= domain::kept_turn_level &&
-                   c->event->with_board(views::suspends_visits);
+  bool is_closed = c->event->with_board(views::suspends_visits);
   if (shown.visit && !is_closed)
     return admit_visitor(b, c, who, shown.visit);
   auto ticket = shown.ticket();

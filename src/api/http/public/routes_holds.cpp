@@ -5,7 +5,6 @@
 #include "api/http/routes.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/model/feature_level.hpp"
 #include "platform/views/json/item_view.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -38,21 +37,11 @@ void propose_hold(bridge& b, const call_ptr& c, const domain::request_hold& comm
   });
 }
 
-/// A repeat finds the old items pinned or replaced by its first attempt.
+/// The session refuses it, unless it is a repeat, which finds the old items pinned or replaced by its first attempt.
 void refuse_unless_held(bridge& b, const call_ptr& c, domain::request_hold command, const error& why) {
-  if (b.services().models.catalogue()->feature_level >= domain::pin_level) {
-    command.refused = why.code;
-    command.refusal_detail = why.detail;
-    return propose_hold(b, c, command);
-  }
-  b.partitions().ask(session_of(c),
-                     domain::ask_repeat{b.auth().fingerprints().all_forms(command.once.key, c->fingerprinted)},
-                     [&b, c, why](const domain::reply& reply, log_index) {
-                       const auto* refused = std::get_if<domain::refusal>(&reply);
-                       bool is_repeat = refused != nullptr ? refused->why != errc::idempotency_key_reused
-                                                           : std::holds_alternative<domain::hold_reply>(reply);
-                       is_repeat ? answer_hold(b, c, reply, 201) : b.fail(c, why);
-                     });
+  command.refused = why.code;
+  command.refusal_detail = why.detail;
+  propose_hold(b, c, command);
 }
 
 /// Within one event, the buyer's session has the old booking and checks it. For another date, the bridge asks that date's.
@@ -109,8 +98,6 @@ void show_hold(bridge& b, const call_ptr& c) {
 }
 
 void list_holds(bridge& b, const call_ptr& c) {
-  if (!b.is_active(c, domain::hold_list_level))
-    return;
   b.partitions().ask(session_of(c), domain::ask_reservations{}, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);

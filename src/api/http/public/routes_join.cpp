@@ -44,11 +44,11 @@ result<std::string> visitor_of(bridge& b, const call_ptr& c) {
   return user;
 }
 
-/// Who comes along. Only callers who vouch for user ids can name them. False: the call was answered.
-bool read_party(bridge& b, const call_ptr& c, json::object_reader& r, joiner& j) {
+/// Who comes along. Only callers who vouch for user ids can name them.
+void read_party(const call_ptr& c, json::object_reader& r, joiner& j) {
   const auto* list = r.take("party", json::document::kind::array);
   if (list == nullptr || list->items.empty())
-    return true;
+    return;
   using enum domain::identity_mode;
   auto identity = c->plan->definition().identity;
   if (identity != trusted && identity != keyed)
@@ -62,7 +62,6 @@ bool read_party(bridge& b, const call_ptr& c, json::object_reader& r, joiner& j)
     else
       j.party.push_back(item.text);
   }
-  return j.party.empty() || b.is_active(c, domain::join{{}, false, j.party}.level());
 }
 
 /// What to hold at the turn, checked now. Empty: the call was answered.
@@ -82,7 +81,7 @@ std::optional<std::string> intent_in(bridge& b, const call_ptr& c, const json::d
            "intent: " + (parts ? std::string{"is too long; name fewer seats or items"} : parts.why().detail));
     return std::nullopt;
   }
-  return parts->level == 1 || b.is_active(c, parts->level) ? std::optional{std::move(text)} : std::nullopt;
+  return text;
 }
 
 /// Who joins, according to the event's identity mode. Empty: the call was answered.
@@ -106,8 +105,7 @@ std::optional<joiner> joiner_of(bridge& b, const call_ptr& c, const auth::user_c
         "would be ignored, since the event's identity is anonymous: leave it out, or give the event `identity: keyed` and join with a key of role caller");
   else if (names_user && d.identity == signed_ && j.user != signed_user.user)
     r.fail("userId", "would be ignored, since the token names the user: leave it out");
-  if (!read_party(b, c, r, j))
-    return std::nullopt;
+  read_party(c, r, j);
   r.read("accessCode", j.access_code).read("claim", j.claims_turn);
   j.access_code = event_file::access_code(j.access_code);
   const auto* wish = r.take("intent", json::document::kind::object);

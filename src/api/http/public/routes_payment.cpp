@@ -8,7 +8,6 @@
 #include "api/http/routes.hpp"
 #include "base/core/text/ascii.hpp"
 #include "base/core/text/text_id.hpp"
-#include "domain/model/feature_level.hpp"
 #include "domain/model/payment/payment_outcome.hpp"
 #include "platform/views/json/views.hpp"
 
@@ -87,7 +86,7 @@ void answer_on_arrival(bridge& b, const call_ptr& c, const reservation_id& id, a
 
 void pay_with_card_number(bridge& b, const call_ptr& c, domain::pay_hold command, std::string number,
                           rpc::requester::on_reply done) {
-  if (b.services().models.catalogue()->feature_level < domain::secrets_level || b.services().node.cards == nullptr) {
+  if (b.services().node.cards == nullptr) {
     command.card = std::move(number);
     return b.propose_once(c, command, std::move(done));
   }
@@ -226,7 +225,7 @@ void cancel_reservation(bridge& b, const call_ptr& c) {
 
 void abandon_payment(bridge& b, const call_ptr& c) {
   auto id = own_reservation_in_path(b, c);
-  if (id && b.is_active(c, domain::accounts_level))
+  if (id)
     change_reservation(b, c, domain::abandon_payment{*id});
 }
 
@@ -254,16 +253,9 @@ std::optional<prepared_payment> prepare_payment(bridge& b, const call_ptr& c, do
     return std::nullopt;
   }
   domain::pay_hold command{std::move(once), c->who.id, {}, id, request.method, std::move(request.token)};
-  if (b.services().models.catalogue()->feature_level >= domain::accounts_level) {
-    command.account = std::move(terms->account);
-    command.checkout = std::move(terms->checkout);
-    if (command.checkout && b.services().models.catalogue()->feature_level < domain::payment_split_level)
-      command.checkout->states_tax = false;
-    command.contact = std::move(request.contact);
-  } else if (!terms->account.name.empty() ||
-             !request.contact.email.empty()) { // the event's leader was faster than the catalogue's
-    return reject(b, c, {errc::node_not_ready, "this node has not yet learned of the cluster's feature level"});
-  }
+  command.account = std::move(terms->account);
+  command.checkout = std::move(terms->checkout);
+  command.contact = std::move(request.contact);
   return prepared_payment{std::move(command), std::move(request.card)};
 }
 

@@ -9,7 +9,6 @@
 #include "base/json/times.hpp"
 #include "base/net/way_back.hpp"
 #include "domain/model/definition/lookups.hpp"
-#include "domain/model/feature_level.hpp"
 #include "formats/languages/event_languages.hpp"
 
 #include <algorithm>
@@ -225,8 +224,7 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
              markup_escaped(languages::local_version(d, page.words().language(), v.text)) + "</p>");
   using state = domain::ticket_state;
   bool is_early = v.phase == domain::event_phase::prequeue || v.phase == domain::event_phase::scheduled;
-  if (v.state == state::admitted && is_early &&
-      b.services().models.catalogue()->feature_level >= domain::queue_rules_level) {
+  if (v.state == state::admitted && is_early) {
     page.paragraph(page.say(msg("Your turn is kept until the sale opens. This page refreshes itself.")));
     if (v.opens_at)
       page.add("<dl class=\"facts\">")

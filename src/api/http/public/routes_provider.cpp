@@ -38,14 +38,6 @@ bool is_transient(const domain::reply& reply) {
   return why != nullptr && net::status_of(why->why) == 503;
 }
 
-/// Below feature level 5, no id names its owner.
-void read_payment(bridge& b, const reservation_id& id,
-                  std::function<void(const std::string& user, const domain::reply&)> then) {
-  if (b.services().models.catalogue()->feature_level < domain::accounts_level)
-    return then({}, domain::refusal{errc::reservation_unknown, {}, {}});
-  read_without_token(b, id.event(), id, std::move(then));
-}
-
 /// Null unless the reply is a reservation that is paid on the page of this account's provider.
 const domain::reservation_reply* paid_through(const domain::reply& reply, const std::string& account) {
   const auto* r = std::get_if<domain::reservation_reply>(&reply);
@@ -115,7 +107,7 @@ void buyer_returns(bridge& b, const call_ptr& c) {
     return tell_of_unknown_payment(b, c);
   if (!b.services().models.exists(id->event()))
     return b.services().node.health->not_ready().empty() ? tell_of_unknown_payment(b, c) : ask_to_wait(b, c);
-  read_payment(b, *id, [&b, c](const std::string& user, const domain::reply& reply) {
+  read_without_token(b, id->event(), *id, [&b, c](const std::string& user, const domain::reply& reply) {
     if (is_transient(reply))
       return ask_to_wait(b, c);
     const auto* r = paid_through(reply, payments::account_labelled(c->parameters.front()));
@@ -133,7 +125,7 @@ void buyer_returns(bridge& b, const call_ptr& c) {
 
 /// A hint that gets lost only delays the payment: the session and reconciliation also read it by themselves.
 void pass_on_webhook(bridge& b, const reservation_id& id, const std::string& account) {
-  read_payment(b, id, [&b, id, account](const std::string& user, const domain::reply& reply) {
+  read_without_token(b, id.event(), id, [&b, id, account](const std::string& user, const domain::reply& reply) {
     const auto* r = paid_through(reply, account);
     if (r != nullptr && is_being_paid(*r) && fits_limit(b, "webhook " + to_text(id), hints_per_reservation))
       b.partitions().propose(entity_ref::of_session(id.event(), user), domain::payment_hint{id, account},

@@ -22,7 +22,7 @@ void own_ticket(bridge& b, const call_ptr& c) {
   auto wait = query_wait(c->req, b.limits().wait_max);
   if (!wait)
     return b.fail(c, wait.why());
-  if (!is_background(c->req, b.services().models))
+  if (!is_from_hidden_page(c->req))
     note_presence(b.partitions(), *c->event, c->who);
   auto until = b.clock().steady() + *wait;
   auto first = [&b, c, wait = *wait, until](const views::ticket_view& v) {
@@ -97,7 +97,7 @@ void begin_visit(bridge& b, const call_ptr& c, const domain::visit_reply& visit,
 /// Claims the turn. If it has not come, waits up to `wait` and claims once more; an empty `wait` answers at once.
 void propose_claim(bridge& b, const call_ptr& c, std::optional<std::chrono::milliseconds> wait, bool waited) {
   auto id = admission_id{crypto::random_bytes<16>()};
-  bool is_unseen = is_background(c->req, b.services().models);
+  bool is_unseen = is_from_hidden_page(c->req);
   b.partitions().propose(event_of(c), domain::claim_turn{c->who.user, c->who.ticket, id, is_unseen},
                          [&b, c, wait, waited](const domain::reply& reply, log_index version) {
                            if (const auto* why = std::get_if<domain::refusal>(&reply))

@@ -196,8 +196,7 @@ void resend_order(bridge& b, const call_ptr& c) {
   json::object_reader r{*body, "", mistakes};
   auto parts = read_order_parts(*c->plan, *body, r, mistakes);
   auto paid = read_paid_prices(*c->plan, *body, r, parts && mistakes.empty());
-  if (b.services().models.catalogue()->feature_level >= domain::correction_level)
-    order.payment.paid = std::move(paid);
+  order.payment.paid = std::move(paid);
   std::string reservation;
   bool is_cancelled = false;
   read_order_id(r, order.payment.order_id);

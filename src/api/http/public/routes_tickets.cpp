@@ -291,9 +291,8 @@ void propose_sending(bridge& b, const call_ptr& c, const opened_booking& opened,
                                c->key_name, reissue};
   if (!email.empty())
     command.contact = domain::buyer_contact{email};
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  b.partitions().propose(entity_ref::of_session(c->event->number(), opened.owner), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 /// Unlike a resend, it needs no mail: a lost paper ticket is printed again.
@@ -304,8 +303,7 @@ void reissue_tickets(bridge& b, const call_ptr& c, const opened_booking& opened)
   auto reissue = [&b, c, email, owner = opened.owner, content = opened.content] {
     propose_sending(b, c, {booking_reader::staff, owner, content}, email, domain::reissue_rule::always);
   };
-  if (opened.content.booking.state != domain::reservation_state::confirmed ||
-      b.services().models.catalogue()->feature_level < domain::revocation_level)
+  if (opened.content.booking.state != domain::reservation_state::confirmed)
     return reissue();
   revoke_customer(b, c, opened.owner, domain::issuer_of(c->plan->definition()),
                   reissue); // first, or a lost phone would show the new tickets
@@ -327,8 +325,7 @@ void resend_mail(bridge& b, const call_ptr& c, const opened_booking& opened) {
                     net::problem(errc::too_many_requests, "this client has asked for too many mails; try again later",
                                  c->request_id, c->req.path, {}, std::chrono::minutes{1}));
   bool replaces_user_id = !email.empty() && is_mailed_to_user_id(c->plan->definition(), opened) &&
-                          ascii_lower_case(email) != ascii_lower_case(opened.owner) &&
-                          b.services().models.catalogue()->feature_level >= domain::reissue_level;
+                          ascii_lower_case(email) != ascii_lower_case(opened.owner);
   using enum domain::reissue_rule;
   auto reissue = keeps_tickets ? never : replaces_user_id ? always : if_address_changes;
   with_mail(b, c, [&b, c, email, reissue, reader = opened.reader, owner = opened.owner, content = opened.content] {
@@ -340,7 +337,7 @@ void show_order_tickets(bridge& b, const call_ptr& c) {
   auto id = reservation_id_from(c->parameters[1]);
   if (!id || id->event() != c->event->number())
     return b.fail(c, errc::reservation_unknown, "the event has no such reservation");
-  if (has_external_checkout(b, c) && b.is_active(c, domain::tickets_level))
+  if (has_external_checkout(b, c))
     read_any_booking(b, c, *id, booking_reader::buyer, answer_tickets);
 }
 

@@ -88,7 +88,7 @@ void join_list(bridge& b, const call_ptr& c) {
   if (mistakes.empty() && contact.email.empty() && needs_offer_address(*c))
     r.fail("email", "is required by this event, so that an offer can be announced", errc::missing_field);
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return;
   b.partitions().propose(session_of(c), command, [&b, c, contact](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
@@ -99,8 +99,6 @@ void join_list(bridge& b, const call_ptr& c) {
 }
 
 void answer_entries(bridge& b, const call_ptr& c, const domain::ask_waiting_list& query, bool is_for_operator) {
-  if (!b.is_active(c, query.level()))
-    return;
   b.partitions().ask(event_of(c), query, [&b, c, is_for_operator](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
       return b.fail(c, *why);
@@ -165,11 +163,10 @@ void end_list_entry(bridge& b, const call_ptr& c) {
   auto expected = c->req.parameter("expect");
   if (expected && expected != "WAITING" && expected != "OFFERED")
     return b.fail(c, errc::bad_value, "expect must be WAITING or OFFERED");
-  if (expected && b.services().models.catalogue()->feature_level >= domain::correction_level)
+  if (expected)
     command.expected = expected == "WAITING" ? domain::waiting_state::waiting : domain::waiting_state::offered;
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(event_of(c), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  b.partitions().propose(event_of(c), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 void edit_entry(bridge& b, const call_ptr& c) {
@@ -183,7 +180,7 @@ void edit_entry(bridge& b, const call_ptr& c) {
   json::object_reader r{*body, "", mistakes};
   read_entry_items(*c->plan, r, command.wish, mistakes);
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return;
   b.partitions().propose(session_of(c), command, [&b, c](const domain::reply& reply, log_index) {
     if (const auto* why = std::get_if<domain::refusal>(&reply))
@@ -197,9 +194,8 @@ void edit_entry(bridge& b, const call_ptr& c) {
 
 void accept_entry_terms(bridge& b, const call_ptr& c) {
   domain::accept_area_terms command{c->who.user, entry_in_path(*c)};
-  if (b.is_active(c, command.level()))
-    b.partitions().propose(event_of(c), command,
-                           [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
+  b.partitions().propose(event_of(c), command,
+                         [&b, c](const domain::reply& reply, log_index) { answer_done(b, c, reply); });
 }
 
 } // namespace

@@ -10,9 +10,9 @@
 
 namespace sluice::http::routes {
 
-/// Empty: the call was answered, because the node is not ready or the cluster is below feature level 5.
+/// Empty: the call was answered, because the node is not ready.
 inline std::optional<tickets::ticket_signer> ticket_signer_of(bridge& b, const call_ptr& c) {
-  if (!b.has_secrets(c) || !b.is_active(c, domain::tickets_level))
+  if (!b.has_secrets(c))
     return std::nullopt;
   return tickets::ticket_signer{*b.services().models.catalogue()};
 }

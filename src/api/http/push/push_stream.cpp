@@ -211,8 +211,8 @@ void push_stream::disconnect() {
 // ---- one ticket -----------------------------------------------------------------------------------------------------
 
 ticket_stream::ticket_stream(push_hub& hub, net::client_socket socket, const call_ptr& c)
-    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer}, is_background_{is_background(
-                                                                                           c->req, models())} {
+    : push_stream{hub, std::move(socket), c->event}, who_{c->who}, peer_{c->req.peer},
+      is_background_{is_from_hidden_page(c->req)} {
   who_.ticket = event_->current(who_.ticket);
 }
 
@@ -321,11 +321,11 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
   json.reserve(320);
   json::json_writer w{json};
   views::write_entry_fields(w.begin_object(), v);
-  views::write_turn_terms(w, models(), v);
+  views::write_turn_terms(w, v);
   // The queue may have grown or slowed down. Checked rarely, since it takes locks and a client would change back and forth.
   if (is_at_back_ && now - far_back_checked_ >= std::chrono::seconds{20}) {
     far_back_checked_ = now;
-    views::write_far_back(w, models(), *event_, v);
+    views::write_far_back(w, *event_, v);
   }
   w.end_object();
   auto id = std::to_string(v.version);

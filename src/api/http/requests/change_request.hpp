@@ -1,5 +1,5 @@
 // Preview, then commit: the fields and answers that all routes which change a booking share. A route's preview is the same
-// handler under its path with "/preview" appended, so a node of an older version cannot mistake it for the change itself.
+// handler under its path with "/preview" appended.
 #pragma once
 
 #include "api/http/bridge.hpp"

@@ -29,7 +29,7 @@ std::optional<domain::exchange_items> exchange_in_request(bridge& b, const call_
   if (source != domain::refund_source::buyer)
     command.reason = read_reason(r, is_operator && !is_preview(c));
   r.finish();
-  if (!b.accept(c, mistakes) || !b.is_active(c, command.level()))
+  if (!b.accept(c, mistakes))
     return std::nullopt;
   return command;
 }

@@ -12,8 +12,6 @@ namespace sluice::http::routes {
 
 std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c, const json::document& given,
                                                     domain::refund_source source) {
-  if (!b.is_active(c, domain::rebooking_level))
-    return std::nullopt;
   std::vector<json::document_error> mistakes;
   json::object_reader r{given, "/replaces", mistakes};
   std::string id_text;
@@ -47,9 +45,8 @@ std::optional<replacement_request> read_replacement(bridge& b, const call_ptr& c
 
 void add_pin(bridge& b, const call_ptr& c, replacement_request& request, const reservation_id& purchase,
              std::uint64_t digest) {
-  if (b.services().models.catalogue()->feature_level >= domain::pin_level)
-    request.old.pin = domain::pin_ref{hash_of(rpc::new_request_id()), c->event->number(), purchase,
-                                      b.clock().wall() + domain::pin_ref::interval, digest};
+  request.old.pin = domain::pin_ref{hash_of(rpc::new_request_id()), c->event->number(), purchase,
+                                    b.clock().wall() + domain::pin_ref::interval, digest};
 }
 
 void prepare_replacement(bridge& b, const call_ptr& c, replacement_request request, const std::string& owner,
@@ -70,20 +67,8 @@ void prepare_replacement(bridge& b, const call_ptr& c, replacement_request reque
       then.on_refused({why->why, "the booking cannot be replaced" + (why->detail.empty() ? "" : ": " + why->detail)});
     }
   };
-  const auto& old = request.old;
-  const auto& series = c->plan->definition().series.id;
-  if (b.services().models.catalogue()->feature_level >= domain::pin_level)
-    return b.partitions().propose(entity_ref::of_event(old.event), domain::pin_items{old, owner, series},
-                                  std::move(on_reply));
-  if (old.by.empty() && (series.empty() || series != request.plan->definition().series.id))
-    return b.fail(c, domain::other_series_refusal());
-  domain::refund_reservation trial{.reservation = old.reservation,
-                                   .key = {},
-                                   .parts = old.parts,
-                                   .amount = old.amount,
-                                   .source = source_of(old),
-                                   .change = {.is_preview = true}};
-  b.partitions().propose(entity_ref::of_session(old.event, owner), trial, std::move(on_reply));
+  b.partitions().propose(entity_ref::of_event(request.old.event),
+                         domain::pin_items{request.old, owner, c->plan->definition().series.id}, std::move(on_reply));
 }
 
 } // namespace sluice::http::routes

@@ -92,9 +92,3 @@ export const isOffSale = ({ capacity, blocked }) => capacity > 0 && blocked === 
 
 /** @param {Sale} event */
 export const hasWaitingLists = (event) => [...event.categories, ...event.areas].some((one) => one.waitingList);
-
-/**
- * During an upgrade, the cluster knows neither best seats, nor mixed holds, nor exchanges.
- * @param {Sale & {featureLevel?: number}} event
- */
-export const takesItems = (event) => (event.featureLevel ?? 0) >= 5;

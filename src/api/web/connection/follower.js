@@ -9,7 +9,7 @@
 import { backoff, Problem } from './request.js';
 
 const firstEventWithin = 5_000; // every stream begins with the present state; some proxies pass only its headers
-const silenceMax = 13_000; // a node pings after 10 s. One of version 0.2 does not: asking again covers that, too
+const silenceMax = 13_000; // a node pings after 10 s
 const reconnectWithin = 3_000;
 const reconnectWithinMax = 16_000; // for a subject that may wait; see README.md
 const pollWait = 10_000;

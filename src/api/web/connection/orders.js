@@ -130,10 +130,6 @@ export class Orders {
     const fees = amount - priceOf(booked); // that were kept when items were returned
     const send = (/** @type {object} */ what) => this.call('POST', ['orders'], { signal, body: { ...order, ...what, ...(fees > 0 && { extraAmount: fees }) } });
     const paid = pricedItems(booked);
-    if (!paid.length || paid.length > itemsMax) return send(places);
-    return send({ items: paid, prices: paid.map((item) => item.price) }).catch((problem) => {
-      if (problem.code !== 'UNKNOWN_FIELD') throw problem;
-      return send(places); // version 0.4
-    });
+    return send(!paid.length || paid.length > itemsMax ? places : { items: paid, prices: paid.map((item) => item.price) });
   }
 }

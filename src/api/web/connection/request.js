@@ -51,7 +51,7 @@ export class Problem extends Error {
     return [0, 408, 429, 502, 503, 504].includes(this.status);
   }
 
-  /** Sluice has refused the request for good. Only then may its idempotency key change. Version 0.4 sends no `final`. */
+  /** Sluice has refused the request for good. Only then may its idempotency key change. A proxy's answer has no `final`. */
   get final() {
     const isOpen = this.passing || this.status >= 500 || this.status === 401;
     return this.body.final ?? !(isOpen || [...inconclusive, 'IDEMPOTENCY_KEY_IN_USE', 'CHALLENGE_REQUIRED', 'CLIENT_BLOCKED'].includes(this.code));

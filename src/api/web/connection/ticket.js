@@ -8,9 +8,9 @@ const blockedFor = 300_000; // so does one whose proxy passes on its entry, but 
 
 /**
  * The wait that a page shows; 0: less than a minute. `wait_estimate::shown_minutes` rounds alike.
- * @param {{min: number, max: number, likely?: number}} estimate version 0.2 sends no `likely`
+ * @param {{likely: number}} estimate
  */
-export function shownMinutes({ min, max, likely = (min + max) / 2 }) {
+export function shownMinutes({ likely }) {
   const step = likely < 20 * 60 ? 1 : likely < 120 * 60 ? 5 : 15;
   return likely < 60 ? 0 : Math.floor((likely + 20 * step) / (60 * step)) * step;
 }

@@ -49,16 +49,6 @@ export function publicError(error, { signal, key }) {
   return error.final ? new Refusal(error.body) : new OutcomeUnknown(error, key);
 }
 
-/**
- * Version 0.4 does not accept the items that it has returned, which have a price and other details.
- * @param {object} body
- * @returns {object}
- */
-function withoutItemDetails(body) {
-  const reduced = (/** @type {import('./documents.js').Item} */ { seat, area, quantity, ticketType }) => (seat ? { seat, ticketType } : { area, quantity, ticketType });
-  return JSON.parse(JSON.stringify(body, (_, value) => (value?.category !== undefined && (value.seat || value.area) ? reduced(value) : value)));
-}
-
 export class Transport {
   /**
    * @param {string[]} urls
@@ -102,9 +92,8 @@ export class Transport {
    * @returns {Promise<any>} the response's body
    */
   async call(method, path, options) {
-    const body = options.body && withoutItemDetails(options.body);
     try {
-      return (await this.request(method, path, { retryFor: this.settings.retryForMs ?? 60_000, ...options, body })).body;
+      return (await this.request(method, path, { retryFor: this.settings.retryForMs ?? 60_000, ...options })).body;
     } catch (error) {
       throw publicError(error, options);
     }

@@ -16,7 +16,7 @@ import { keyed, pathOf } from './transport.js';
  */
 
 const waitSeconds = 8; // within the timeout of a request
-const pollEvery = 2_000; // version 0.4 does not hold a poll while a payment is STUCK
+const pollEvery = 2_000; // at most, if an answer comes at once
 
 /** @type {(payment: Payment, options: PaymentOptions) => PaymentOptions} */
 function paymentOptions(payment, options) {

@@ -21,7 +21,7 @@ public:
     std::uint32_t payouts_due = 0;
     std::int64_t payout_amount = 0;
     std::uint32_t rebookings_failed = 0;
-    open_money open; // of the bookings that have changed since feature level 8
+    open_money open; // until the recount, only of the bookings that have changed since feature level 8
   };
 
   payment_totals() = default;

@@ -1,4 +1,4 @@
-#include "domain/event/waitlist/passes.hpp"
+#include "domain/event/waitlist/screened_pass.hpp"
 #include "domain/model/waitlist/offer_rules.hpp"
 
 #include <algorithm>

@@ -1,12 +1,21 @@
 #include "domain/event/waitlist/waiting_lists.hpp"
 
 #include "base/core/assert.hpp"
-#include "domain/event/waitlist/passes.hpp"
+#include "domain/event/replay/unscreened_pass.hpp"
+#include "domain/event/waitlist/screened_pass.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace sluice::domain {
+
+template <class Action>
+void waiting_lists::with_pass(Action action) {
+  if (level_ >= screening_level)
+    action(screened_pass{*this});
+  else
+    action(unscreened_pass{*this});
+}
 
 hold_id waiting_entry::offer() const {
   constexpr std::size_t last_random_bytes = 12;

@@ -195,7 +195,7 @@ private:
   bool is_waiting(const std::string& user) const;
   /// The first entry from `from` on that waits for the pool; 0: none.
   entry_number next_waiting(const stock_pool& pool, entry_number from) const;
-  /// Calls `action(pass)` with the kind of pass that the feature level has; see passes.hpp.
+  /// Calls `action(pass)` with the kind of pass that the feature level has.
   template <class Action>
   void with_pass(Action action);
   void begin_pass(stock_pool& pool);

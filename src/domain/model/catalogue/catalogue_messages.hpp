@@ -273,8 +273,6 @@ struct renew_keys {
   static void fields(auto& m, auto& f) {
     f.bytes(1, m.wrapped_keys).bytes(2, m.replaced_keys)(3, m.by)(4, m.request_id);
   }
-
-  static std::uint32_t level() { return secrets_level; }
 };
 
 /// The secrets that sign tickets and links to bookings, beyond the cluster's first one.
@@ -338,7 +336,7 @@ struct ban_client {
   std::uint32_t level() const {
     if (what.client.starts_with(hashed_client_prefix))
       return clients_level;
-    return what.issuer.empty() ? abuse_level : issuer_level;
+    return what.issuer.empty() ? 1 : issuer_level;
   }
 };
 
@@ -351,8 +349,6 @@ struct lift_ban {
   static constexpr std::uint32_t wire_number = 55;
 
   static void fields(auto& m, auto& f) { f(1, m.client)(2, m.by)(3, m.request_id); }
-
-  static std::uint32_t level() { return abuse_level; }
 };
 
 /// Command. Records in the audit what an operator did that no other log entry shows.
@@ -366,8 +362,6 @@ struct note_deed {
   static constexpr std::uint32_t wire_number = 52;
 
   static void fields(auto& m, auto& f) { f(1, m.what)(2, m.subject)(3, m.detail)(4, m.by)(5, m.request_id); }
-
-  static std::uint32_t level() { return cluster_audit_level; }
 };
 
 // ---- events ----------------------------------------------------------------------------------------------------------

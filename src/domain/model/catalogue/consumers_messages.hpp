@@ -56,8 +56,7 @@ struct consumer_terms {
   std::uint32_t level() const {
     if (!created_by.empty())
       return login_level;
-    return concurrency != 0 || !sender_name.empty() || !sealed_previous_secret.empty() ? delivery_level
-                                                                                       : consumers_level;
+    return concurrency != 0 || !sender_name.empty() || !sealed_previous_secret.empty() ? delivery_level : 1;
   }
 
   static void fields(auto& m, auto& f) {
@@ -252,8 +251,6 @@ struct change_member {
   static constexpr std::uint32_t wire_number = 62;
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.member)(3, m.leaves); }
-
-  static std::uint32_t level() { return consumers_level; }
 };
 
 /// Command of a member: it is done with its share up to `offset`, but for the `outcomes` that have a reason.
@@ -270,8 +267,6 @@ struct commit_offset {
   static void fields(auto& m, auto& f) {
     f(1, m.name)(2, m.member)(3, m.generation)(4, m.offset)(5, m.outcomes)(6, m.request_id);
   }
-
-  static std::uint32_t level() { return consumers_level; }
 };
 
 /// Command of a node: the same for a webhook.
@@ -292,7 +287,7 @@ struct report_sent {
 
   std::uint32_t level() const {
     auto is_plain = [](const fact_outcome& o) { return o.kind == outcome_kind::failure; };
-    return std::all_of(outcomes.begin(), outcomes.end(), is_plain) ? consumers_level : delivery_level;
+    return std::all_of(outcomes.begin(), outcomes.end(), is_plain) ? 1 : delivery_level;
   }
 };
 
@@ -307,8 +302,6 @@ struct ask_consumers {
   static constexpr std::uint32_t wire_number = 65;
 
   static void fields(auto& m, auto& f) { f(1, m.name)(2, m.with_all_letters)(3, m.with_skipped); }
-
-  static std::uint32_t level() { return consumers_level; }
 };
 
 using consumers_query = std::variant<ask_consumers>;

@@ -125,6 +125,9 @@ struct key_entry {
   /// Stands for the key in the tokens that are issued with it, and in its revocation.
   std::uint64_t subject() const;
 
+  /// If it has an expiry and can issue tokens.
+  void end_tokens_at_expiry();
+
   bool is_use_due(wall_time now) const { return std::chrono::abs(now - last_used) >= use_resolution; }
 
   static void fields(auto& m, auto& f) {
@@ -157,7 +160,7 @@ struct add_key {
       return accounting_level;
     if (role == key_role::clerk || terms != key_terms{})
       return login_level;
-    return role == key_role::door ? tickets_level : role == key_role::caller ? identity_level : 1;
+    return role == key_role::door ? tickets_level : 1;
   }
 };
 

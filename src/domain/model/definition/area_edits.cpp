@@ -62,16 +62,16 @@ std::vector<area_edit> area_edits(const event_definition& before, const event_de
   return edits;
 }
 
-bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken, std::uint32_t level) {
-  return level >= exchange_level && std::ranges::any_of(edits, [&](const area_edit& edit) {
-           return edit.reopens || (edit.is_missing() && !edit.before.cancelled && taken.in(edit.before.id) > 0) ||
-                  (level >= correction_level && edit.is_cut_below(taken));
-         });
+bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken) {
+  return std::ranges::any_of(edits, [&](const area_edit& edit) {
+    return edit.reopens || (edit.is_missing() && !edit.before.cancelled && taken.in(edit.before.id) > 0) ||
+           edit.is_cut_below(taken);
+  });
 }
 
 void add_cancellations(event_definition& file, const event_definition& before, const std::vector<area_edit>& edits,
                        const taken_places& taken, apply_terms terms) {
-  if (!terms.is_confirmed && (terms.is_forced || terms.level < correction_level))
+  if (!terms.is_confirmed && terms.is_forced)
     return;
   std::set<std::string> kept_cancelled;
   for (const auto& edit : edits) {

@@ -32,12 +32,11 @@ struct area_edit {
 std::vector<area_edit> area_edits(const event_definition& before, const event_definition& file);
 
 /// Whether the event refuses one of these edits unless the operator confirms it.
-bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken, std::uint32_t level);
+bool needs_confirmation(const std::vector<area_edit>& edits, const taken_places& taken);
 
 struct apply_terms {
   bool is_confirmed = false;
   bool is_forced = false;
-  std::uint32_t level = 0;
 };
 
 /// Completes a file. A cancelled area that it lacks is appended, so that a later file cannot sell it as new. A confirmed file

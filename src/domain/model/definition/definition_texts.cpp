@@ -160,7 +160,7 @@ std::vector<definition_error> doubts_about(const event_definition& d, wall_time 
 }
 
 std::vector<definition_error> doubts_about_change(const event_definition& before, const event_definition& after,
-                                                  wall_time now, std::uint32_t level) {
+                                                  wall_time now) {
   std::vector<definition_error> doubts;
   if (before.name != after.name && before.starts_at != after.starts_at)
     doubts.push_back(risk(
@@ -190,20 +190,11 @@ std::vector<definition_error> doubts_about_change(const event_definition& before
                                       "duration such as 48h"});
   if (now < phases_of(before).front().queue_opens_at())
     return doubts;
-  // People may wait already.
-  std::chrono::seconds lasts{after.admission.waiting_ttl_seconds};
-  if (level < queue_rules_level && after.sale_opens_at && before.sale_opens_at < after.sale_opens_at &&
-      now + lasts < *after.sale_opens_at)
-    doubts.push_back(
-        {"/sale/opensAt",
-         "is later than queue entries last: users who wait now lose their place before the sale opens. Set admission.waitingTtlSeconds to " +
-             std::to_string((*after.sale_opens_at - now) / std::chrono::seconds{1} + 3'600) + " or more"});
   schedule_change change{before.starts_at, after.starts_at};
   change.set_venues(before.venue, after.venue);
-  if (level >= announcements_level && change.venue_moved() && after.notices != notice_languages::off)
+  if (change.venue_moved() && after.notices != notice_languages::off)
     doubts.push_back({"/venue", "has changed: all holders get a mail with the new venue"});
-  if (level >= announcements_level && after.tickets && change.readmits(now) &&
-      now + std::chrono::days{1} > before.starts_at)
+  if (after.tickets && change.readmits(now) && now + std::chrono::days{1} > before.starts_at)
     doubts.push_back(
         {"/startsAt", "is at least 3 hours later: all check-ins are undone, so that the tickets admit again"});
   // An empty deadline (never) compares as earlier than any time.

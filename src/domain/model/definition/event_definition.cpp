@@ -515,22 +515,6 @@ std::vector<std::int32_t> straight_row(std::size_t seats, std::pair<std::int32_t
   return at;
 }
 
-bool has_positions(const event_definition& d) {
-  for (const auto& section : d.sections)
-    for (const auto& block : section.blocks)
-      for (const auto& row : block.rows)
-        if (!row.at.empty())
-          return true;
-  return false;
-}
-
-void forget_positions(event_definition& d) {
-  for (auto& section : d.sections)
-    for (auto& block : section.blocks)
-      for (auto& row : block.rows)
-        row.at.clear();
-}
-
 std::vector<definition_change> difference(const event_definition& from, const event_definition& to) {
   auto before = flattened(from);
   auto after = flattened(to);

@@ -516,12 +516,6 @@ struct event_definition {
   /// A line in front of another site may have nothing to sell itself.
   bool sells() const { return !sections.empty() || !areas.empty(); }
 
-  /// Whether it has texts that programs before feature level 4 do not know.
-  bool has_new_texts() const {
-    return !identity_key.empty() || !raffle_value.empty() || organiser != organiser_look{} || !lanes.empty() ||
-           !origins.empty() || !limits.empty();
-  }
-
   std::uint64_t capacity() const;
 
   static void fields(auto& m, auto& f);
@@ -718,14 +712,10 @@ std::vector<definition_error> doubts_about(const event_definition& definition, w
 /// Positions of so many seats, evenly spaced from the first to the last.
 std::vector<std::int32_t> straight_row(std::size_t seats, std::pair<std::int32_t, std::int32_t> first,
                                        std::pair<std::int32_t, std::int32_t> last);
-/// Whether seats have positions, which programs before feature level 4 would lose.
-bool has_positions(const event_definition& definition);
-/// For a cluster that is not there yet.
-void forget_positions(event_definition& definition);
 
 /// What a change does to people who wait, and whether the file describes another event than the one that has its id.
 std::vector<definition_error> doubts_about_change(const event_definition& before, const event_definition& after,
-                                                  wall_time now, std::uint32_t level = 1);
+                                                  wall_time now);
 
 /// One line of a dry run: what would change, and how.
 struct definition_change {

@@ -290,14 +290,6 @@ void check_sale_settings(const event_definition& definition, definition_checker&
   sale_checker{definition, checker}.run();
 }
 
-void keep_buyer_group_order(const event_definition& before, event_definition& after) {
-  auto position = [&before](const buyer_group_definition& group) {
-    return std::ranges::find(before.buyer_groups, group.id, &buyer_group_definition::id) - before.buyer_groups.begin();
-  };
-  std::stable_sort(after.buyer_groups.begin(), after.buyer_groups.end(),
-                   [&](const auto& a, const auto& b) { return position(a) < position(b); });
-}
-
 std::string buyer_group_conflict(const event_definition& before, const event_definition& after, std::uint32_t level) {
   for (std::size_t i = 0; level < catalogue_level && i < before.buyer_groups.size(); ++i)
     if (i >= after.buyer_groups.size() || after.buyer_groups[i].id != before.buyer_groups[i].id)

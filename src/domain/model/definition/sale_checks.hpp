@@ -20,9 +20,6 @@ void add_doubts_about_sale_settings(const event_definition& definition, std::vec
 /// The part of `difference` that is about these settings: adds each one that is set, by pointer.
 void flatten_sale_settings(const event_definition& definition, std::map<std::string, std::string>& flat);
 
-/// Puts the buyer groups that `before` has too into its order, and new ones behind them.
-void keep_buyer_group_order(const event_definition& before, event_definition& after);
-
 /// Below `catalogue_level`, an edit can only append buyer groups once somebody has joined. Empty if `after` is allowed.
 std::string buyer_group_conflict(const event_definition& before, const event_definition& after, std::uint32_t level);
 

@@ -70,7 +70,7 @@ struct note_mismatches {
   std::uint32_t level() const {
     if (found.awaits_operator || found.books_lost_sales || !found.frozen.empty() || found.has_many_frozen)
       return freeze_level;
-    return found.is_waiting() ? accounts_level : sale_checks_level;
+    return found.is_waiting() ? accounts_level : 1;
   }
 };
 
@@ -91,8 +91,6 @@ struct settle_mismatch {
   static void fields(auto& m, auto& f) {
     f(1, m.mismatch)(2, m.what)(3, m.detail)(4, m.by)(5, m.request_id)(6, m.reservation)(7, m.parts)(8, m.amount);
   }
-
-  static std::uint32_t level() { return sale_checks_level; }
 };
 
 /// Command of a node: what came of a warm-up of that revision.
@@ -105,8 +103,6 @@ struct note_warm_up {
   static constexpr std::uint32_t wire_number = 19;
 
   static void fields(auto& m, auto& f) { f(1, m.revision)(2, m.failure)(3, m.by)(4, m.request_id); }
-
-  static std::uint32_t level() { return sale_checks_level; }
 };
 
 } // namespace sluice::domain

@@ -57,9 +57,7 @@ struct define_event {
   }
 
   std::uint32_t level() const {
-    bool is_new = force || has_positions(definition) || definition.has_new_texts();
-    return std::max({is_new ? std::max(seat_ownership_level, seat_positions_level) : 1u,
-                     definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
+    return std::max({definition.cancel_until.is_default() ? 1u : cancel_deadline_level,
                      definition.payment.empty() && definition.checkout_url.empty() ? 1u : accounts_level,
                      definition.provider.is_set() ? identity_provider_level : 1u,
                      sale_settings_level_of(definition),
@@ -114,10 +112,6 @@ struct control_event {
   static constexpr std::uint32_t wire_number = 3;
 
   static void fields(auto& m, auto& f) { f(1, m.action)(2, m.text)(3, m.force)(4, m.by)(5, m.request_id); }
-
-  std::uint32_t level() const {
-    return action == event_action::draw ? raffle_level : action == event_action::drain ? drain_level : 1;
-  }
 };
 
 /// Below `deferral_level`, a removal or an erasure waits so many supersteps. No other chain of messages is longer, unless it meets a definition.
@@ -184,8 +178,6 @@ struct mark_away {
   static constexpr std::uint32_t wire_number = 11;
 
   static void fields(auto& m, auto& f) { f.steps(1, m.tickets); }
-
-  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the holder of the queue token was heard of again. Feature level 4.
@@ -196,8 +188,6 @@ struct come_back {
   static constexpr std::uint32_t wire_number = 12;
 
   static void fields(auto& m, auto& f) { f(1, m.user)(2, m.ticket); }
-
-  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the line's rate, within what the event allows. Feature level 4.
@@ -208,8 +198,6 @@ struct steer {
   static constexpr std::uint32_t wire_number = 13;
 
   static void fields(auto& m, auto& f) { f(1, m.users_per_minute)(2, m.why); }
-
-  static std::uint32_t level() { return admission_control_level; }
 };
 
 /// Command of a node: the admission rate that the payment account's rate limit allows this event; 0: no limit.
@@ -237,9 +225,7 @@ struct draw_places {
 
   static void fields(auto& m, auto& f) { f(1, m.seed)(2, m.root)(240, m.phase_id)(241, m.step); }
 
-  std::uint32_t level() const {
-    return step > 0 ? stepped_draw_level : phase_id.empty() ? raffle_level : registration_level;
-  }
+  std::uint32_t level() const { return step > 0 ? stepped_draw_level : phase_id.empty() ? 1 : registration_level; }
 };
 
 /// Command of a node: its signed word on the order of the line so far. Feature level 4.
@@ -249,8 +235,6 @@ struct state_order {
   static constexpr std::uint32_t wire_number = 15;
 
   static void fields(auto& m, auto& f) { f(1, m.statement); }
-
-  static std::uint32_t level() { return raffle_level; }
 };
 
 /// Command of a node: the owners of these tickets used the site behind the gate lately. Feature level 4.
@@ -260,8 +244,6 @@ struct renew_visits {
   static constexpr std::uint32_t wire_number = 16;
 
   static void fields(auto& m, auto& f) { f.steps(1, m.tickets); }
-
-  static std::uint32_t level() { return gate_level; }
 };
 
 /// Command of a node: the site behind the gate has finished with the owners of these tickets. Feature level 6.
@@ -359,10 +341,11 @@ struct person_served {
 struct sale_settled {
   std::int64_t seats = 0;
   std::int64_t amount = 0;
-  std::string user = {};       // of a purchase
-  std::uint32_t people = 1;    // who made it together
-  bool is_by_operator = false; // says nothing about what people in the queue will buy
-  std::uint32_t extras = 0;    // of `seats`, in a purchase
+  std::string user = {};        // of a purchase
+  std::uint32_t people = 1;     // who made it together
+  bool is_by_operator = false;  // says nothing about what people in the queue will buy
+  std::uint32_t extras = 0;     // of `seats`, in a purchase
+  std::int64_t test_amount = 0; // how the revenue from test accounts has changed
 };
 
 /// Tell of a session: the number of answers that the payment provider owes changed. While it owes any, the event cannot

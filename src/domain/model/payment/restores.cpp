@@ -12,8 +12,6 @@ bool follows_restore(const catalogue_update& catalogue, wall_time at) {
 }
 
 std::uint64_t sale_seed_of(const catalogue_update& catalogue, std::string_view slug) {
-  if (catalogue.feature_level < accounts_level)
-    return 0;
   std::uint64_t seed = 0;
   for (auto byte : sha256(std::to_string(catalogue.sale_seed) + " " + std::string{slug}))
     seed = seed << 8 | byte;

@@ -34,7 +34,7 @@ struct join {
       return clients_level;
     if (!claims.empty())
       return registration_level;
-    return !groups.empty() ? rules_level : party.empty() && access_code.empty() ? 1 : party_level;
+    return groups.empty() ? 1 : rules_level;
   }
 };
 

@@ -174,7 +174,8 @@ struct reservation {
   std::int64_t regained = 0;         // the sum of its notes "adjusted"
   open_money open = {};              // as the event has counted it
   std::vector<std::uint64_t> reversed =
-      {}; // the requests that reversed a recorded payment, and those that had recorded it
+      {};                      // the requests that reversed a recorded payment, and those that had recorded it
+  bool counts_as_test = false; // in the event's `test_revenue`; since feature level 9
 
   std::uint32_t count() const;
 
@@ -251,7 +252,7 @@ struct reservation {
     f(215, m.box_office)
         .fixed(216, m.booking_digest)(240, m.replaces)(241, m.link_generation)(250, m.pin)(251, m.has_paid_prices);
     f(260, m.revision)(261, m.dispute_amount)(262, m.refunds_at_loss)(263, m.regained);
-    f.unless(open_money{}, 264, m.open)(265, m.reversed)(270, m.is_from_selection);
+    f.unless(open_money{}, 264, m.open)(265, m.reversed)(270, m.is_from_selection)(271, m.counts_as_test);
   }
 
   friend bool operator==(const reservation&, const reservation&) = default;

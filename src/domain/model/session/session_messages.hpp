@@ -299,8 +299,6 @@ struct retry_charge {
   static constexpr std::uint32_t wire_number = 35;
 
   static void fields(auto& m, auto& f) { f(1, m.reservation); }
-
-  static std::uint32_t level() { return payment_recovery_level; }
 };
 
 /// Tell of a session to itself: another command of this entry is pinning the same hold, so this one waits for the result.
@@ -350,6 +348,9 @@ struct adopt_reservation {
   std::string from; // its last owner; empty: it comes back, because the new one could not take it
 };
 
+/// Tell of the event; see `booking_recount`.
+struct recount_bookings {};
+
 using session_message = large_variant<std::variant<
     pulse, hold_routed, groups_granted, open_visit, close_visit, request_hold, extend_hold, release_hold, part_held,
     part_refused, part_pinned, part_lapsed, pay_hold, cancel_reservation, charge_settled, retry_charge, refund_checked,
@@ -361,7 +362,7 @@ using session_message = large_variant<std::variant<
     release_session, adopt_session, rename_partners, deliver_message, relayed<pin_items>, relayed<check_pin>,
     relayed<release_pin>, relayed<replace_items>, relayed<replacement_settled>, relayed<forward_refund>,
     relayed<refund_forwarded>, record_payment, resolve_rebooking, save_selection, set_group_grant, check_join,
-    claims_given, end_holds, loss_checked, book_selection>>;
+    claims_given, end_holds, loss_checked, book_selection, recount_bookings>>;
 
 // ---- queries ---------------------------------------------------------------------------------------------------------
 

@@ -97,7 +97,7 @@ void adjust_revenue(reservation_handle r) {
   for (const auto& refund : r->refunds)
     regained += refund.replaced_by != 0 ? r->refunds.at(refund.replaced_by - 1).assigned : 0;
   if (auto change = regained - std::exchange(r->regained, regained); change != 0) {
-    r.context().tell_event(sale_settled{0, change});
+    r.report_sale({0, change});
     r.record_note("adjusted", {}, change);
   }
 }

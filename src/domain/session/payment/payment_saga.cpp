@@ -101,8 +101,9 @@ void payment_saga::confirm(reservation_handle r) const {
   r.record_contact();
   r.move_to(reservation_state::confirmed);
   auto people = visit_ && ctx_.now.level >= queue_rules_level ? 1 + visit_->terms.others : 1;
-  ctx_.tell_event(sale_settled{std::int64_t{r->count()}, r->amount, ctx_.user, people, false,
-                               r->count() - count_of(r->parts, buyer_.extras())});
+  r->counts_as_test = ctx_.now.level >= recount_level && r->pay.account.mode == account_mode::test;
+  r.report_sale({std::int64_t{r->count()}, r->amount, ctx_.user, people, false,
+                 r->count() - count_of(r->parts, buyer_.extras())});
   if (visit_ && buyer_.needs_visit(r->hold))
     visit_.mark_booked();
   end_visit_if_done(ctx_, buyer_);

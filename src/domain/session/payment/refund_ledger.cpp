@@ -270,7 +270,7 @@ void add_refund(reservation_handle r, refund_record refund, bool is_new) {
     ctx.tell_event(charges_changed{.failed = 1, .owed = refund.amount});
   note_payout(ctx.now, refund, false);
   if (is_new)
-    ctx.tell_event(sale_settled{-std::int64_t{count_of(refund.parts)}, -refund.deducted()});
+    r.report_sale({-std::int64_t{count_of(refund.parts)}, -refund.deducted()});
   take_unassigned(r->refunds, refund.assigned);
   r->refunds.push_back(std::move(refund));
   auto added = refund_fact(r, r->refunds.back().number);

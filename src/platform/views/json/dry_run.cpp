@@ -78,12 +78,8 @@ domain::taken_places taken_places_of(const event_view& event, const plan_view& p
 }
 
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
-                                        const domain::event_definition& next, bool force, bool allows_cuts,
-                                        std::uint32_t feature_level) {
+                                        const domain::event_definition& next, bool force, bool allows_cuts) {
   const auto& placed = plan.placed();
-  bool joined = event.with_board([](const serving_board& board) { return board.figures().last_ticket.value > 0; });
-  if (auto why = domain::buyer_group_conflict(placed.definition, next, feature_level); joined && !why.empty())
-    return error{errc::event_in_sale, std::move(why)};
   auto phase_conflict = event.with_board([&](const serving_board& board) {
     const auto& f = board.figures();
     bool has_people = f.waiting + f.active > 0 && f.phase != domain::event_phase::closed;
@@ -108,11 +104,10 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
         if (seat < b.seats.size() && domain::is_taken(b.seats[seat]))
           taken.seats[block.number].push_back(seat);
     });
-  bool looks = feature_level >= domain::seat_ownership_level;
-  auto made = domain::place(placed.number, &placed, stock, next, looks ? &taken : nullptr, force, allows_cuts);
+  auto made = domain::place(placed.number, &placed, stock, next, &taken, force, allows_cuts);
   if (!made)
     return made.why();
-  return tried_definition{made->blocks != placed.blocks, looks ? domain::describe_conflicts(*made) : std::string{}};
+  return tried_definition{made->blocks != placed.blocks, domain::describe_conflicts(*made)};
 }
 
 std::vector<domain::consequence> undone_changes(const event_view& event, const plan_view& plan,
@@ -122,18 +117,14 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
   std::vector<domain::consequence> all;
   const auto& current = plan.definition();
   const auto& set_live = plan.placed().set_live;
-  // Below level 5 the log does not say where a setting came from.
-  bool may_be_set_live = feature_level < domain::live_settings_level && plan.placed().revision > 1;
   for (const auto& row : domain::admission_table) {
     auto live = row.text_in(current.admission);
     bool was_set_live = std::find(set_live.begin(), set_live.end(), row.name) != set_live.end();
-    if (live == row.text_in(next.admission) || !(was_set_live || may_be_set_live))
+    if (live == row.text_in(next.admission) || !was_set_live)
       continue;
     std::string detail = "is ";
     detail.append(row.text_in(next.admission)).append(" in this file, which replaces ").append(live);
-    detail.append(was_set_live ? ", set" : ", possibly set")
-        .append(" with `sluicectl event set`. To keep ")
-        .append(live);
+    detail.append(", set with `sluicectl event set`. To keep ").append(live);
     all.push_back(
         {undone, "/admission/" + std::string{row.name}, detail.append(", write it in the file and apply that")});
   }
@@ -182,8 +173,7 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
 }
 
 std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
-                                                        const domain::event_definition& next,
-                                                        std::uint32_t feature_level, wall_time now) {
+                                                        const domain::event_definition& next, wall_time now) {
   std::vector<domain::definition_error> doubts;
   const auto& current = plan.definition();
   auto due = domain::phase_at(next, now);
@@ -201,8 +191,7 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
   bool tells_queue = has_queue && (next.starts_at != current.starts_at ||
                                    (moves_opening && due->id == domain::phase_at(current, now)->id));
-  if (next.notices != domain::notice_languages::off && feature_level >= domain::queue_rules_level &&
-      (tells_buyers || tells_queue))
+  if (next.notices != domain::notice_languages::off && (tells_buyers || tells_queue))
     doubts.push_back({"/notices", std::string{"sends the new time to everybody "} +
                                       (tells_buyers ? "with a booking or " : "") +
                                       "in the queue at once, which cannot be undone"});

@@ -17,8 +17,7 @@ struct tried_definition {
 
 /// The outcome, or why the event would refuse `next`.
 result<tried_definition> try_definition(const event_view& event, const plan_view& plan,
-                                        const domain::event_definition& next, bool force, bool allows_cuts,
-                                        std::uint32_t feature_level);
+                                        const domain::event_definition& next, bool force, bool allows_cuts);
 
 domain::taken_places taken_places_of(const event_view& event, const plan_view& plan);
 
@@ -29,7 +28,6 @@ std::vector<domain::consequence> undone_changes(const event_view& event, const p
 
 /// Warnings about what `next` would do to the running sale: stricter rules, and bookings whose date moves.
 std::vector<domain::definition_error> doubts_about_sale(const event_view& event, const plan_view& plan,
-                                                        const domain::event_definition& next,
-                                                        std::uint32_t feature_level, wall_time now);
+                                                        const domain::event_definition& next, wall_time now);
 
 } // namespace sluice::views

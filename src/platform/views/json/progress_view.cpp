@@ -1,7 +1,6 @@
 #include "platform/views/json/progress_view.hpp"
 
 #include "base/json/times.hpp"
-#include "domain/model/feature_level.hpp"
 
 namespace sluice::views {
 
@@ -29,21 +28,21 @@ void write_draw(json::json_writer& w, const domain::board_update& figures) {
 
 } // namespace
 
-void write_far_back(json::json_writer& w, const read_models& models, const event_view& event, const ticket_view& v) {
+void write_far_back(json::json_writer& w, const event_view& event, const ticket_view& v) {
   if (v.state != domain::ticket_state::waiting || v.waiting < large_queue)
     return;
   auto terms = event.with_board([&](const auto& board) { return far_back_terms_of(board, v.ticket); });
-  if (!terms || models.catalogue()->feature_level < domain::far_back_level)
+  if (!terms)
     return;
   w.key("farBack").begin_object().field("lane", terms->lane).field("refreshAfterMs", terms->refresh_after.count());
   w.field("delayMaxMs", terms->delay_max.count()).field("asOf", json::to_text(event.clock().wall())).end_object();
 }
 
-void write_turn_terms(json::json_writer& w, const read_models& models, const ticket_view& v) {
+void write_turn_terms(json::json_writer& w, const ticket_view& v) {
   if (v.state != domain::ticket_state::waiting)
     return;
   w.field("claimWindowSeconds", v.claim_window_seconds);
-  if (v.kept_away_seconds > 0 && models.catalogue()->feature_level >= domain::kept_turn_level)
+  if (v.kept_away_seconds > 0)
     w.field("keptAwaySeconds", v.kept_away_seconds);
 }
 

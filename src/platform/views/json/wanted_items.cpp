@@ -176,7 +176,7 @@ result<wanted_hold> wanted_hold_of(const plan_view& plan, const json::document& 
   r.finish();
   if (!mistakes.empty())
     return first_of(mistakes);
-  wanted_hold wanted{{}, std::nullopt, domain::rules_level};
+  wanted_hold wanted;
   if (items != nullptr && (best == nullptr || !items->items.empty())) {
     auto parts = wanted_items(plan, *items, "/items", mistakes);
     if (!parts)

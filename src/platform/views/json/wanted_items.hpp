@@ -47,7 +47,6 @@ result<domain::best_wish> wanted_best(const plan_view& plan, const json::documen
 struct wanted_hold {
   std::vector<domain::wanted_part> parts;
   std::optional<domain::best_wish> best = std::nullopt;
-  std::uint32_t level = 1; // the feature level that the request needs
 };
 
 /// The body of a hold, or an intent: {seats}, {area, quantity}, or {items} and {best}, alone or together.

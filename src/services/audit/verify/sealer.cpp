@@ -30,10 +30,9 @@ bool is_text_seal(const facts_seal& seal) {
 
 } // namespace
 
-sealer::sealer(std::optional<facts_seal> older, bool with_lasting, std::uint32_t level)
-    : issues_text_seal_{level < domain::free_text_level}, older_{std::move(older)} {
+sealer::sealer(std::optional<facts_seal> older, bool with_lasting) : older_{std::move(older)} {
   if (with_lasting)
-    (issues_text_seal_ ? lasting_text_hash_ : lasting_hash_).emplace();
+    lasting_hash_.emplace();
   if (older_ && older_->is_lasting)
     (is_text_seal(*older_) ? lasting_text_hash_ : lasting_hash_).emplace();
   compare(); // the older seal may cover no facts at all
@@ -88,10 +87,6 @@ facts_seal sealer::now() const {
   if (auto seal = has_pending_erasure_ ? lasting() : std::nullopt)
     return *seal;
   return {facts_, hash_.hex_so_far()};
-}
-
-std::optional<facts_seal> sealer::lasting() const {
-  return lasting(issues_text_seal_);
 }
 
 std::optional<facts_seal> sealer::lasting(bool covers_text) const {

@@ -13,20 +13,18 @@
 namespace sluice::audit {
 
 /// The plain seal covers every byte, so an erasure ends it. The lasting one numbers the users in the order in which they appear,
-/// and leaves out their addresses and, from `free_text_level` on, free text. Pass it every fact of the event, in order, from one thread.
+/// and leaves out their addresses and free text. Pass it every fact of the event, in order, from one thread.
 class sealer {
 public:
-  /// `older`: the seal to check, if any. `with_lasting` takes about twice as long. `level`: the cluster's, so that
-  /// every node can check the lasting seal.
-  explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true,
-                  std::uint32_t level = domain::free_text_level);
+  /// `older`: the seal to check, if any. `with_lasting` takes about twice as long.
+  explicit sealer(std::optional<facts_seal> older = {}, bool with_lasting = true);
 
   void take(const indexing::told_fact& f);
 
   /// The seal of all facts taken so far. It is the lasting one while an erasure has yet to rewrite them.
   facts_seal now() const;
-  /// Empty: it is not computed.
-  std::optional<facts_seal> lasting() const;
+  /// Empty: it is not computed. The earlier form, which `covers_text`, is computed only if `older` has it.
+  std::optional<facts_seal> lasting(bool covers_text = false) const;
 
   /// Whether all facts that the older seal covers are present and unchanged; empty: there is no older seal, or it `is_outdated`.
   std::optional<bool> holds() const;
@@ -37,13 +35,10 @@ public:
 private:
   void compare();
   domain::fact without_people(domain::fact record);
-  /// Empty: it is not computed.
-  std::optional<facts_seal> lasting(bool covers_text) const;
 
   crypto::sha256_stream hash_;
   std::optional<crypto::sha256_stream> lasting_hash_;
   std::optional<crypto::sha256_stream> lasting_text_hash_; // the earlier form, which covers free text
-  bool issues_text_seal_ = false;
   user_numbers users_;
   std::uint64_t facts_ = 0;
   std::optional<facts_seal> older_;

@@ -346,11 +346,11 @@ verified_stock verify_stock(const indexing::event_feed& feed, const views::event
 }
 
 std::string verify_event(const indexing::event_feed& feed, const views::event_view& event, const views::plan_view& plan,
-                         std::optional<facts_seal> older, std::uint32_t level) {
+                         std::optional<facts_seal> older) {
   line_recount line;
   limit_recount limits;
   rule_recount rules;
-  sealer sealed{std::move(older), true, level};
+  sealer sealed{std::move(older)};
   stock_pass pass{feed, event, plan, sealed, [&](const indexing::told_fact& f) {
                     std::optional<domain::fact> listed; // both recounts need a draw's order, which takes seconds
                     if (const auto* draw = std::get_if<domain::places_drawn>(&*f.what))
@@ -416,12 +416,12 @@ std::string verify_event(const indexing::event_feed& feed, const views::event_vi
   return text;
 }
 
-std::string audit_event(const indexing::event_feed& feed, std::optional<facts_seal> older, std::uint32_t level) {
+std::string audit_event(const indexing::event_feed& feed, std::optional<facts_seal> older) {
   std::string text;
   json::json_writer w{text};
   w.begin_object().key("records").begin_array();
   domain::event_changed last;
-  sealer sealed{std::move(older), true, level};
+  sealer sealed{std::move(older)};
   feed.each([&](const indexing::told_fact& f) {
     sealed.take(f);
     if (f.what)

@@ -29,9 +29,9 @@ verified_stock verify_stock(const indexing::event_feed& feed, const views::event
 /// withheldSeats, blocks:[…], mismatches:[…]}; with an `older` seal also sealHolds, which must be true for `ok`. Takes longer the
 /// longer the feed: call it off the request path. Both functions throw as `event_feed::each` does.
 std::string verify_event(const indexing::event_feed& feed, const views::event_view& event, const views::plan_view& plan,
-                         std::optional<facts_seal> older, std::uint32_t level);
+                         std::optional<facts_seal> older);
 
 /// What operators did to the event, oldest first. JSON: {records:[…], seal}; with an `older` seal also sealHolds.
-std::string audit_event(const indexing::event_feed& feed, std::optional<facts_seal> older, std::uint32_t level);
+std::string audit_event(const indexing::event_feed& feed, std::optional<facts_seal> older);
 
 } // namespace sluice::audit

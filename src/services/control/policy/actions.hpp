@@ -50,6 +50,15 @@ struct store_feature_level {
   std::uint32_t level = 0;
 };
 
+struct propose_activation {
+  std::uint32_t level = 0;
+};
+
+/// List this node as supporting `oldest_served_level`. It last ran an older version, with which it cannot connect any more.
+struct announce_absent_node {
+  domain::node_entry node;
+};
+
 /// Refuse connections from these nodes, and tell them that they were removed.
 struct refuse_nodes {
   std::set<node_id> removed{};
@@ -182,11 +191,11 @@ struct store_sweep {
   std::uint32_t epoch = 0;
 };
 
-using action =
-    std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes, set_peers,
-                 confirm_following, store_removal, send_status, change_replicas, store_departure, delete_replica,
-                 transfer_leadership, report_leaderless, report_led_again, report_takeover, apply_settings_verdict,
-                 probe_provider, apply_account_verdict, locate_event, remove_lost_event, store_sweep, propose_liveness>;
+using action = std::variant<propose_bootstrap, propose_announcement, store_founding, store_feature_level, refuse_nodes,
+                            set_peers, confirm_following, store_removal, send_status, change_replicas, store_departure,
+                            delete_replica, transfer_leadership, report_leaderless, report_led_again, report_takeover,
+                            apply_settings_verdict, probe_provider, apply_account_verdict, locate_event,
+                            remove_lost_event, store_sweep, propose_liveness, propose_activation, announce_absent_node>;
 
 /// Policies append to this, and never clear it.
 using actions = std::vector<action>;

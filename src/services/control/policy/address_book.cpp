@@ -43,10 +43,6 @@ void address_book::learn(const std::vector<address_claim>& claims, node_id sende
   remember_addresses(before);
 }
 
-void address_book::forget(node_id peer) {
-  claims_.erase(peer);
-}
-
 std::vector<peer_entry> address_book::peers() const {
   auto all = members_;
   for (auto& peer : all)

@@ -43,9 +43,6 @@ public:
   /// one. A claim that places this node elsewhere is outbid: a copy made it, or this node did before a disk rollback.
   void learn(const std::vector<address_claim>& claims, node_id sender, const std::set<node_id>& inbound);
 
-  /// The peer runs a version that makes no claims, so only the catalogue can follow its address.
-  void forget(node_id peer);
-
   /// The other members, each with the address to dial.
   std::vector<peer_entry> peers() const;
   /// To store and to pass on: this node's claim first.

@@ -47,8 +47,7 @@ void clock_agreement::step(const clock_reading& now) {
   decide(now, false);
 }
 
-void clock_agreement::on_answer(const clock_reading& now, node_id from, host_time asked,
-                                const std::optional<clock_report>& report) {
+void clock_agreement::on_answer(const clock_reading& now, node_id from, host_time asked, const clock_report& report) {
   auto known = peers_.find(from);
   if (known == peers_.end() || asked > now.steady || now.steady - asked > sample_lifetime)
     return;
@@ -56,10 +55,10 @@ void clock_agreement::on_answer(const clock_reading& now, node_id from, host_tim
   if (peer.latest && peer.latest->asked > asked)
     return;
   peer.latest.reset();
-  peer.is_member = !report || report->is_member;
-  if (report && report->is_member && is_plausible(*report)) {
+  peer.is_member = report.is_member;
+  if (report.is_member && is_plausible(report)) {
     auto bounds = [&](precise_wall_time t) { return range{offset_between(t, now.steady), offset_between(t, asked)}; };
-    peer.latest = sample{asked, bounds(report->machine), bounds(report->used), report->is_confirmed};
+    peer.latest = sample{asked, bounds(report.machine), bounds(report.used), report.is_confirmed};
   }
   bool is_first = !std::exchange(peer.has_answered, true);
   decide(now, is_first && peer.latest);

@@ -76,8 +76,8 @@ public:
   /// Takes effect with the next `step` or `on_answer`.
   void set_members(const std::vector<node_id>& members);
   void step(const clock_reading& now);
-  /// `from` has answered a request that was sent at `asked`. Without a report, it runs a version that sends none.
-  void on_answer(const clock_reading& now, node_id from, host_time asked, const std::optional<clock_report>& report);
+  /// `from` has answered a request that was sent at `asked`.
+  void on_answer(const clock_reading& now, node_id from, host_time asked, const clock_report& report);
 
   /// The time to use is the steady clock plus this.
   clock_offset offset() const { return used_; }

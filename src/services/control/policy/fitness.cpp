@@ -17,11 +17,9 @@ fault_counts faults_of(const cluster_view& view, node_id node, const std::set<no
   counts[static_cast<std::size_t>(fault::provider_away)] =
       static_cast<std::uint32_t>(failing_accounts(view, node).size());
   add(fault::disk_full, report->disk_full);
-  if (report->health) {
-    add(fault::payments_suspended, report->health->payments_suspended);
-    add(fault::wrong_clock, report->health->is_clock_wrong);
-    add(fault::other_settings, report->health->settings_differ);
-  }
+  add(fault::payments_suspended, report->health.payments_suspended);
+  add(fault::wrong_clock, report->health.is_clock_wrong);
+  add(fault::other_settings, report->health.settings_differ);
   for (auto other : running)
     add(fault::broken_links, !are_linked(view, node, other));
   for (const auto& n : view.catalogue->nodes)
@@ -84,8 +82,8 @@ std::set<std::string> failing_accounts(const cluster_view& view, node_id node) {
   const auto* report = fresh_report(view, node);
   if (report != nullptr && report->provider_away)
     names.emplace();
-  if (report != nullptr && report->health)
-    for (const auto& [name, account] : report->health->accounts)
+  if (report != nullptr)
+    for (const auto& [name, account] : report->health.accounts)
       if (account.fails)
         names.insert(name);
   return names;

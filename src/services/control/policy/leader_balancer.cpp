@@ -39,18 +39,6 @@ bool has_broken_links(const fitness& all) {
          std::ranges::any_of(all.candidates, [](const auto& one) { return one.second[broken] > 0; });
 }
 
-/// The node runs version 0.2 or older. Its balancer knows only of full disks and draining, and returns partitions to
-/// nodes that are unfit in any other way.
-bool is_legacy(const cluster_view& view, node_id node) {
-  return fresh_health(view, node) == nullptr;
-}
-
-/// How often a partition is handed to such a node during one fault. If that node sees the fault, the partition has
-/// probably come back by an election, which deserves another attempt.
-std::size_t legacy_attempts_max(fault reason) {
-  return reason == fault::disk_full || reason == fault::draining ? 3 : 1;
-}
-
 /// The fittest candidates among `nodes`.
 template <class Nodes>
 std::vector<node_id> fittest_of(const Nodes& nodes, const fitness& all) {
@@ -104,13 +92,11 @@ void leader_balancer::track(const observation& seen) {
   auto known = std::exchange(fitter_, {});
   for (const auto& [node, faults] : fitness_.candidates) {
     auto reason = deciding_fault(fitness_.own, faults);
-    if (!reason || (reason == fault::provider_away && !is_legacy(view, node) && !has_working_account(view, node)))
+    if (!reason || (reason == fault::provider_away && !has_working_account(view, node)))
       continue;
     auto last = known.find(node);
     fitter_[node] = last != known.end() && last->second.reason == reason ? last->second : advantage{*reason, seen.now};
   }
-  if (fitness_.own == fault_counts{})
-    to_legacy_.clear();
 
   for (std::uint32_t p = 0; p < seen.replicas.size(); ++p) {
     const auto& r = seen.replicas[p];
@@ -133,17 +119,11 @@ std::vector<node_id> leader_balancer::fitter_voters(const observation& seen, par
   const auto& view = seen.cluster;
   const auto& consensus = seen.replicas[partition.value].consensus;
   auto staying = staying_voters(view, partition);
-  std::size_t returns = 0;
-  if (auto earlier = to_legacy_.find(partition); earlier != to_legacy_.end())
-    returns = earlier->second.size() - earlier->second.count(consensus.term);
   std::vector<node_id> nodes;
   for (const auto& [node, lead] : fitter_)
     if (seen.now - lead.since >= confirmation_time(lead.reason) && staying.contains(node) &&
-        can_take_over(view, consensus, node) && (!is_legacy(view, node) || returns < legacy_attempts_max(lead.reason)))
+        can_take_over(view, consensus, node))
       nodes.push_back(node);
-  auto legacy = [&](node_id n) { return is_legacy(view, n); };
-  if (!std::all_of(nodes.begin(), nodes.end(), legacy))
-    std::erase_if(nodes, legacy);
   return fittest_of(nodes, fitness_);
 }
 
@@ -165,8 +145,6 @@ void leader_balancer::step(const observation& seen, actions& out) {
     if (std::find(nodes.begin(), nodes.end(), to) == nodes.end())
       to = nodes[partition.value % nodes.size()];
     led.handed_over_at = seen.now;
-    if (is_legacy(seen.cluster, to))
-      to_legacy_[partition].insert(led.term);
     out.emplace_back(transfer_leadership{
         partition, to, {led.term, seen.replicas[partition.value].applied}, describe(fitter_.at(to).reason)});
   }
@@ -190,7 +168,7 @@ void leader_balancer::balance(const observation& seen, round kind, actions& out)
     if (!to || to == view.self || fitness_.own < fitness_.candidates.at(to) || !can_take_over(view, r.consensus, to))
       continue;
     if (is_periodic &&
-        (seen.now - led.since < tenure_min || pins_.contains(partition) || is_legacy(view, to) ||
+        (seen.now - led.since < tenure_min || pins_.contains(partition) ||
          !staying_voters(view, partition).contains(to) || !has_executed(view, to, partition, led.applied_earlier)))
       continue;
     out.emplace_back(transfer_leadership{partition, to, {led.term, r.applied}});

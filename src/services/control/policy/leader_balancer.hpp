@@ -73,9 +73,6 @@ private:
   std::map<node_id, advantage> fitter_;    // the candidates that are fitter than this node
   std::map<partition_id, tenure> tenures_; // of the partitions that this node leads
   std::map<partition_id, host_time> pins_; // when each arrived
-
-  /// The terms in which each partition was handed to a node of version 0.2, since this node last had no fault.
-  std::map<partition_id, std::set<log_term>> to_legacy_;
 };
 
 /// The partitions that this node leads and another voter could lead: those to hand over before it stops.

@@ -18,9 +18,11 @@ void membership::step(const observation& seen, actions& out) {
     return bootstrap(seen.replicas, out);
   if (followed_ != view.catalogue)
     follow(view, out);
-  auto has_other_zone = [&](const auto& n) { return n.id == view.self && n.zone != stored_.zone; };
-  if (is_announced_ && stored_.feature_level >= domain::repair_level &&
-      std::ranges::any_of(view.catalogue->nodes, has_other_zone))
+  // Old data could not hold the zone, and `announce_absent_node` may have crossed this node's own announcement.
+  auto is_outdated = [&](const auto& n) {
+    return n.id == view.self && (n.zone != stored_.zone || n.version != stored_.version);
+  };
+  if (is_announced_ && !view.catalogue->has_old_data() && std::ranges::any_of(view.catalogue->nodes, is_outdated))
     is_announced_ = is_announcement_proposed_ = false;
   if (!std::exchange(is_announcement_proposed_, true))
     out.emplace_back(propose_announcement{});

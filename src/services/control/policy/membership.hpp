@@ -20,6 +20,7 @@ struct stored_membership {
   std::vector<peer_entry> peers{};
   std::string address{}; // this process's peer address; empty: the catalogue's entry is not compared with it
   std::string zone{};
+  std::string version{}; // of this process
 };
 
 class membership {

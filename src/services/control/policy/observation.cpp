@@ -18,7 +18,7 @@ const node_report* fresh_report(const cluster_view& view, node_id node) {
 
 const node_health* fresh_health(const cluster_view& view, node_id node) {
   const auto* report = fresh_report(view, node);
-  return report != nullptr && report->health ? &*report->health : nullptr;
+  return report != nullptr ? &report->health : nullptr;
 }
 
 bool is_responsive(const cluster_view& view, node_id node) {

@@ -51,7 +51,7 @@ struct node_health {
 
   /// By name; those that must be the same on all members.
   std::map<std::string, std::string> settings{};
-  /// By name. For the default account, whose name is empty, older nodes' `provider_away` and `provider_answers` say whether
+  /// By name. For the default account, whose name is empty, `provider_away` and `provider_answers` say whether
   /// it is reachable, so it fails here only if its key is refused.
   std::map<std::string, account_health> accounts{};
 
@@ -64,11 +64,12 @@ struct node_report {
   bool disk_full = false;
   bool memory_full = false;
   std::vector<replica_report> replicas{};
-  bool provider_away = false;          // neither this nor `provider_answers`: the node has made no recent call
-  std::optional<node_health> health{}; // empty: version 0.2 or older
+  bool provider_away = false; // neither this nor `provider_answers`: the node has made no recent call
+  node_health health{};
   std::uint32_t settings_revision = 0; // of the cluster's settings that it has stored
   bool awaits_restart = false;         // to use them
   bool rejects_settings = false;       // it could not start with them
+  std::uint32_t wanted_level = 0;      // the feature level that may be activated without an operator
 };
 
 struct node_view {
@@ -83,6 +84,7 @@ struct cluster_view {
   std::map<node_id, node_view> nodes{};                        // includes `self`
   std::vector<node_id> leaders{};                              // one per partition, as the router knows it; 0: none
   bool known_removed = false;                                  // a peer or the store says that `self` was removed
+  bool has_old_version = false;                                // a node runs a version that is too old to connect
 };
 
 /// A replica on this node, of which more is known than the nodes report to each other.

@@ -72,10 +72,9 @@ void provider_guard::step(const observation& seen, actions& out) {
   bool is_probe_wanted = false;
   for (const auto* report : reports_to_probe_for(view)) {
     is_probe_wanted = is_probe_wanted || report->provider_away;
-    if (report->health)
-      for (const auto& [name, account] : report->health->accounts)
-        if (account.fails)
-          accounts.probed.insert(name);
+    for (const auto& [name, account] : report->health.accounts)
+      if (account.fails)
+        accounts.probed.insert(name);
   }
   if (std::exchange(verdict_, verdict) != verdict)
     out.emplace_back(apply_settings_verdict{verdict});

@@ -28,7 +28,7 @@ bool keeps_majorities(const cluster_view& view) {
 
 /// A node with a new payment provider becomes ready only when most members have that provider.
 bool has_started(const node_report& report) {
-  return report.serving || (report.health && report.health->payments_suspended);
+  return report.serving || report.health.payments_suspended;
 }
 
 } // namespace

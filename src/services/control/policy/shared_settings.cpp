@@ -25,8 +25,8 @@ setting_votes votes_on(const cluster_view& view, const std::string& name) {
     const auto* report = latest_report(view, n.id);
     if (report == nullptr)
       ++votes.missing;
-    else if (report->health && report->health->settings.contains(name))
-      ++votes.by_value[report->health->settings.at(name)];
+    else if (report->health.settings.contains(name))
+      ++votes.by_value[report->health.settings.at(name)];
   }
   return votes;
 }

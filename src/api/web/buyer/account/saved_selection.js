@@ -39,8 +39,7 @@ export async function saveSelection(event) {
   const chosen = new Choice(event, choice);
   const body = { items: chosen.items.length ? requestItems(chosen.items) : undefined, best: chosen.bestRequest() };
   const seen = body.items && chosen.seen;
-  const put = (/** @type {object} */ sent) => api.call('PUT', `${api.at(event.id)}/selection`, { token, body: sent, tries: 3 });
-  await put({ ...body, seen }).catch((problem) => (seen && problem.code === 'UNKNOWN_FIELD' ? put(body) : Promise.reject(problem))); // from an older node
+  await api.call('PUT', `${api.at(event.id)}/selection`, { token, body: { ...body, seen }, tries: 3 });
   const latest = store.journey(event.id).choice;
   const isLatest = JSON.stringify(latest) === JSON.stringify(choice);
   if (latest) store.update(event.id, { choice: { ...latest, base: { items: chosen.items, at: api.now() } }, ...(isLatest && { choiceSavedAt: api.now() }) });

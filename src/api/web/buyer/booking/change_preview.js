@@ -12,9 +12,6 @@ import { areaFacts } from '../purchase/area_row.js';
  *   credited?: number, alsoRemoves?: Item[], alsoRefunds?: number, notice?: {email?: string}}} Preview
  */
 
-/** During an upgrade, the cluster has neither previews nor rebooking. */
-export const hasPreviews = (/** @type {import('../items.js').Sale & {featureLevel?: number}} */ event) => (event.featureLevel ?? 0) >= 6;
-
 /**
  * @param {string} reservation its id
  * @param {'exchange' | 'returns'} path

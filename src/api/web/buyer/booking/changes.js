@@ -3,10 +3,9 @@ import { holds, now, status } from '../client/api.js';
 import { el } from '../ui/dom.js';
 import { canCancel } from './order_text.js';
 import { opening, t } from '../ui/format.js';
-import { byId, countOf, coursesAddress, hasCourses, itemsOf, takesItems } from '../items.js';
+import { byId, countOf, coursesAddress, hasCourses, itemsOf } from '../items.js';
 import { isEligible } from '../purchase/catalogue.js';
 import { isBeforeOpening, ownPhaseWords, phaseWords } from '../queue/phases.js';
-import { hasPreviews } from './change_preview.js';
 import * as store from '../client/store.js';
 
 /**
@@ -20,11 +19,11 @@ import * as store from '../client/store.js';
  * @returns {{exchange: boolean, partialReturn: boolean, otherDate: boolean}} a shop changes its own orders
  */
 export function possibleChanges(event, order) {
-  const isOpen = takesItems(event) && order.state === 'CONFIRMED' && !['external', 'box_office'].includes(order.method) && !event.cancelled && !['OPEN', 'LOST'].includes(order.dispute);
+  const isOpen = order.state === 'CONFIRMED' && !['external', 'box_office'].includes(order.method) && !event.cancelled && !['OPEN', 'LOST'].includes(order.dispute);
   return {
     exchange: isOpen && (event.blocks.length > 0 || event.areas.length > 1 || event.ticketTypes?.length > 1),
     partialReturn: isOpen && countOf(itemsOf(order)) > 1 && canCancel(order.cancelUntil, now()),
-    otherDate: isOpen && hasPreviews(event) && Boolean(event.series) && canCancel(order.cancelUntil, now()),
+    otherDate: isOpen && Boolean(event.series) && canCancel(order.cancelUntil, now()),
   };
 }
 

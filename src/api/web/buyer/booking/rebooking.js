@@ -53,9 +53,9 @@ export function replacesRequest(/** @type {string} */ event) {
 }
 
 /** @returns {Item[]} the replaced items, if the new order can take them again */
-export function reusableItems(/** @type {Sale & {featureLevel?: number}} */ event) {
+export function reusableItems(/** @type {Sale} */ event) {
   const old = store.rebooking(event.id);
-  return old?.event === event.id && event.featureLevel >= 7 ? old.items : [];
+  return old?.event === event.id ? old.items : [];
 }
 
 /** @returns {Item[]} the buyer's items at the event, without those that their next order replaces */

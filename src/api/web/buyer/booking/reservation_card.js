@@ -1,7 +1,7 @@
 // A reservation from PAYING to its end, kept up to date while it is on show.
 import { isPaymentPending } from '../../connection/payment_state.js';
 import * as api from '../client/api.js';
-import { hasPreviews, previewChange } from './change_preview.js';
+import { previewChange } from './change_preview.js';
 import { bookingChanges } from './changes.js';
 import { wear } from '../ui/appearance.js';
 import { button, el, every, say, setText } from '../ui/dom.js';
@@ -190,7 +190,7 @@ export async function showReservation(root, { id, token, signal, title, actions,
 
   /** Fees may be kept, and earlier refunds count. */
   async function refundOfCancellation() {
-    if (!hasPreviews(event) || (!r.amount && !event.groups?.some((group) => group.requires))) return '';
+    if (!r.amount && !event.groups?.some((group) => group.requires)) return '';
     const { refund: own, credited, currency, alsoRemoves, alsoRefunds = 0 } = await previewChange(id, 'returns', { signal, token, body: { items: requestItems(itemsOf(r)) } });
     const refund = own + alsoRefunds;
     const also = alsoRemoves && t('This also cancels: {items}.', { items: alsoRemoves.map((item) => itemText(item, event).what).join('; ') });

@@ -4,7 +4,6 @@ import * as api from '../client/api.js';
 import { unsaveCourses } from '../courses/turn.js';
 import { countOf, itemsOf } from '../items.js';
 import { requestItems } from '../purchase/choice.js';
-import { hasPreviews } from './change_preview.js';
 
 const itemsMax = 100; // of one request
 
@@ -18,7 +17,7 @@ const itemsMax = 100; // of one request
 export function returnOnce(event, order, items, { token, signal }) {
   const id = order.reservationId;
   const isWhole = countOf(itemsOf(order)) === countOf(items);
-  if (isWhole && (!hasPreviews(event) || items.length > itemsMax)) return () => api.cancel(id, token, { signal });
+  if (isWhole && items.length > itemsMax) return () => api.cancel(id, token, { signal });
   const body = { items: requestItems(items) };
   let key = newKey();
   return async () => {

@@ -8,7 +8,7 @@ import { busy, button, el, isBusy, say, setText } from '../ui/dom.js';
 import { itemText, orderTable } from './order_text.js';
 import { money, t } from '../ui/format.js';
 import { countOf, coursesAddress, hasCourses, itemsOf } from '../items.js';
-import { askFirst, eventHead, problemBox } from '../ui/parts.js';
+import { eventHead, problemBox } from '../ui/parts.js';
 import { requestItems } from '../purchase/choice.js';
 import { chooser } from '../purchase/chooser.js';
 import { labelled, numbers, select, ticked } from '../purchase/fields.js';
@@ -16,7 +16,7 @@ import { explainRefusal } from '../purchase/refusals.js';
 import { dependantsOf } from '../purchase/requirements.js';
 import { keepOrder } from '../client/server_state.js';
 import * as store from '../client/store.js';
-import { hasPreviews, previewCard, previewChange } from './change_preview.js';
+import { previewCard, previewChange } from './change_preview.js';
 import { exchangeTerms, needsTurn, possibleChanges } from './changes.js';
 import { beginRebooking, otherDates } from './rebooking.js';
 
@@ -88,7 +88,6 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     if (draft.sent) return send(draft.sent.path, draft.sent.body, refused); // it may have taken effect
     const isAsSeen = () => checkTerms().catch((problem) => void (signal.aborted || showRefusal(problem)));
     if (!(await isAsSeen())) return;
-    if (!hasPreviews(event)) return send(path, body, refused);
     box.clear();
     const preview = await previewChange(id, path, { signal, token, body }).catch((problem) => void (signal.aborted || failed(problem, refused)));
     if (!preview || !step.isConnected) return;
@@ -150,14 +149,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
     const value = isPriced ? given().reduce((sum, item) => sum + item.price * countOf([item]), 0) : 0;
     const isEmpty = !given().length;
     const act = () => propose(picking, 'returns', { items: requestItems(given()) });
-    const question = {
-      question: kept().length ? t('Return what you have ticked?') : t('Return everything, and cancel the booking?'),
-      keep: t('Keep it'),
-      sure: order.amount ? t('Yes, return and refund') : t('Yes, return'),
-      danger: true,
-      act,
-    };
-    const giveBack = hasPreviews(event) ? button(t('Return'), act, { class: 'quiet' }) : askFirst(t('Return'), question);
+    const giveBack = button(t('Return'), act, { class: 'quiet' });
     giveBack.disabled = isEmpty;
     setText(worth, value ? t('You paid {amount} for this. If the replacement costs less, the difference is refunded.', { amount: money(value, order.currency) }) : '');
     worth.hidden = !value || Boolean(order.boxOffice?.unpaid) || !may.exchange || Boolean(noExchange);
@@ -229,7 +221,7 @@ export async function mount(root, { id, rest: [area], signal, title }) {
       busy(action, true);
       const take = choice.items.length ? requestItems(choice.items) : undefined;
       await propose(replacing, 'exchange', { give: requestItems(divide(choice.counted()).gives), take, best: choice.bestRequest() }, (problem) => {
-        if (problem.code === 'EXCHANGE_COSTS_MORE' && hasPreviews(event)) {
+        if (problem.code === 'EXCHANGE_COSTS_MORE') {
           const next = t('You can buy it in full. Then your old tickets are returned and refunded.');
           return box.show({ text: t('This costs more than what you give back.'), next }, button(t('Buy it instead'), () => rebook(event.id, choice.stored())));
         }

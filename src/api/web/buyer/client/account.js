@@ -125,16 +125,16 @@ export async function findBooking(id, signal) {
 
 /**
  * Whether the server knows the event's buyers as persons, and saves their selections.
- * @param {import('../items.js').Sale & {featureLevel?: number}} event
+ * @param {import('../items.js').Sale} event
  */
-export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identity) && event.featureLevel >= 6 && event.categories.length > 0;
+export const hasAccounts = (event) => ['keyed', 'signed'].includes(event.identity) && event.categories.length > 0;
 
 /**
  * @param {string} event
  * @param {Holdings['selection']} selection
  */
 export function adoptSelection(event, selection) {
-  const { items, best, seen = store.journey(event).choice?.seen } = selection ?? {}; // nodes keep `seen` from feature level 7
+  const { items, best, seen = store.journey(event).choice?.seen } = selection ?? {};
   const counts = best && (best.ticketTypes ?? { '': best.quantity });
   store.update(event, { choice: items && { items, best: best && { ...best, counts }, seen, at: api.now(), base: { items } }, choiceSavedAt: 1 });
 }

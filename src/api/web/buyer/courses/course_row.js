@@ -4,7 +4,7 @@ import { el } from '../ui/dom.js';
 import { canCancel, cancelTerms } from '../booking/order_text.js';
 import { money, t } from '../ui/format.js';
 import { byId, countOf, itemsOf, nameOf } from '../items.js';
-import { hasPreviews, previewChange } from '../booking/change_preview.js';
+import { previewChange } from '../booking/change_preview.js';
 import { possibleChanges } from '../booking/changes.js';
 import { returnOnce } from '../booking/returns.js';
 import { askFirst } from '../ui/parts.js';
@@ -39,7 +39,7 @@ export function courseRow(event, { order, item }, { token, signal, maySwap, book
   const send = returnOnce(event, order, [item], { token, signal });
 
   async function refund() {
-    const preview = order.amount > 0 && hasPreviews(event) && (await previewChange(id, 'returns', { signal, token, body }));
+    const preview = order.amount > 0 && (await previewChange(id, 'returns', { signal, token, body }));
     return !preview ? '' : preview.refund ? t('Your refund: {amount}', { amount: money(preview.refund, preview.currency) }) : t('Nothing is refunded.');
   }
 

@@ -13,7 +13,7 @@ import { changesIn } from './seen_terms.js';
  * @typedef {{hold: (items: Item[], attempt: number) => Promise<any>, fullAreas: () => Promise<string[]>}} Requests
  */
 
-/** These are about a section, but may not name it: below feature level 7, or when the section itself refuses in a race. */
+/** These are about a section, but do not name it when the section itself refuses in a race. */
 const sectionCodes = ['SEAT_NOT_AVAILABLE', 'RESERVED_FOR_WAITING_LIST', 'RESERVED_FOR_GROUP', 'SALE_STOPPED', 'LIMIT_PER_USER', 'CREDITS_EXCEEDED', 'TICKET_TYPE_SOLD_OUT'];
 
 /**

@@ -1,6 +1,6 @@
 // What a buyer has chosen but does not hold yet: seats, quantities of areas, and a request for the best seats.
 import { currentTerms } from '../courses/seen_terms.js';
-import { byId, countOf, itemsOf, takesItems } from '../items.js';
+import { byId, countOf, itemsOf } from '../items.js';
 import { priceOf, typesFor } from './catalogue.js';
 
 /**
@@ -19,7 +19,7 @@ export const requestItems = (items) => items.map(({ seat, area, quantity, ticket
 export class Choice {
   /**
    * @param {import('../items.js').Sale} event
-   * @param {Partial<Stored> & import('../items.js').Order} [stored] version 0.2 stored `seats`, `area` and `quantity`
+   * @param {Partial<Stored> & import('../items.js').Order} [stored]
    */
   constructor(event, stored) {
     this.event = event;
@@ -30,7 +30,7 @@ export class Choice {
       return offered && !offered.cancelled ? [{ ...item, category: offered.category }] : [];
     });
     /** @type {Best} */
-    this.best = (takesItems(event) && stored?.best) || { counts: {} };
+    this.best = stored?.best || { counts: {} };
     /** Of courses. It keeps a section that is gone until the student has dismissed it. */
     this.seen = stored?.seen && { ...stored.seen };
   }
@@ -137,7 +137,7 @@ export class Choice {
     };
   }
 
-  /** @returns {object | null} the body of a hold, in a form that version 0.2 knows wherever there is one */
+  /** @returns {object | null} the body of a hold, in its shortest form */
   body() {
     const best = this.bestRequest();
     const [first] = this.items;

@@ -6,7 +6,7 @@ import { changesIn } from '../courses/seen_terms.js';
 import { button, el, say, sleep } from '../ui/dom.js';
 import { seatName } from '../booking/order_text.js';
 import { t, tn } from '../ui/format.js';
-import { byId, hasCourses, nameOf, takesItems } from '../items.js';
+import { byId, hasCourses, nameOf } from '../items.js';
 import { SeatMap } from '../seats/seat_map.js';
 import { Stock } from '../seats/stock.js';
 import { areaList } from './area_list.js';
@@ -107,7 +107,6 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       const one = item.seat ? item : { ...item, quantity: 1 };
       let why = null;
       choice.drop(replaces);
-      if (!takesItems(event)) choice.drop((other) => other.area !== item.area); // a hold has either seats or one area
       if (item.quantity < 0) choice.add(item);
       for (let n = item.quantity ?? 1; n > 0 && !(why = selection.whyNot(one)); --n) choice.add(one);
       if (why && before.some(replaces)) choice.items = before;
@@ -302,7 +301,7 @@ export function chooser(event, { signal, box, stored, save, booked, groups, mayW
       const price = (/** @type {string} */ id) => typesFor(event, [id], known.groups)[0]?.prices[id] ?? byId(event.categories, id)?.price;
       best = bestSeats(selection, { categories: stock.categoriesOnSale(), hasWheelchair: stock.plan.hasWheelchair });
       map = new SeatMap(event, stock, { signal, mark, marked, toggle, price, seat: choice.seats()[0]?.seat });
-      if (takesItems(event)) hall.append(best.node, el('h2', { class: 'or', text: t('Or choose on the map') }));
+      hall.append(best.node, el('h2', { class: 'or', text: t('Or choose on the map') }));
       hall.append(map.node, lists);
       offerLists(stock.plan.categories);
       show();

@@ -263,7 +263,7 @@ export async function mount(root, context) {
       if (problem.final) store.update(id, { extending: undefined });
       if (['HOLD_LAPSED', 'HOLD_UNKNOWN', 'CARDS_DECLINED', 'SALE_STOPPED'].includes(problem.code)) return lapsed(problem);
       // A hold outlasts its visit, but cannot be extended without it.
-      const isAtLimit = problem.code === 'EXTENSION_LIMIT' || (event.featureLevel >= 7 && ['NOT_ADMITTED', 'TOKEN_EXPIRED', 'EVENT_NOT_OPEN'].includes(problem.code));
+      const isAtLimit = ['EXTENSION_LIMIT', 'NOT_ADMITTED', 'TOKEN_EXPIRED', 'EVENT_NOT_OPEN'].includes(problem.code);
       if (isAtLimit) longer.hidden = true;
       box.show(isAtLimit ? { code: 'EXTENSION_LIMIT' } : problem);
       if (isAtLimit && endsVisit(problem)) await look();

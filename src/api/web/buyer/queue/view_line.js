@@ -30,7 +30,7 @@ const tokenOutlastsWait = 86_400_000; // as in `queue_token_times`
 /// "about 25 minutes, at around 19:42": from a few minutes on people look at the clock, unless the day would be in doubt.
 function turnAt(estimate) {
   const minutes = shownMinutes(estimate);
-  return minutes < 5 || minutes > 12 * 60 ? wait(minutes) : t('{wait}, at around {time}', { wait: wait(minutes), time: timeOfDay(api.now() + Math.max(minutes * 60, estimate.likely ?? estimate.min) * 1000) });
+  return minutes < 5 || minutes > 12 * 60 ? wait(minutes) : t('{wait}, at around {time}', { wait: wait(minutes), time: timeOfDay(api.now() + Math.max(minutes * 60, estimate.likely) * 1000) });
 }
 
 /// What is left of each price, as long as somebody looks.
@@ -51,9 +51,6 @@ function leftNow(event, known, signal) {
   );
   return el('dl', { class: 'facts left', 'aria-label': t('Available now') }, rows);
 }
-
-/// Until lots are drawn there are no positions, only people. Version 0.2 sends no `inDraw`.
-const drawsLots = (event, v) => v.inDraw ?? Boolean(event.raffle && v.phase === 'PREQUEUE');
 
 const isInView = () => document.visibilityState === 'visible';
 
@@ -231,7 +228,7 @@ export async function mount(root, context) {
     if (prepare && !prepare.isConnected) root.append(prepare);
     lists.hidden = v.phase !== 'SOLD_OUT' || !hasWaitingLists(event);
     const stored = store.journey(id);
-    const lots = drawsLots(event, v);
+    const lots = Boolean(v.inDraw); // until they are drawn, there are no positions
     const most = lots ? 0 : Math.max(stored.ahead ?? 0, v.usersAhead); // a draw is no progress
     if (most !== stored.ahead) store.update(id, { ahead: most });
     if (isPassing && v.estimatedWaitSeconds.min * 1000 > passingFor) showQueue();
@@ -248,8 +245,7 @@ export async function mount(root, context) {
     const isStandby = v.state === 'STANDBY' && !lots;
     opens.node.hidden = !waitsForSale;
     if (waitsForSale) opens.until(event.saleWindow.opensAt);
-    // Version 0.2 sends no `unknown`, and ignores the opening while the sale is SCHEDULED.
-    const isUnknown = unknown || stopped || isLate || lots || isStandby || (v.phase === 'SCHEDULED' && !v.opensAt);
+    const isUnknown = unknown || stopped || isLate || lots || isStandby;
     setText(estimate, isUnknown ? t('unknown for now') : turnAt(v.estimatedWaitSeconds));
     bar.hidden = lots;
     bar.value = most ? (most - v.usersAhead) / most : 1;

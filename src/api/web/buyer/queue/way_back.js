@@ -20,8 +20,8 @@ export function noteWayBack(event, fragment = '') {
   }
 }
 
-/// A gate names the event in the query, and the browser keeps the fragment of the address that the visitor asked for. Older gates
-/// and proxies put the event's own address there.
+/// A gate names the event in the query, and the browser keeps the fragment of the address that the visitor asked for. A proxy
+/// may put the event's own address there.
 export function arriveFromGate() {
   const event = location.search.split(/[?&]to=/)[0].match(/[?&]event=([\w.~-]+)(&|$)/)?.[1];
   const hasTarget = /[?&]to=/.test(location.search);

@@ -88,10 +88,8 @@ export class Plan {
     this.unit = seatSize / written.seatSize;
     /** @type {Map<string, Seat[][]>} */
     const rowsOfBlock = new Map(written.blocks.map((/** @type {any} */ b) => [b.id, b.rows.map((/** @type {any} */ row) => this.readRow(row, b.id))]));
-    // A node of version 0.3 sends neither places nor shapes.
-    const places = written.places ?? written.blocks.map((/** @type {any} */ b) => ({ id: b.id, name: b.name, blocks: [b.id] }));
     /** @type {Place[]} */
-    this.places = places.map((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock)).filter(Boolean);
+    this.places = written.places.map((/** @type {any} */ place) => this.readPlace(place, rowsOfBlock)).filter(Boolean);
     /** @type {Shape[]} */
     const shapes = (written.shapes ?? []).map((/** @type {any} */ shape) => this.readShape(shape));
     this.shapes = shapes.filter((shape) => shape.label !== schematicLabel);

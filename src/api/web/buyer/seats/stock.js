@@ -15,18 +15,8 @@ const offSale = statuses.indexOf('BLOCKED');
 let lastPlan = null;
 let lastEvent = ''; // of that plan
 
-/**
- * During an upgrade, a request can reach a node that lacks the route. That counts as no answer, since the next node may have it.
- * @param {string} path
- * @param {object} how
- */
-async function read(path, how) {
-  try {
-    return (await api.call('GET', path, how)).body;
-  } catch (problem) {
-    throw problem instanceof api.Problem && problem.code === 'NOT_FOUND' ? new api.Problem(0) : problem;
-  }
-}
+/** @type {(path: string, how: object) => Promise<any>} */
+const read = async (path, how) => (await api.call('GET', path, how)).body;
 
 /**
  * @param {string} event its id

@@ -40,7 +40,7 @@ function downloadButton(text, path, { token, signal, box, name }) {
  */
 export function ticketDownloads({ reservation, tickets }, event, how) {
   const path = api.reservationPath(reservation.reservationId);
-  const valid = reservation.bookingNumber ? tickets.filter((ticket) => ticket.qrSvg).length : 0; // version 0.3 makes no PDF
+  const valid = tickets.filter((ticket) => ticket.qrSvg).length;
   const files = Array.from({ length: Math.ceil(valid / ticketsPerFile) }, (_, i) => {
     const from = i * ticketsPerFile;
     const text = valid > ticketsPerFile ? t('Tickets {first}–{last} as PDF', { first: from + 1, last: Math.min(valid, from + ticketsPerFile) }) : t('Tickets as PDF');

@@ -81,7 +81,7 @@ async function download(path, source, part) {
       return;
     } catch (problem) {
       if (problem.status !== 404) break;
-      await sleep(100 * tried); // a node of version 1.0 has no catalogues
+      await sleep(100 * tried); // a node of another version has other catalogues
     }
   }
   downloads.delete(path);

@@ -15,7 +15,6 @@ const resendsDelivery = t('The record or mail is sent again, and cannot be recal
 const repeatsPayment = t('The pending call is sent to the provider again. That can complete a charge or a refund, but never repeats one.');
 
 const settle = (/** @type {object} */ body) => api('POST', '/deadletters', { body });
-/** By type and state, since nodes of version 0.3 send no member `refund`. */
 const isOwed = (/** @type {any} */ letter) => letter.type === 'payment.refund' && letter.state === 'DEAD';
 
 /** @returns {Action} */

@@ -176,9 +176,8 @@ export const rebook = (booking, eventId) =>
     let shown = new AbortController();
     signal.addEventListener('abort', () => shown.abort());
     let hall = await Hall.open(eventId, shown.signal);
-    const hasMoves = hall.sale.featureLevel >= 7;
-    const canMove = hasMoves && !booking.boxOffice?.unpaid && booking.split?.tickets > 0;
-    const ownSeats = hasMoves ? booking.items.flatMap((item) => item.seat ?? []) : [];
+    const canMove = !booking.boxOffice?.unpaid && booking.split?.tickets > 0;
+    const ownSeats = booking.items.flatMap((item) => item.seat ?? []);
     hall.ownSeats = ownSeats;
     const give = bookedItemFields(t('Give back'), booking.items);
     give.chooseAll();

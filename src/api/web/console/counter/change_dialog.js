@@ -15,16 +15,6 @@ import { t } from '../frame/words.js';
 export const reasonField = (required = true) =>
   field(required ? t('Reason') : t('Reason (optional)'), { name: 'reason', required, maxlength: 160, hint: t('For the audit log; the customer does not see it.') });
 
-/** @returns {Promise<Preview | null>} null during an upgrade, when the cluster has no previews yet */
-async function previewOf(/** @type {string} */ target, /** @type {object} */ body) {
-  try {
-    return await api('POST', `${target}/preview`, { body });
-  } catch (problem) {
-    if (problem.cause === 'FEATURE_LEVEL') return null;
-    throw problem;
-  }
-}
-
 function refundText(/** @type {Preview} */ { refund, currency, refundBy }) {
   const amount = money(refund, currency);
   if (refundBy === 'original') return t('{amount}, owed until you refund it from the original payment', { amount });
@@ -96,32 +86,33 @@ function overrideFields(/** @type {Preview} */ { overrides = [], brokenRule, wai
  * @param {string} change.target of the commit
  * @param {object} change.body of the preview
  * @param {() => Promise<void>} [change.check] runs after the preview
- * @param {(terms: Terms, preview: Preview | null) => Promise<unknown>} change.commit
+ * @param {(terms: Terms, preview: Preview) => Promise<unknown>} change.commit
  * @returns {Promise<any>} what `commit` has answered; null if the clerk went back
  */
 export async function previewAndCommit({ title, confirm, danger, needsReason, details = [], isCourses = false, sale, warning, target, body, check, commit }) {
-  const preview = await previewOf(target, body);
+  /** @type {Preview} */
+  const preview = await api('POST', `${target}/preview`, { body });
   await check?.();
-  const returned = preview?.replaces ?? preview;
+  const returned = preview.replaces ?? preview;
   const fields = [
     warning,
-    preview && overrideFields(preview),
-    returned?.refundBy === 'boxOffice' &&
+    overrideFields(preview),
+    returned.refundBy === 'boxOffice' &&
       field(t('I am paying it out now'), { name: 'paidOut', type: 'checkbox', hint: [t('Otherwise it is listed as owed until somebody records the payout.'), payoutAdvice(sale)].join(' ').trim() }),
-    preview?.gives.length > 0 && field(isCourses ? t('Give the place to nobody else') : t('Keep what is given back off sale'), { name: 'keepOffSale', type: 'checkbox' }),
-    reasonField(Boolean(needsReason || preview?.overrides)),
+    preview.gives.length > 0 && field(isCourses ? t('Give the place to nobody else') : t('Keep what is given back off sale'), { name: 'keepOffSale', type: 'checkbox' }),
+    reasonField(Boolean(needsReason || preview.overrides)),
   ];
   /** @type {unknown} */
   let answer = null;
   await confirmAction({
     title,
-    text: preview ? el('div', { class: 'stack counter-preview' }, outcome(preview, details, isCourses)) : note(t('There is no preview until the cluster’s upgrade is complete.'), 'warn'),
+    text: el('div', { class: 'stack counter-preview' }, outcome(preview, details, isCourses)),
     confirm,
     danger,
     fields,
     async run({ reason, paidOut, keepOffSale }) {
       const terms = { reason: reason.trim() || undefined, paidOut: paidOut ? true : undefined, keepOffSale: keepOffSale ? true : undefined };
-      answer = await commit({ ...terms, expect: preview?.expect, overrides: preview?.takes.length ? (preview.overrides ?? []) : undefined }, preview);
+      answer = await commit({ ...terms, expect: preview.expect, overrides: preview.takes.length ? (preview.overrides ?? []) : undefined }, preview);
     },
   });
   return answer;

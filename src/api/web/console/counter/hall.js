@@ -30,7 +30,7 @@ export class Hall extends Stock {
   }
 
   /**
-   * @param {import('../../buyer/items.js').Sale & {featureLevel?: number}} sale
+   * @param {import('../../buyer/items.js').Sale} sale
    * @param {AbortSignal} signal
    */
   constructor(sale, signal) {

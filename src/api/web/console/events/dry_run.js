@@ -74,11 +74,10 @@ function outcomeBadge(/** @type {any} */ plan) {
 }
 
 /**
- * @param {any} answer the plan of one event, with its `id`
+ * @param {any} plan of one event, with its `id`
  * @param {any} file
  */
-function planDetails(answer, file) {
-  const plan = { currency: file.currency, timeZone: file.timeZone, ...answer }; // a node of version 1.0 tells neither
+function planDetails(plan, file) {
   const currencyBefore = plan.changes.find((/** @type {any} */ c) => c.pointer === '/currency')?.before ?? plan.currency;
   const columns = [
     { title: t('Setting'), cell: (/** @type {any} */ c) => [settingName(c.pointer, file), el('small', {}, el('code', { text: c.pointer }))] },

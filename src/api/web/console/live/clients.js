@@ -96,13 +96,8 @@ export function clients(event, sells, signal) {
   }
 
   async function loadClients() {
-    try {
-      show(await load('clients', event.id, signal));
-      node.hidden = false;
-    } catch (error) {
-      if (error.status !== 404 && error.status !== 409) throw error;
-      node.hidden = true; // during an upgrade
-    }
+    show(await load('clients', event.id, signal));
+    node.hidden = false;
   }
   const refresh = poll(loadClients, pause('clients'), signal);
   return { node, warning };

@@ -105,8 +105,7 @@ export function headline(event, sells) {
       if (stats.standsStill) return showOutdated(t('The sale stands still, because its partition has no leader. See the Cluster page.'));
       if (stats.stale) return showOutdated(t('This node has lost contact with the event’s leader, so these figures may be old. Open the console on another node.'));
       numbers.classList.remove('live-outdated');
-      const limit = stats.limitedBy ?? { code: '' }; // behind a load balancer, an older node may answer
-      showStatus(stats.phase, phaseBadge(stats.cancellation ? 'CANCELLED' : stats.phase), limitSentence(limit, event.timeZone));
+      showStatus(stats.phase, phaseBadge(stats.cancellation ? 'CANCELLED' : stats.phase), limitSentence(stats.limitedBy, event.timeZone));
     },
     showFailures(/** @type {number} */ total) {
       failures = total;

@@ -56,11 +56,7 @@ export async function cashUp(timeZone, separator, signal) {
     content.replaceChildren();
     /** @type {Record<string, string | number>} */
     const query = { from, until, lang: language, limit: 10_000, disputes: 'all' };
-    const { columns, rows, totals } = await readPeriod(query, signal).catch((problem) => {
-      if (problem.cause !== 'FEATURE_LEVEL') throw problem;
-      delete query.disputes; // during an upgrade
-      return readPeriod(query, signal);
-    });
+    const { columns, rows, totals } = await readPeriod(query, signal);
     if (!rows.length) return content.append(el('p', { text: t('No money was taken or paid out in this period.') }));
     const summed = ['payment', 'by', 'amount']
       .map((key) => columns.find((column) => column.key === key))

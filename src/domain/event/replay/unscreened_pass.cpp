@@ -1,4 +1,4 @@
-#include "domain/event/waitlist/passes.hpp"
+#include "domain/event/replay/unscreened_pass.hpp"
 #include "domain/model/waitlist/offer_rules.hpp"
 
 #include <utility>
