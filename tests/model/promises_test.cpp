@@ -42,12 +42,16 @@ TEST_CASE("model: Sluice keeps its promises", "[promises]") {
   CHECK(failures.empty());
 }
 
-void expect_to_find(std::uint32_t level, std::set<std::string> unfound) {
-  for (std::uint64_t seed = 1; seed <= 3'000 && !unfound.empty(); ++seed) {
+/// `likely`: a seed that finds a rare fault, to shorten the search.
+void expect_to_find(std::uint32_t level, std::set<std::string> unfound, std::uint64_t likely = 1) {
+  auto search_at = [&](std::uint64_t seed) {
     sale s{dice{seed}, level};
     if (auto broken = play(s, steps_of(seed, s.show)))
       unfound.erase(broken->promise);
-  }
+  };
+  search_at(likely);
+  for (std::uint64_t seed = 1; seed <= 3'000 && !unfound.empty(); ++seed)
+    search_at(seed);
   CAPTURE(unfound);
   CHECK(unfound.empty());
 }
@@ -60,8 +64,10 @@ TEST_CASE("model: it finds the faults of feature level 6") {
 }
 
 TEST_CASE("model: it finds the faults of feature level 7") {
-  expect_to_find(7, {"nobody is paid twice", "a refund in the dashboard is deducted once",
-                     "a date with open money is not deleted"});
+  expect_to_find(
+      7,
+      {"nobody is paid twice", "a refund in the dashboard is deducted once", "a date with open money is not deleted"},
+      1'293);
 }
 
 } // namespace model_promises_test

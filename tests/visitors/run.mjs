@@ -29,12 +29,13 @@ function chooseSale(random) {
 }
 
 /** Returns the broken promises. */
-async function play(seed, level) {
+async function play(seed, level, editPath) {
   const random = seeded(seed);
   const { event, ahead, behind } = chooseSale(random);
   const hasRaffle = seed % 8 === 4;
   const opensInMs = Math.round(60_000 * 20 ** random());
   const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) }, opensInMs);
+  if (editPath) node.editPath = editPath;
   const visitors = [];
   node.onRecord = (what, number, drawn) => {
     for (const v of visitors) {
@@ -64,10 +65,11 @@ async function play(seed, level) {
   );
 }
 
-/** Level 7 has the timeouts of version 1.0. */
+/** Level 7 has the timeouts of version 1.0, whose pages did not say that they claim in the background. */
 async function findsKnownFaults() {
   const unseen = new Set(Object.keys(promises).filter((name) => name !== 'the page learns how it ends'));
-  for (let seed = 1; seed <= 200 && unseen.size; ++seed) for (const { name } of await play(seed, 7)) unseen.delete(name);
+  const editPath = (path) => path.replace('admission?background=true', 'admission');
+  for (let seed = 1; seed <= 200 && unseen.size; ++seed) for (const { name } of await play(seed, 7, editPath)) unseen.delete(name);
   assert.deepEqual([...unseen], [], 'these checks miss the faults of feature level 7');
 }
 

@@ -10,7 +10,8 @@ function rowThrough(id, points) {
   return { id, numbers: points.map((_, i) => `${i + 1}`), idPrefix: `${id}-`, category: 'all', steps };
 }
 
-const planOf = (...rows) => new Plan({ tag: '1', seatSize: 10, focalPoint: [0, 0], blocks: [{ id: 'A', name: 'A', rows }] });
+const places = [{ id: 'A', name: 'A', blocks: ['A'] }];
+const planOf = (...rows) => new Plan({ tag: '1', places, seatSize: 10, focalPoint: [0, 0], blocks: [{ id: 'A', name: 'A', rows }] });
 
 test('a label covers the seats under it, also when it is turned', () => {
   const { places } = planOf(rowThrough('1', [[0, 0], [10, 0], [20, 0]]));
@@ -42,7 +43,7 @@ test('the whole hall includes its shapes, and a stage replaces the mark of the f
     { polygon: [[0, 0], [-300, 0], [0, 400]], at: [0, 0] },
     { label: 'Bar', at: [500, 0] },
   ];
-  const plan = new Plan({ tag: '1', seatSize: 10, focalPoint: [100, -90], blocks: [{ id: 'A', name: 'A', rows: [rowThrough('1', [[0, 0]])] }], shapes });
+  const plan = new Plan({ tag: '1', places, seatSize: 10, focalPoint: [100, -90], blocks: [{ id: 'A', name: 'A', rows: [rowThrough('1', [[0, 0]])] }], shapes });
   for (const [x, y] of [[100, -190], [-300, 400], [508, 0]]) assert.ok(contains(plan.box, { x, y }), `${x} ${y}`);
   assert.equal(plan.front, null);
 });
@@ -50,6 +51,7 @@ test('the whole hall includes its shapes, and a stage replaces the mark of the f
 test('a plan gives each seat its id, category, kind and position', () => {
   const plan = new Plan({
     tag: '1',
+    places: [{ ...places[0], name: 'Stalls' }],
     seatSize: 50,
     focalPoint: [0, -200],
     blocks: [{ id: 'A', name: 'Stalls', rows: [

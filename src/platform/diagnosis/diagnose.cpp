@@ -66,12 +66,9 @@ void check_leaders(const readiness_observation& o, findings& out) {
 }
 
 void check_keys(const readiness_observation& o, findings& out) {
-  if (o.has_keys)
+  if (o.has_keys || o.has_old_data)
     return;
-  if (o.has_old_data)
-    add(out, code::waiting_for_peers, "the cluster's data is from before version 1.1, and waits to be upgraded",
-        "stop every node that still runs such a version, and start it with this one");
-  else if (o.awaits_comparison)
+  if (o.awaits_comparison)
     add(out, code::restore_unverified, "sales are being compared with the payment provider",
         "if this lasts, check that the provider is reachable and lists its payments");
   else
@@ -290,6 +287,9 @@ findings diagnose_readiness(const readiness_observation& o) {
   if (o.clock_error.count() != 0)
     add(out, code::clock_wrong, "this node's clock is " + offset_text(o.clock_error) + " the other nodes' clocks",
         clock_fix);
+  if (o.has_old_data) // first, since a refused old node also causes the following
+    add(out, code::waiting_for_peers, "the cluster's data is from before version 1.1, and waits to be upgraded",
+        "this takes ten seconds if a node is down; if it lasts, stop all nodes once, and start each with this version");
   if (o.are_replicas_starting)
     add(out, code::replicas_starting, "partitions are starting", "wait for them to load their data");
   check_leaders(o, out);

@@ -125,8 +125,12 @@ class OneNode(Case):
         self.assertRegex(self.node.ctl("status").stdout, r"pair +a +[1-9]\d* s")
         a.join()
         self.assertEqual(sorted(ids(a.read())), sorted(ids(of_b)))
-        a.commit()
-        wait_for(lambda: 'sluice_consumer_lag_seconds{consumer="pair"} 0\n' in metrics(self.node), 10, "no lag", 0.2)
+
+        def has_no_lag():
+            self.assertEqual(a.read(), [])  # it moves past late records of other tests' events
+            a.commit()
+            return 'sluice_consumer_lag_seconds{consumer="pair"} 0\n' in metrics(self.node)
+        wait_for(has_no_lag, 20, "no lag", 0.5)
         self.assertEqual(self.node.ctl("consumer", "rewind", "pair", "--from", "start").returncode, 0)
         a.join()
         self.assertEqual(len(a.read()), len(events))

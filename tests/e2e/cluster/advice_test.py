@@ -16,8 +16,9 @@ def member(id, **but):
             "diskUsedBytes": 20 * GIB, "loadPercent": 40, **but}
 
 
-def cluster(*nodes, replication=3):
-    return {"clusterId": "c", "epoch": 1, "version": "1", "replication": replication, "nodes": list(nodes), "partitions": []}
+def cluster(*nodes, replication=3, findings=()):
+    return {"clusterId": "c", "epoch": 1, "version": "1", "replication": replication, "nodes": list(nodes), "partitions": [],
+            "findings": list(findings)}
 
 
 class Teller(http.server.ThreadingHTTPServer):
@@ -110,7 +111,8 @@ class Figures(Case):
         self.assertEqual(self.advise(member(1), member(2), member(3, role="BRIDGE")), [("add", "")])
 
     def test_one_copy_where_three_could_be(self):
-        self.assertEqual(self.advise(member(1), member(2), member(3), replication=1), [("replicate", "")])
+        finding = {"code": "SINGLE_REPLICA", "message": "each partition has one copy", "fix": "sluicectl cluster replication 3"}
+        self.assertEqual(self.advise(member(1), member(2), member(3), replication=1, findings=[finding]), [("replicate", "")])
         self.assertIn("sluicectl cluster replication 3", self.why[0])
 
     def test_disks_that_fill(self):

@@ -83,14 +83,18 @@ class StoredData(Case):
         for at, user, state in sale.moments:
             self.assert_keeps(state, state_at(node, at, user))
 
+    def await_caught_up(self):
+        """A single node has."""
+
     def kill_and_upgrade(self, nodes, provider, restart):
         """The first half of the sale is in a checkpoint, and the second only in the log. A payment is in progress."""
         node = nodes[0]
         sale = Sale(node)
         sale.sell(1)
-        for one in nodes:
+        for one in nodes:  # in turn: a node that needs a snapshot to catch up has a gap in its history
             self.assertEqual(one.stop(), 0)
-        restart()
+            one.start()
+            self.await_caught_up()
         if len(nodes) > 1:
             nodes[-1].kill()  # its log ends earlier than the others'
         sale.sell(2)
@@ -151,6 +155,7 @@ class OneNode(StoredData):
         sale = Sale(old)
         sale.sell(1)
         before = dict(sale.bookings), now_text()
+        await_copied(old)
         old.kill()
         old.build = PROGRAMS
         await_activation([old.start()])
@@ -168,6 +173,9 @@ class OneNode(StoredData):
 
 
 class ThreeNodes(StoredData, ReleasedCluster):
+    def await_caught_up(self):
+        self.cluster.await_equal_states()
+
     def test_a_killed_cluster(self):
         self.kill_and_upgrade(self.cluster.nodes, self.provider, self.cluster.restart_all)
         self.assert_no_replica_diverged()
@@ -183,8 +191,9 @@ class NoRollingUpgrade(StoredData, ReleasedCluster):
         def start_refused(node):
             self.assertEqual(node.stop(), 0)
             node.build = PROGRAMS
+            said = node.log_text().count("stop all nodes once")
             node.start(wait=False)
-            wait_for(lambda: "stop all nodes once" in node.log_text(), 30, f"{node.title} says why it is not ready")
+            wait_for(lambda: node.log_text().count("stop all nodes once") > said, 30, f"{node.title} says why it is not ready")
             self.assertEqual(node.client().get("/readyz").status, 503)
         start_refused(second)
         wait_for(lambda: "stop all nodes once" in first.log_text(), 30, "the older node says it too")
