@@ -28,6 +28,8 @@ NOTE_HEADINGS = """window.titles = {};
 
 
 class Line(PageTest):
+    options = ("--trusted-proxy", "127.0.0.1")
+
     def crowd(self, ahead):
         """Somebody is inside, `ahead` others wait; returns their tokens in order."""
         self.sell(SMALL)
@@ -289,9 +291,12 @@ class Line(PageTest):
             self.browser.no_longer_before(handle)
 
     def test_somebody_who_is_slowed_is_told_why(self):
-        self.sell(SMALL, fairShare=True, admission={**SMALL["admission"], "maxActiveUsers": 100})
-        for n in range(3):
-            self.stack.join(self.event, f"neighbour{n}")
+        self.sell(SMALL, admission={**SMALL["admission"], "maxActiveUsers": 100})
+        forwarded = {"X-Forwarded-For": "203.0.113.7"}
+        self.assertEqual(http("POST", f"{self.stack.url}/api/v1/events/{self.event}/queue", {"userId": "neighbour"}, **forwarded)[0], 200)
+        self.browser.cdp("Network.enable")
+        self.browser.cdp("Network.setExtraHTTPHeaders", headers=forwarded)
+        self.addCleanup(self.browser.cdp, "Network.setExtraHTTPHeaders", headers={})
         self.join()
         for language, why in (("en", "Many people have joined from your network"), ("ko", "같은 네트워크에서 많은 분이 접속하여")):
             self.browser.wait_text(why)

@@ -26,7 +26,8 @@ std::string text_of(const std::string& file) {
 
 template <class Owner>
 std::string manual_row(const setting<Owner>& s, const std::string& prefix) {
-  auto usual = s.name == "identity" ? "anonymous" : s.text(s.usual()); // a file's default is not that of records
+  // A file's default is not always that of records.
+  auto usual = s.name == "identity" ? "anonymous" : s.name == "fairShare" ? "true" : s.text(s.usual());
   return "| `" + prefix + std::string{s.name} + "` | " + s.range() + " | " + usual + " | " + std::string{s.help} +
          " |\n";
 }

@@ -167,9 +167,9 @@ TEST_CASE("event_file: payment, checkoutUrl and checkoutSeconds", "[codec][event
     CHECK(read(write_event_file(d), errors) == d);
     CHECK(errors.empty());
     CHECK_FALSE(domain::difference(usual, d).empty());
+    d.fair_share = false;
     CHECK(domain::define_event{d, 0, {}}.level() == domain::accounts_level);
   }
-  CHECK(domain::define_event{usual, 0, {}}.level() == 1);
   const std::string external = R"("payment": "external", "checkoutUrl": )";
   const std::vector<std::pair<std::string, std::string>> mistakes{
       {R"("payment": "my account")", "/payment"},

@@ -24,7 +24,7 @@ struct gated_site {
   std::string base = "/api/v1/events/shop";
 
   /// An event that sells nothing. The arguments are JSON members.
-  void put(const std::string& admission, const std::string& more = R"("identity":"anonymous")") {
+  void put(const std::string& admission, const std::string& more = R"("identity":"anonymous","fairShare":false)") {
     node.admin(
         "PUT", "/events/shop?confirm=true",
         R"({"id":"shop","name":"Shop","timeZone":"UTC","startsAt":"2031-05-01T20:00","gate":"renewed","admission":{)" +
@@ -229,6 +229,21 @@ TEST_CASE_METHOD(gated_site, "gate check: only a page view is redirected, and ke
   CHECK(with("GET", "?page=/line/&enter=1").field("Location") == "/line/?event=shop&to=%2Ffaq");
   CHECK(with("GET", "?page=/line/").field("Location") == "/line/?event=shop&to=%2Ffaq#/event/shop");
   CHECK(with("POST", "?page=/line/&enter=1").status == 401);
+}
+
+TEST_CASE_METHOD(gated_site, "gate check: by default, one address gets its share, and later a tenth of the visits",
+                 "[http][gate]") {
+  put(R"("maxActiveUsers":100,"usersPerMinute":60000)", R"("identity":"anonymous")");
+  auto arrive = [this] {
+    for (int person = 0; person < 12; ++person)
+      if (auto page = check(from(1)); page.status == 204)
+        check(from(1, pass_in(page)));
+    return users("/activeUsers");
+  };
+  CHECK(arrive() == 2);
+  node.pass(2min, 1s);
+  CHECK(arrive() == 10);
+  CHECK(check({{"X-Forwarded-For", "198.51.100.1"}}).status == 204);
 }
 
 TEST_CASE_METHOD(gated_site, "gate check: only a person who is coming takes a place", "[http][gate]") {

@@ -22,8 +22,8 @@ struct proxied {
 
   void limit_joins(unsigned most, unsigned seconds) {
     node.put_event("show", {},
-                   R"("limits":[{"call":"join","per":"address","most":)" + std::to_string(most) + R"(,"seconds":)" +
-                       std::to_string(seconds) + "}]");
+                   R"("fairShare":false,"limits":[{"call":"join","per":"address","most":)" + std::to_string(most) +
+                       R"(,"seconds":)" + std::to_string(seconds) + "}]");
   }
 };
 

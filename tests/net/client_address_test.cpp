@@ -57,6 +57,9 @@ TEST_CASE("client address: only named proxies are believed", "[http][limits]") {
   CHECK(client("127.0.0.1", "") == "127.0.0.1");
   CHECK(client("127.0.0.1", "203.0.113.1, unknown") == "127.0.0.1");
   CHECK(client("127.0.0.1", "10.0.0.1, 10.0.0.2") == "10.0.0.1");
+  CHECK(client("64:ff9b::203.0.113.1", "") == "203.0.113.1");
+  CHECK(client("127.0.0.1", "64:ff9b::cb00:7101") == "203.0.113.1");
+  CHECK(client("64:ff9b::127.0.0.1", "203.0.113.1") == "64:ff9b::7f00:1");
 }
 
 TEST_CASE("ban list: addresses, networks, people and devices", "[http][limits]") {

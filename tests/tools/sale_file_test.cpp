@@ -166,7 +166,7 @@ TEST_CASE_METHOD(event_files, "sale settings: a viewer's copy has no codes, and 
 }
 
 TEST_CASE_METHOD(event_files, "sale settings: each needs level 5 and shows in a dry run", "[tools][sale_file]") {
-  auto before = definition(plain);
+  auto before = definition(plain + "fairShare: false");
   CHECK(domain::define_event{before, 0, {}}.level() == 1);
   CHECK_FALSE(domain::uses_routed_holds(before));
   std::vector<std::string> files;
@@ -183,7 +183,7 @@ TEST_CASE_METHOD(event_files, "sale settings: each needs level 5 and shows in a 
     files.push_back(with(plain, "seats: 4", std::string{"seats: 4, "} + field));
   for (const auto& file : files) {
     INFO(file);
-    auto d = definition(file);
+    auto d = definition(file + "\nfairShare: false");
     CHECK(domain::define_event{d, 0, {}}.level() == 5);
     CHECK_FALSE(domain::difference(before, d).empty());
   }
@@ -225,7 +225,7 @@ TEST_CASE_METHOD(event_files, "sale settings: a mistake has its line, cause and 
 
 TEST_CASE_METHOD(event_files, "sale settings: probable mistakes are warnings", "[tools][sale_file]") {
   auto warnings = [&](const std::string& more) {
-    return lines(domain::doubts_about(definition(plain + "fairShare: true\n" + more), wall_time{}));
+    return lines(domain::doubts_about(definition(plain + more), wall_time{}));
   };
   CHECK(warnings("").empty());
   CHECK_THAT(warnings("ticketTypes: [{id: child, price: 15.00}]"),

@@ -34,7 +34,7 @@ async function play(seed, level, editPath) {
   const { event, ahead, behind } = chooseSale(random);
   const hasRaffle = seed % 8 === 4;
   const opensInMs = Math.round(60_000 * 20 ** random());
-  const node = new Node(program, level, { ...event, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) }, opensInMs);
+  const node = new Node(program, level, { ...event, fairShare: level >= 8, ...(hasRaffle && { raffle: true, preQueueSeconds: 1800, sale: { opensAt: 'OPENING' } }) }, opensInMs);
   if (editPath) node.editPath = editPath;
   const visitors = [];
   node.onRecord = (what, number, drawn) => {

@@ -67,4 +67,3 @@ holdTtlSeconds: 300
 limitPerUser: 8
 receipts: true # anybody can check the order of the line
 organiser: {name: River Hall, colour: "#1a5fb4"}
-fairShare: true # one address gets only a small share at full speed

@@ -25,4 +25,3 @@ holdTtlSeconds: 300
 limitPerUser: 1
 receipts: true
 identity: anonymous # one place for a browser; for one a student, let your portal join for them: "keyed"
-fairShare: true # one address gets only a small share at full speed

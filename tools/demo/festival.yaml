@@ -30,4 +30,3 @@ admission:
 
 holdTtlSeconds: 300
 limitPerUser: 6
-fairShare: true # one address gets only a small share at full speed

@@ -36,7 +36,6 @@ areas:
   - {id: cap, name: Cap, category: cap, capacity: 200, limitPerUser: 1}
 
 identity: anonymous # for the demo; one item per customer needs your shop's login: signed or keyed
-fairShare: true # one address gets only a small share at full speed
 limitPerUser: 3
 holdTtlSeconds: 120
 admission: {usersPerMinute: 6000, maxActiveUsers: 200, activeTtlSeconds: 300, claimWindowSeconds: 60, admitByStock: true}

@@ -34,7 +34,6 @@ tax: 7
 tickets: true
 contact: required
 notices: en
-fairShare: true # one address gets only a small share at full speed
 limitPerUser: 6
 admission: {usersPerMinute: 600, maxActiveUsers: 200, admitByStock: true} # for each date
 

@@ -19,6 +19,5 @@ buyerGroups:
   - {id: seniors, name: Final-year students, codes: [SENIOR]} # with your own login: claim: year, values: ["4"]
 
 identity: anonymous # for the demo; a real registration uses signed
-fairShare: true # one address gets only a small share at full speed
 keepActiveAfterBooking: true
 admission: {usersPerMinute: 60000, maxActiveUsers: 5000, activeTtlSeconds: 900}

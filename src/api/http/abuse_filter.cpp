@@ -114,7 +114,7 @@ std::optional<net::response> abuse_filter::check(call& c, domain::limited_call w
   bool can_be_blocked = what == join || what == hold || what == pay;
   if (!call_limits_ || (limits.empty() && !can_be_blocked))
     return std::nullopt;
-  bool watches = counts && judged_as(c.plan->definition().effective_challenge()) == domain::challenge_policy::on_score;
+  bool watches = counts && judged_as(c.plan->definition().challenge) == domain::challenge_policy::on_score;
   if (limits.empty() && !watches && services_.models.bans()->empty())
     return std::nullopt;
   auto who = caller_of(c, identity, what);
@@ -168,12 +168,17 @@ void abuse_filter::uncount(call& c) {
 
 // ---- allowances -----------------------------------------------------------------------------------------------------
 
+bool abuse_filter::is_local_test(const call& c) const {
+  return services_.node.is_test && address_of(c).transform(&net::client_address::is_loopback).value_or(false);
+}
+
 void abuse_filter::identify(const call& c, domain::join& join) {
   if (!clients_)
     return;
   const auto& d = c.plan->definition();
   if (d.has_verified_users() || !c.key_name.empty()) {
     join.client = d.fair_share ? clients_->of_user(join.user) : domain::client_id{};
+    join.is_through_proxy = is_local_test(c);
     return;
   }
   auto address = address_of(c);
@@ -182,6 +187,7 @@ void abuse_filter::identify(const call& c, domain::join& join) {
   join.client = address ? clients_->of_address(*address) : domain::client_id{};
   join.is_through_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req, c.began);
   c.event->clients().note_join(join.is_through_proxy);
+  join.is_through_proxy = join.is_through_proxy || is_local_test(c);
 }
 
 std::vector<domain::client_id> abuse_filter::clients_named(std::string_view client) {
@@ -215,7 +221,7 @@ void abuse_filter::send_challenge(const call_ptr& c, const std::string& identity
   if (c->req.challenge.empty() || without_provider) // wrong answers count
     uncount(*c);
   // Count tasks, not solutions: otherwise a bot could collect easy tasks first and solve them later.
-  if (c->plan->definition().effective_challenge() == domain::challenge_policy::at_join && !without_provider)
+  if (c->plan->definition().challenge == domain::challenge_policy::at_join && !without_provider)
     abuse::note_deed(*call_limits_, services_.abuse.beat, caller_of(*c, identity), domain::limited_call::join);
   std::string extra = ",\"challenge\":";
   json::json_writer w{extra};
@@ -248,8 +254,7 @@ std::vector<std::string> abuse_filter::widget_hostnames(const call& c) const {
 std::optional<abuse::suspicion> abuse_filter::needs_challenge(const call& c, domain::challenge_policy policy,
                                                               const std::string& identity) {
   // A server with a key vouches for its users.
-  if (judged_as(c.plan->definition().effective_challenge()) != policy || !works_ || !call_limits_ ||
-      !c.key_name.empty())
+  if (judged_as(c.plan->definition().challenge) != policy || !works_ || !call_limits_ || !c.key_name.empty())
     return std::nullopt;
   auto who = caller_of(c, identity);
   if (policy == domain::challenge_policy::on_score && is_shared(c.plan->definition(), who.address))
@@ -257,7 +262,7 @@ std::optional<abuse::suspicion> abuse_filter::needs_challenge(const call& c, dom
   auto why = abuse::suspicion_of(*call_limits_, services_.abuse.beat, who, c.req);
   if (policy == domain::challenge_policy::on_score && !why.is_enough())
     return std::nullopt;
-  if (c.plan->definition().effective_challenge() == domain::challenge_policy::dry_run) {
+  if (c.plan->definition().challenge == domain::challenge_policy::dry_run) {
     record(who, narrowest_name(who), abuse::edge_deed::counted, why.reasons);
     return std::nullopt;
   }

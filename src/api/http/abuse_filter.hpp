@@ -43,6 +43,8 @@ public:
   /// The call needs no event.
   /// Addresses for offers have a count of their own, so that bookings cannot use it up.
   bool may_cause_mail(const call& c, bool is_for_offers = false);
+  /// A test cluster gives its own machine no share, so that demos and load tests work.
+  bool is_local_test(const call& c) const;
   /// Sets whom the join counts against: a login, or the address.
   void identify(const call& c, domain::join& join);
   /// See `client_hash::of_listed`.

@@ -39,9 +39,10 @@ bool is_within_join_limits(bridge& b, call& c, const std::string& user, bool cou
 }
 
 /// In a minute, for one address.
-std::uint32_t free_passes(const views::event_view& event, const domain::event_definition& d) {
-  auto allowed = event.with_board([](const views::serving_board& board) { return board.outline().allowed; });
-  return allowed ? std::min(d.admission.users_per_minute, allowed.per_address) : d.admission.users_per_minute;
+std::uint32_t free_passes(bridge& b, const call& c) {
+  auto rate = c.plan->definition().admission.users_per_minute;
+  auto allowed = c.event->with_board([](const views::serving_board& board) { return board.outline().allowed; });
+  return allowed && !b.filter().is_local_test(c) ? std::min(rate, allowed.per_address) : rate;
 }
 
 /// Joins, waits briefly for the admission rate, and claims.
@@ -134,7 +135,7 @@ void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
   auto client = gate_client(who, c->req);
   auto now = b.clock().steady();
   if (is_unattended(c->req))
-    return done({table.take_free_pass(client, free_passes(event, d), now)});
+    return done({table.take_free_pass(client, free_passes(b, *c), now)});
   if (is_proven && !table.reserve_proven(user, now))
     return done({true});
   auto is_running = [&event](const views::newcomers::visit& v) {
@@ -142,7 +143,7 @@ void enter_at_once(bridge& b, const call_ptr& c, const abuse::caller& who,
         [&](const views::serving_board& board) { return board.version() < v.claimed_in || board.is_inside(v.ticket); });
   };
   if (!is_proven && !table.reserve(client, user, now, is_running))
-    return done({table.take_free_pass(client, free_passes(event, d), now), {}, {}, hex(crypto::random_bytes<16>())});
+    return done({table.take_free_pass(client, free_passes(b, *c), now), {}, {}, hex(crypto::random_bytes<16>())});
   if (!is_within_join_limits(b, *c, user, true)) {
     table.settle(client, user, {});
     return done({});

@@ -35,6 +35,16 @@ bool is_within(const client_address& address, std::initializer_list<std::string_
                      [&](auto range) { return address_range::from(range)->has(address); });
 }
 
+/// A NAT64 gateway puts an IPv4 client's address below 64:ff9b::/96. RFC 6052 allows only public ones there.
+client_address without_nat64(const client_address& address) {
+  constexpr std::array<std::uint8_t, 12> nat64_prefix{0, 0x64, 0xFF, 0x9B};
+  if (!std::ranges::starts_with(address.bytes, nat64_prefix))
+    return address;
+  auto v4 = address;
+  std::ranges::copy(v4_prefix, v4.bytes.begin());
+  return is_public(v4) ? v4 : address;
+}
+
 } // namespace
 
 std::optional<client_address> client_address::from(std::string_view text) {
@@ -117,7 +127,7 @@ client_address real_client(const client_address& peer, std::string_view forwarde
     client = *before;
     forwarded_for = forwarded_for.substr(0, comma == std::string_view::npos ? 0 : comma);
   }
-  return client;
+  return without_nat64(client);
 }
 
 bool is_public(const client_address& address) {

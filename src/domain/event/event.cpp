@@ -75,7 +75,7 @@ void event::finish(const moment& at, effects& out) {
   start_self_check(ctx);
   recount_.begin_once(ctx, sales_.last_sale() != wall_time{});
   queue_.admit(ctx, conditions(at.now), waitlists_);
-  queue_.follow_lists(waitlists_);
+  queue_.follow_lists(ctx, waitlists_);
   ranking_.flush(ctx, sales_, stock_.total().confirmed - stock_.admissions().confirmed);
   sales_.detect_sell_out(ctx, {stock_.admissions().available, stock_.admissions().held, stock_.total().confirmed});
   auto sale = published_conditions(at.now); // admission may have emptied the queue
@@ -207,6 +207,7 @@ queue_conditions event::conditions(const entry_time& now) const {
                  ? seat_supply{waitlists_.public_stock(stock_.admissions(), now.level).available,
                                sales_.seats_per_buyer(d.limit_per_user)}
                  : seat_supply{};
+  auto stock = stock_.admissions();
   return {.phase = phase(now),
           .is_draining = schedule_.is_draining(),
           .awaits_draw = awaits_draw(),
@@ -216,7 +217,10 @@ queue_conditions event::conditions(const entry_time& now) const {
           .last_drawn = raffle_.progress().given,
           .last_before_phase = raffle_.state().last_before_phase,
           .earliest_resumption = schedule_.earliest_resumption(d, now),
-          .supply = supply};
+          .supply = supply,
+          .free_seats = d.sells() ? stock.available : d.admission.max_active_users,
+          .held_seats = stock.held,
+          .seats_per_buyer = d.sells() ? sales_.seats_per_buyer(d.limit_per_user) : 1};
 }
 
 /// The board is not replicated state, so it shows the correct phase at every feature level.
@@ -252,8 +256,8 @@ waiting_lists::screen event::offer_screen(const event_context& ctx) {
                       const buyer_standing& buyer) -> std::optional<refusal> {
     if (ctx.now().wall < entry.paused_until || queue_.is_blocked(entry.hold.queue_entry(), ctx.now().wall))
       return refusal{errc::client_blocked, {}, {}};
-    if (entry.is_slowed() && ctx.definition().fair_share &&
-        (ctx.now().wall < entry.slowed_until || waitlists_.lists().has_unslowed(pool)))
+    if (entry.is_slowed() &&
+        !queue_.may_offer(ctx, conditions(ctx.now()), entry, waitlists_.lists().has_unslowed(pool)))
       return refusal{errc::too_many_requests, {}, {}};
     return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };

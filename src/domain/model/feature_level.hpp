@@ -215,6 +215,8 @@ constexpr std::uint32_t type_prices_level = 9;
 constexpr std::uint32_t new_defaults_level = 9;
 /// An event counts the open money of all its bookings, and what was paid with test accounts.
 constexpr std::uint32_t recount_level = 9;
+/// Shares are counted in seats, and beyond its share a client gets spare stock. Before, overflow lanes had a fixed pace.
+constexpr std::uint32_t share_level = 9;
 
 /// The level that a program needs to execute this command. Those below `checked_commands_level` need not be told apart.
 template <class Command>

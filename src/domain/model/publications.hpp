@@ -145,6 +145,17 @@ struct past_raffle {
   friend bool operator==(const past_raffle&, const past_raffle&) = default;
 };
 
+/// When the overflow lanes can expect spare stock, if nobody else comes.
+struct spare_outlook {
+  std::uint32_t wait_ms = 0;
+  std::uint32_t buyers = 0;            // whom it then serves
+  std::uint32_t buyers_per_period = 0; // after those; see `allowance::period`
+
+  static void fields(auto& m, auto& f) { f(1, m.wait_ms)(2, m.buyers)(3, m.buyers_per_period); }
+
+  friend bool operator==(const spare_outlook&, const spare_outlook&) = default;
+};
+
 struct board_update {
   event_number event;
   bool full = false; // replaces what was known, instead of adding to it
@@ -208,6 +219,7 @@ struct board_update {
   // The rest since feature level 9.
   bool has_begun_recount = false; // see `booking_recount`
   std::int64_t test_revenue = 0;  // part of `revenue`
+  spare_outlook spare = {};       // replaces `overflow_waits_ms`
 
   /// A live cluster leaves out what was paid with test accounts.
   std::int64_t shown_revenue(bool is_test_cluster) const { return is_test_cluster ? revenue : revenue - test_revenue; }
@@ -230,6 +242,7 @@ struct board_update {
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
     f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest)(246, m.overflow_waits_ms);
     f.unless(open_money{}, 247, m.open)(248, m.lots)(249, m.has_begun_recount)(250, m.test_revenue);
+    f.unless(spare_outlook{}, 251, m.spare);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

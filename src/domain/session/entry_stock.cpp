@@ -22,11 +22,16 @@ std::vector<entry_stock> stock_by_entry(const buyer_view& buyer, std::uint32_t l
   for (const auto& [id, h] : buyer.holds)
     add_held(id, h.parts);
   for (const auto& [id, r] : buyer.reservations) {
-    if (r.state == reservation_state::confirmed)
-      stock_of(r.hold).has_bought = true;
-    else if (counts_against_limit(r))
+    if (r.state == reservation_state::confirmed) {
+      auto& stock = stock_of(r.hold);
+      stock.has_bought = true;
+      stock.seats += count_of(r.parts, buyer.extras());
+    } else if (counts_against_limit(r)) {
       add_held(r.hold, r.parts);
+    }
   }
+  for (auto& stock : all)
+    stock.seats = level >= share_level ? std::max(stock.seats + stock.held.value_or(0), 1U) : 0;
   return all;
 }
 

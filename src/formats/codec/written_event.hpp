@@ -49,6 +49,7 @@ struct written_head {
     f.unless(domain::client_table::stored{}, 252, h.clients)(253, m.count.overflow_admitted);
     f.unless(domain::open_money{}, 254, payments.open)(255, h.queue.draw)(256, h.raffle.lots);
     f.unless(domain::booking_recount::stored{}, 257, h.recount)(258, sales.test_revenue);
+    f.unless(domain::spare_stock::stored{}, 259, h.queue.spare);
   }
 };
 

@@ -658,6 +658,7 @@ private:
       d_.admission = domain::patched(d_.admission, patch);
     }
     d_.identity = domain::identity_mode::anonymous;
+    d_.fair_share = true;
     for (const auto& row : domain::event_table)
       if (auto value = read_setting(r, row))
         row.set(d_, *value);

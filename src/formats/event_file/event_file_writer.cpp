@@ -22,17 +22,18 @@ using domain::event_definition;
 event_definition default_settings(const event_definition& d) {
   event_definition usual;
   usual.identity = domain::identity_mode::anonymous;
+  usual.fair_share = true;
   if (d.contact != domain::contact_policy::off)
     usual.notices = domain::notice_languages::english;
   return usual;
 }
 
-/// Leaves out the values that `omitted` has.
+/// A short file leaves out all values that `defaults` has.
 template <class Owner>
 void write_settings(json::json_writer& w, const Owner& o, std::span<const domain::setting<Owner>> table,
-                    const Owner* omitted = nullptr) {
+                    const Owner& defaults, bool is_short) {
   for (const auto& row : table) {
-    if ((row.omits_usual && row.get(o) == row.usual()) || (omitted != nullptr && row.get(o) == row.get(*omitted)))
+    if (row.get(o) == row.get(defaults) && (is_short || (row.omits_usual && row.get(o) == row.usual())))
       continue;
     if (row.is_flag())
       w.field(row.name, row.get(o) != 0);
@@ -92,13 +93,12 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
   write_sale_lists(w, d, codes, write_price);
   if (!is_short || d.admission != usual.admission) {
     w.key("admission").begin_object();
-    write_settings<domain::admission_settings>(w, d.admission, domain::admission_table,
-                                               is_short ? &usual.admission : nullptr);
+    write_settings<domain::admission_settings>(w, d.admission, domain::admission_table, usual.admission, is_short);
     w.end_object();
   }
   if (!d.identity_key.empty()) // a key needs an explicit identity
     usual.identity = d.identity == usual.identity ? domain::identity_mode::signed_ : usual.identity;
-  write_settings<event_definition>(w, d, domain::event_table, is_short ? &usual : nullptr);
+  write_settings<event_definition>(w, d, domain::event_table, usual, is_short);
   if (!d.identity_key.empty())
     w.field("identityKey", d.identity_key);
   if (const auto& p = d.provider; p.is_set()) {
@@ -132,7 +132,7 @@ std::string write_event_file(const event_definition& d, access_codes codes, file
     w.key("limits").begin_array();
     for (const auto& limit : d.limits) {
       w.begin_object();
-      write_settings<domain::call_limit>(w, limit, domain::limit_table);
+      write_settings<domain::call_limit>(w, limit, domain::limit_table, {}, false);
       w.end_object();
     }
     w.end_array();

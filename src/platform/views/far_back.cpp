@@ -35,7 +35,9 @@ std::optional<std::uint32_t> front_size(const serving_board& board) {
 
 bool is_far_back(const serving_board& board, std::uint32_t lane, ticket_number t) {
   auto size = front_size(board);
-  return size && t.value > grid && board.place_in(lane, {(t.value - 1) / grid * grid}).present_ahead >= *size;
+  bool has_order = !domain::is_overflow_lane(lane); // there, a turn can come at any position
+  return size && has_order && t.value > grid &&
+         board.place_in(lane, {(t.value - 1) / grid * grid}).present_ahead >= *size;
 }
 
 /// The last number for which `holds` is true. It is for `first`, and is not for `end`.

@@ -6,6 +6,8 @@
 
 namespace sluice::views {
 
+constexpr milliseconds longest_slowed_wait = std::chrono::hours{7 * 24};
+
 // ---- ticket_set ----------------------------------------------------------------------------------------------------
 
 void ticket_set::clear() {
@@ -282,7 +284,7 @@ queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, s
   standing.is_away = away_in(lane).contains(t);
   bool admits = figures_.phase == open || figures_.phase == queueing || figures_.phase == draining;
   standing.is_due = standing.is_away && admits && place.present_ahead == 0 && !standing.is_standby &&
-                    (!standing.is_slowed || standing.wait.soonest_seconds == 0);
+                    (!standing.is_slowed || standing.wait.likely_seconds == 0);
   const auto& raffle = figures_.raffle;
   if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || is_entrant(t))) {
     standing.in_draw = true;
@@ -318,21 +320,42 @@ queue_standing serving_board::standing_at(queue_place place, steady_time now, wa
   return standing;
 }
 
-/// Behind everybody else, and then at the lane's own pace.
+/// The earliest times stay those of a newcomer, since the client can be within its share again at any moment.
+void serving_board::add_wait_for_spare(wait_estimate& wait, const queue_place& place, steady_time now) const {
+  const auto& spare = figures_.spare;
+  auto period = outline().allowed.period;
+  auto first = milliseconds{spare.wait_ms} - std::chrono::duration_cast<milliseconds>(now - applied_at_);
+  auto add = [&](std::uint32_t& seconds, std::uint32_t ahead, std::uint32_t more_periods) {
+    for (auto lane = domain::first_overflow_lane; lane < lane_count(); ++lane) // the lanes take turns
+      ahead += lane == place.lane ? 0 : std::min(waiting_in(lane), place.present_ahead);
+    auto periods = more_periods + (ahead < spare.buyers ? 0 : 1 + (ahead - spare.buyers) / spare.buyers_per_period);
+    auto time = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + period * periods;
+    seconds = static_cast<std::uint32_t>(std::min(time, longest_slowed_wait).count() / 1'000);
+  };
+  add(wait.likely_seconds, place.present_ahead, 0);
+  add(wait.max_seconds, place.present_ahead + place.away_ahead, 1);
+}
+
+/// Behind everybody else, and then as spare stock allows, or at the lane's fixed pace before feature level 9.
 queue_standing serving_board::slowed_standing_at(const queue_place& place, steady_time now, wall_time wall) const {
   auto standing = standing_at({0, present_.front()}, now, wall);
   standing.users_ahead = place.present_ahead + place.away_ahead;
   standing.is_slowed = true;
-  auto interval = figures_.admission.mode == domain::admission_mode::off ? milliseconds{} : outline().allowed.interval;
+  bool is_free_for_all = figures_.admission.mode == domain::admission_mode::off;
+  if (figures_.spare.buyers_per_period > 0) {
+    if (!is_free_for_all)
+      add_wait_for_spare(standing.wait, place, now);
+    return standing;
+  }
+  auto interval = is_free_for_all ? milliseconds{} : outline().allowed.interval;
   auto first = interval;
   if (auto i = place.lane - domain::first_overflow_lane;
       i < figures_.overflow_waits_ms.size() && waiting_in(place.lane) > 0)
     first = milliseconds{figures_.overflow_waits_ms[i]} - std::chrono::duration_cast<milliseconds>(now - applied_at_);
   // The lane's first entry waits for the others and for its pace at the same time.
   auto add_turns = [&](std::uint32_t& seconds, std::uint32_t turns) {
-    constexpr milliseconds longest = std::chrono::hours{7 * 24};
     auto wait = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + interval * turns;
-    seconds = static_cast<std::uint32_t>(std::min(wait, longest).count() / 1'000);
+    seconds = static_cast<std::uint32_t>(std::min(wait, longest_slowed_wait).count() / 1'000);
   };
   auto& wait = standing.wait;
   add_turns(wait.min_seconds, place.present_ahead);

@@ -179,6 +179,7 @@ private:
 
   queue_standing standing_at(queue_place place, steady_time now, wall_time wall) const;
   queue_standing slowed_standing_at(const queue_place& place, steady_time now, wall_time wall) const;
+  void add_wait_for_spare(wait_estimate& wait, const queue_place& place, steady_time now) const;
   /// How many people of all lanes are admitted before this place, if nobody joins or leaves. Follows domain::lanes.
   std::uint64_t admitted_before(const queue_place& place) const;
   /// Whether this number's place is yet to be drawn, once entry has closed.

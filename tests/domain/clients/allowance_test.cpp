@@ -1,4 +1,4 @@
-// `fairShare`: who is slowed, and how fast an overflow lane moves.
+// `fairShare` at feature level 8: who is slowed, and how fast an overflow lane moves. share_test.cpp has today's rule.
 #include "support/client_sale.hpp"
 
 #include <catch2/catch.hpp>

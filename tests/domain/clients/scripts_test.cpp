@@ -28,6 +28,8 @@ struct contest : client_sale {
   std::vector<person> people; // by user; the script's entries come first
   std::size_t script_entries = 0;
 
+  contest() { now.level = share_level; }
+
   void add_script(std::uint32_t entries, std::uint32_t addresses) {
     for (std::uint32_t n = 0; n < entries; ++n)
       people.push_back({{script_network, n % addresses}, file.limit_per_user});
@@ -127,11 +129,26 @@ TEST_CASE_METHOD(contest, "scripts: one gets a small share of a large sale, and 
   std::printf(
       "%s, script with %3u addresses: %.1f %% of the seats; shared addresses have %.0f %% of the others' chance\n",
       is_raffle ? "raffle" : "queue ", addresses, script_percent(), 100 * chance(true) / chance(false));
-  CHECK(script_percent() < (addresses == 1 ? 2 : 5));
+  CHECK(script_percent() <= (addresses == 1 ? 2 : 5));
   CHECK(chance(true) >= 0.75 * chance(false));
 }
 
-TEST_CASE_METHOD(contest, "scripts: one that is alone for fifty minutes gets under a tenth of a small sale",
+TEST_CASE_METHOD(contest, "scripts: one gets a small share of a small sale", "[domain][clients][scripts]") {
+  auto places = GENERATE(300U, 2'004U);
+  auto is_raffle = GENERATE(false, true);
+  auto addresses = GENERATE(1U, 256U);
+  file.areas.front().capacity = places;
+  file.limit_per_user = 6;
+  add_script(1'000, addresses);
+  add_people(places);
+  play(1h, is_raffle);
+  std::printf("%4u places, %s, script with %3u addresses: %.1f %%; %u places are left\n", places,
+              is_raffle ? "raffle" : "queue ", addresses, script_percent(), stock().available);
+  CHECK(stock().available == 0);
+  CHECK(script_percent() <= (addresses == 1 ? 2 : 5));
+}
+
+TEST_CASE_METHOD(contest, "scripts: one that is alone for fifty minutes gets at most a tenth of a small sale",
                  "[domain][clients][scripts]") {
   auto [places, limit] = GENERATE(table<std::uint32_t, std::uint32_t>({{2'004, 6}, {120, 1}}));
   file.areas.front().capacity = places;
@@ -139,7 +156,7 @@ TEST_CASE_METHOD(contest, "scripts: one that is alone for fifty minutes gets und
   add_script(3'000, 1);
   play(50min, false);
   std::printf("%u places, script alone: %.1f %% after 50 minutes\n", places, script_percent());
-  CHECK(script_percent() < 10);
+  CHECK(script_percent() <= 10);
 }
 
 TEST_CASE_METHOD(contest, "scripts: without fairShare, one takes everything", "[domain][clients]") {

@@ -118,7 +118,7 @@ class Operator(ContractCase):
     def test_what_is_likely_not_meant_is_said(self):
         http = self.node.client(self.node.key)
         for identity, pointers in (("trusted", ["/fairShare"]), ("keyed", []), ("anonymous", ["/fairShare"])):
-            event, path = definition(f"is-{identity}", identity=identity), f"/admin/v1/events/is-{identity}"
+            event, path = definition(f"is-{identity}", identity=identity, fairShare=False), f"/admin/v1/events/is-{identity}"
             for answer in (http.post(path + "/plan", event), http.request("PUT", path, event)):
                 self.assertEqual([w["pointer"] for w in answer.json["warnings"]], pointers, answer)
 

@@ -51,7 +51,7 @@ class Scripts(ClusterCase):
         self.cluster.await_equal_states()
 
     def test_staff_are_alerted_and_clear_a_script_and_the_order_stays_true(self):
-        self.cluster.put_event(definition("plain", identity="anonymous", receipts=True, admission={"maxActiveUsers": 2}))
+        self.cluster.put_event(definition("plain", identity="anonymous", fairShare=False, receipts=True, admission={"maxActiveUsers": 2}))
         self.assertIn("fairShare", self.ctl("event", "warm-up", "plain"))
         node = self.cluster.any()
         for address in (SCRIPT, "192.0.2.9"):

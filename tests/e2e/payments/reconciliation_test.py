@@ -116,7 +116,7 @@ class Running(HostedCase):
         for account in (*DIALECTS, "external"):
             with self.subTest(account):
                 event = "ready-" + account
-                self.node.put_event(event_on(account, event, sale={"opensAt": "2031-01-01T10:00"}, fairShare=True))
+                self.node.put_event(event_on(account, event, sale={"opensAt": "2031-01-01T10:00"}))
                 checks = {c["check"]: c["result"] for c in self.node.act(event, "warm-up")["checks"]}
                 self.assertEqual((set(checks.values()), "provider" in checks), ({"OK"}, account != "external"), checks)
                 before = self.provider.calls("open")

@@ -14,7 +14,7 @@ namespace {
 
 const std::string script = "203.0.113.7";
 
-/// An address has 3 entries, and an overflow lane admits one in 20 minutes.
+/// An address has one order, and a network two.
 struct show {
   test_node node;
   unsigned users = 0;
@@ -39,14 +39,13 @@ struct show {
 };
 
 struct fair_show : show {
-  fair_show() { node.put_event("show", {}, R"("fairShare":true,"lanes":[{"id":"m","name":"M","codes":["RIGHT"]}])"); }
+  fair_show() { node.put_event("show", {}, R"("lanes":[{"id":"m","name":"M","codes":["RIGHT"]}])"); }
 };
 
 } // namespace
 
 TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever headers it sends", "[http][clients]") {
-  for (int n = 0; n < 3; ++n)
-    CHECK(join_from(script).status == 200);
+  enters_from(script);
   std::string token;
   for (int n = 1; n <= 3; ++n) {
     auto name = std::to_string(n);
@@ -54,7 +53,7 @@ TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever 
                           {{"X-Device", "d" + name}, {"User-Agent", name}});
     CHECK(told.has("/slowed"));
     CHECK(told.number("/position") == n);
-    CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(n * 1'200).margin(5));
+    CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(120).margin(5));
     token = told.text("/token");
   }
   CHECK_THAT(node.get("/plain/show", {}, {{"Cookie", "sluice-line-show=" + token}}).body, Contains("slower line"));
@@ -63,21 +62,29 @@ TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever 
   CHECK(person.text("/phase") == "OPEN");
   CHECK(node.get("/api/v1/events/show/status").number("/waitingUsers") == 0);
   CHECK(node.admin("GET", "/events/show/stats").text("/limitedBy/code") == "FAIR_SHARE");
-  node.pass(15min, 1min);
-  CHECK(node.get("/api/v1/events/show/queue", token).number("/estimatedWaitSeconds/likely") ==
-        Approx(45 * 60).margin(5));
-  node.pass(5min, 1min);
+  node.pass(1min, 1s);
+  CHECK(node.get("/api/v1/events/show/queue", token).number("/estimatedWaitSeconds/likely") == Approx(60).margin(5));
+  node.pass(61s, 1s);
   CHECK(node.get("/api/v1/events/show/queue", token).number("/position") == 2);
 }
 
 TEST_CASE_METHOD(fair_show, "clients: an IPv6 home is one address, and its /48 one network", "[http][clients]") {
-  for (const auto* host : {"1", "2", "3"})
-    CHECK(join_from(std::string{"2001:db8:1:1::"} + host).status == 200);
-  CHECK(join_from("2001:db8:1:1::4").has("/slowed"));
-  for (int home = 2; home < 8; ++home)
-    CHECK(join_from("2001:db8:1:" + std::to_string(home) + "::1").status == 200);
+  CHECK(join_from("2001:db8:1:1::1").status == 200);
+  CHECK(join_from("2001:db8:1:1::2").has("/slowed"));
+  CHECK(join_from("2001:db8:1:2::1").status == 200);
   CHECK(join_from("2001:db8:1:ff00::1").has("/slowed"));
   CHECK(join_from("2001:db8:2::1").status == 200);
+}
+
+TEST_CASE_METHOD(fair_show, "clients: behind NAT64, each IPv4 address counts", "[http][clients]") {
+  for (int n = 1; n < 5; ++n)
+    CHECK(join_from("64:ff9b::198.51." + std::to_string(n) + ".1").status == 200);
+  CHECK(join_from("198.51.1.1").has("/slowed"));
+}
+
+TEST_CASE_METHOD(fair_show, "clients: a test cluster slows nobody on its own machine", "[http][clients]") {
+  for (int n = 0; n < 10; ++n)
+    CHECK(node.post("/api/v1/events/show/queue", R"({"userId":"u)" + std::to_string(n) + "\"}").status == 200);
 }
 
 TEST_CASE_METHOD(fair_show, "clients: a proxy that is not trusted slows nobody, and is reported", "[http][clients]") {
@@ -105,16 +112,16 @@ TEST_CASE_METHOD(fair_show, "clients: wrong access codes are limited, and right 
 }
 
 TEST_CASE_METHOD(show, "clients: a shared address is neither slowed nor listed", "[http][clients]") {
-  node.put_event("show", {}, R"("fairShare":true,"sharedAddresses":["198.51.100.0/25"])");
+  node.put_event("show", {}, R"("sharedAddresses":["198.51.100.0/25"])");
   for (int n = 0; n < 20; ++n) {
     CHECK(join_from("198.51.100.9").status == 200);
-    CHECK(join_from("198.51.100.200").has("/slowed") == (n >= 3));
+    CHECK(join_from("198.51.100.200").has("/slowed") == (n >= 1));
   }
   CHECK_FALSE(node.admin("GET", "/events/show/clients").has("/clients/1"));
 }
 
 TEST_CASE_METHOD(show, "clients: people with a login are not judged by their address", "[http][clients]") {
-  node.put_event("show", {}, R"("fairShare":true,"identity":"keyed")");
+  node.put_event("show", {}, R"("identity":"keyed")");
   for (int n = 0; n < 90; ++n) {
     auto body = R"({"userId":"u)" + std::to_string(n) + "\"}";
     auto token =
@@ -125,7 +132,7 @@ TEST_CASE_METHOD(show, "clients: people with a login are not judged by their add
 
 TEST_CASE_METHOD(show, "clients: staff see a script, preview its removal, and block it by its hash",
                  "[http][clients]") {
-  node.put_event("show", R"("maxActiveUsers":2)");
+  node.put_event("show", R"("maxActiveUsers":2)", R"("fairShare":false)");
   auto buyer = enters_from(script);
   auto booking = buyer.pay(buyer.hold({"A-1-1"}));
   node.pass(1s);

@@ -91,6 +91,11 @@ bool waiting_list_checker::has_crowded_client(const entry_stamp& at, event_numbe
     });
   };
   auto address = asked_.client_of(event, user);
+  auto is_neighbour = [&](const line_checker::ticket& k) {
+    return domain::client_id{address.network}.covers(asked_.client_of(event, k.user));
+  };
+  if (at.level >= domain::share_level) // with so little stock, a share is one order
+    return std::ranges::count_if(lines_.tickets(event), is_neighbour) > 1;
   return listed_from(address) >= household || listed_from({address.network}) >= 3 * household;
 }
 

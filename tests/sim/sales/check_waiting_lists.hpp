@@ -77,7 +77,7 @@ private:
 
   /// Those that a list of the definition waits for. `category` is empty where only the area has a list.
   std::vector<pool> pools(event_number event) const;
-  /// Whether the user's address has a household's entries on the lists already, so that `fairShare` may slow the next.
+  /// Whether others from the user's address or network may have used up its share, so that `fairShare` may slow the next.
   bool has_crowded_client(const entry_stamp& at, event_number event, const std::string& user) const;
   void move(const entry_stamp& at, event_number event, entry& e, const domain::waiting_entry_moved& f);
   void check_offer(const entry_stamp& at, event_number event, const entry& e, const acquisition& a);

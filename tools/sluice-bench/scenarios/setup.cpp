@@ -51,8 +51,7 @@ std::string event_file(const event_wish& wish) {
     w.field("raffle", true).field("preQueueSeconds", 86'400);
     w.key("sale").begin_object().field("opensAt", json::to_text(opens)).end_object();
   }
-  if (wish.fair_share)
-    w.field("fairShare", true).field("challenge", "dry-run");
+  w.field("fairShare", wish.fair_share);
   w.field("timeZone", "UTC").field("identity", "trusted");
   w.field("keepActiveAfterBooking", wish.keep_active).end_object();
   return text;

@@ -27,8 +27,8 @@ struct event_wish {
   std::uint32_t limit_per_user = 10'000;
   bool keep_active = false;
   std::uint32_t away_after_seconds = 0;
-  bool fair_share = false; // bots are scored, but not challenged
-  bool raffle = false;     // people join a pre-queue, until the sale is opened by hand
+  bool fair_share = false;
+  bool raffle = false; // people join a pre-queue, until the sale is opened by hand
 };
 
 /// The event file, as JSON.

@@ -8,6 +8,7 @@
 #include "sluicectl/cli/output.hpp"
 #include "sluicectl/events/event_rule_summary.hpp"
 
+#include <format>
 #include <set>
 #include <vector>
 
@@ -59,11 +60,12 @@ std::vector<std::string> line_of(const domain::event_definition& d) {
     lines.push_back("a user is slowed after " + std::to_string(allowed.per_user) +
                     " visits with unpaid holds in a day");
   else if (allowed)
-    lines.push_back("an address is slowed beyond " + std::to_string(allowed.per_address) +
-                    " queue entries, and a network beyond " + std::to_string(allowed.per_network));
+    lines.push_back(
+        std::format("an address has a share of {} {}, and a network of {}; beyond that, they get what is spare",
+                    allowed.address_seats, d.sells() ? "seats" : "visits", allowed.network_seats));
   if (d.challenge == domain::challenge_policy::dry_run)
     lines.emplace_back("suspected bots are only counted, not challenged (dry run)");
-  else if (d.effective_challenge() != domain::challenge_policy::never)
+  else if (d.challenge != domain::challenge_policy::never)
     lines.push_back(d.challenge == domain::challenge_policy::at_join
                         ? "everyone must pass a bot challenge before joining"
                         : "suspected bots must pass a challenge before their turn begins");

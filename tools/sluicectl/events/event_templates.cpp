@@ -93,8 +93,6 @@ std::string event_template(const new_event& e, const std::string& schema_url) {
               : "startsAt: @start\n";
   text += e.kind == "gate" ? gate : e.kind == "courses" ? courses : e.kind == "flash-sale" ? flash_sale : ticket_sale;
   text.append("\n").append(identity_lines(e));
-  text +=
-      "fairShare: true        # slows a script that takes more than its share; behind a proxy, the node needs --trusted-proxy\n";
   auto quoted = [](const std::string& value) {
     std::string written;
     json::json_writer{written}.string(value);

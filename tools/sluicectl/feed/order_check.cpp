@@ -1,6 +1,7 @@
 #include "sluicectl/feed/order_check.hpp"
 
 #include "base/crypto/crypto.hpp"
+#include "domain/model/definition/fair_share.hpp"
 #include "sluicectl/cli/fields.hpp"
 
 #include <algorithm>
@@ -101,8 +102,7 @@ void order_check::take_joined(std::uint32_t ticket, const std::string& mark) {
 void order_check::take_let_in(const json::document& tickets, const std::string& at) {
   for (const auto& item : tickets.items) {
     auto ticket = static_cast<std::uint32_t>(item.integer);
-    auto& lane = present_with(ticket);
-    if (auto first = lane.first().value_or(ticket); first < ticket) {
+    if (auto first = present_[domain::lane_ahead_of(lane_of(ticket))].first().value_or(ticket); first < ticket) {
       ++overtaken_;
       say("ticket " + std::to_string(ticket) + " was admitted before " + std::to_string(first) +
           ", who had joined earlier and was present");
@@ -110,7 +110,7 @@ void order_check::take_let_in(const json::document& tickets, const std::string& 
     if (ticket <= last_undrawn_ && !std::exchange(is_raffle_removed_, true))
       say("the raffle was removed after entry had closed: ticket " + std::to_string(ticket) +
           " was admitted without a draw");
-    lane.erase(ticket);
+    present_with(ticket).erase(ticket);
     if (ticket == own_)
       let_in_at_ = at;
     ++let_in_;

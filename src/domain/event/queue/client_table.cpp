@@ -1,7 +1,9 @@
 #include "domain/event/queue/client_table.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -9,9 +11,20 @@ namespace sluice::domain {
 
 namespace {
 
+constexpr auto uncapped = std::numeric_limits<std::uint64_t>::max();
+
+bool may_take_more(const client_row& row) {
+  return (row.has(client_row::live) && !row.has(client_row::slowed)) || row.has(client_row::listed_in_share);
+}
+
+/// 0: it counts as a full order, or not at all.
+std::uint32_t counted_seats(const client_row& row) {
+  return row.has(client_row::user) || may_take_more(row) || row.seats == client_row::seats_max ? 0 : row.seats;
+}
+
 bool counts_against_allowance(const client_row& row) {
   bool has_taken = row.has(client_row::has_held) && !(row.has(client_row::user) && row.has(client_row::has_bought));
-  return has_taken || (row.has(client_row::live) && !row.has(client_row::slowed));
+  return has_taken || may_take_more(row);
 }
 
 bool is_counted_but_not_live(const client_row& row) {
@@ -38,20 +51,76 @@ std::uint64_t excess_in(const client_counts& counts, const client_id& client, co
 client_table::client_table(stored state, const waiting_room& room) : state_{std::move(state)} {
   room.book().each_client({}, room.book().last(), [&](ticket_number t, const client_row& row) {
     recount({}, row);
-    if (row.has(client_row::slowed))
+    if (row.has(client_row::slowed)) {
+      add_slowed(t, row);
       slowed_.at(row.network).lane = room.apart().lane_of(t);
+    }
     return true;
   });
 }
 
 // ---- allowances -----------------------------------------------------------------------------------------------------
 
+std::uint64_t client_table::seats_used(const client_id& client, const allowance& allowed) const {
+  auto entries = counted_.count(client, uncapped);
+  return entries == 0 ? 0 : allowed.order * (entries - sized_.count(client, uncapped)) + seats_.count(client, uncapped);
+}
+
+bool client_table::is_within_share(const client_id& client, const allowance& allowed, std::uint64_t seats,
+                                   const client_row& own) const {
+  if (client.is_user)
+    return excess_in(counted_, client, allowed, 1) == 0;
+  std::uint64_t counted = counted_seats(own);
+  if (counted == 0 && counts_against_allowance(own))
+    counted = allowed.order;
+  auto more = seats - std::min(seats, counted);
+  return seats_used({client.network, client.host.value_or(0)}, allowed) + more <= allowed.address_seats &&
+         seats_used({client.network}, allowed) + more <= allowed.network_seats;
+}
+
+std::uint64_t client_table::live_in(std::uint32_t network) const {
+  return counted_.count({network}, uncapped) - not_live_.count({network}, uncapped);
+}
+
+ticket_number client_table::next_to_release(const ticket_book& book, std::uint32_t network,
+                                            const allowance& allowed) const {
+  auto slowed = slowed_.find(network);
+  if (slowed == slowed_.end())
+    return {};
+  bool is_full = seats_used({network}, allowed) + allowed.order > allowed.network_seats;
+  for (auto t : slowed->second.firsts) { // a network with room has few addresses without any
+    auto client = book.client_of(t).client();
+    if (is_within_share(client, allowed, allowed.order))
+      return t;
+    if (is_full)
+      break;
+  }
+  return {};
+}
+
+std::vector<ticket_number> client_table::release(ticket_book& book, const allowance& allowed) {
+  std::vector<ticket_number> released;
+  for (auto network : std::exchange(to_review_, {}))
+    while (auto t = allowed ? next_to_release(book, network, allowed) : ticket_number{}) {
+      set_flag(book, t, client_row::slowed, false);
+      released.push_back(t);
+    }
+  to_review_.clear();
+  return released;
+}
+
+void client_table::review_all() {
+  to_review_.insert_range(slowed_ | std::views::keys);
+}
+
 std::optional<std::uint32_t> client_table::overflow_lane(const client_id& client, const allowance& allowed,
-                                                         const waiting_room& room) const {
-  if (!allowed || !client || excess_in(counted_, client, allowed, 1) == 0)
+                                                         const waiting_room& room, std::uint32_t level) const {
+  if (!allowed || !client ||
+      (level >= share_level ? is_within_share(client, allowed, allowed.order)
+                            : excess_in(counted_, client, allowed, 1) == 0))
     return 0;
   if (auto known = slowed_.find(client.network); known != slowed_.end())
-    return known->second.entries < slowed_max ? std::optional{known->second.lane} : std::nullopt;
+    return known->second.entries.size() < slowed_max ? std::optional{known->second.lane} : std::nullopt;
   auto shortest = first_overflow_lane;
   for (auto lane = shortest + 1; lane < first_overflow_lane + overflow_lanes; ++lane)
     if (room.apart().waiting_in(lane) < room.apart().waiting_in(shortest))
@@ -98,8 +167,12 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to,
   // Waiting lists and their offers go on naming the former number.
   constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
   client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
-  store(book, to, moved);              // `forgotten` stays, since lower numbers of this draw may be filled later
-  if (row.has(client_row::has_held)) { // otherwise all counts stay the same
+  store(book, to, moved); // `forgotten` stays, since lower numbers of this draw may be filled later
+  if (row.has(client_row::slowed)) {
+    add_slowed(to, row);
+    remove_slowed(from, row);
+  }
+  if (row.has(client_row::has_held) || row.has(client_row::listed_in_share)) { // otherwise all counts stay the same
     recount({}, moved);
     recount(row, row.ended());
   }
@@ -109,10 +182,10 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to,
     set_row(book, from, row.ended());
 }
 
-void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
+std::uint32_t client_table::set_stock(ticket_book& book, const entry_stock& stock) {
   auto row = book.client_of(stock.entry);
   if (!row)
-    return;
+    return 0;
   if (stock.held)
     state_.held[stock.entry] = {*stock.held};
   else
@@ -120,7 +193,10 @@ void client_table::set_stock(ticket_book& book, const entry_stock& stock) {
   row.set(client_row::has_held);
   if (stock.has_bought) // it stays after a refund, so that adding and dropping courses slows nobody
     row.set(client_row::has_bought);
+  std::uint32_t before = row.seats;
+  row.seats = static_cast<std::uint8_t>(std::clamp<std::uint32_t>(stock.seats, before, client_row::seats_max));
   set_row(book, stock.entry, row);
+  return row.seats - before;
 }
 
 std::uint32_t client_table::held_by(ticket_number t) const {
@@ -135,6 +211,10 @@ void client_table::set_row(ticket_book& book, ticket_number t, client_row row) {
   if (before == row)
     return;
   recount(before, row);
+  if (before.has(client_row::slowed) != row.has(client_row::slowed))
+    row.has(client_row::slowed) ? add_slowed(t, row) : remove_slowed(t, before);
+  if (before && slowed_.contains(before.network))
+    to_review_.insert(before.network);
   if (t > state_.last_known && state_.forgotten == state_.last_known) // the entries between have no client
     state_.forgotten = {t.value - 1};
   store(book, t, row);
@@ -154,6 +234,12 @@ void client_table::recount(const client_row& before, const client_row& after) {
   follow(counted_, counts_against_allowance(before), counts_against_allowance(after));
   follow(not_live_, is_counted_but_not_live(before), is_counted_but_not_live(after));
   if (!client.is_user) {
+    auto seats = counted_seats(before);
+    follow(sized_, seats > 0, counted_seats(after) > 0);
+    for (; seats < counted_seats(after); ++seats)
+      seats_.add(client);
+    for (; seats > counted_seats(after); --seats)
+      seats_.remove(client);
     follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
     follow(slowed_entries_, before.has(client_row::slowed), after.has(client_row::slowed));
     follow(bought_, before.has(client_row::has_bought), after.has(client_row::has_bought));
@@ -163,12 +249,25 @@ void client_table::recount(const client_row& before, const client_row& after) {
   };
   buyers_ = total(buyers_, client_row::has_bought);
   listed_total_ = total(listed_total_, client_row::listed);
-  if (before.has(client_row::slowed) == after.has(client_row::slowed))
+}
+
+void client_table::add_slowed(ticket_number t, const client_row& row) {
+  auto& [lane, entries, firsts] = slowed_[row.network];
+  auto added = entries.emplace(row.host, t).first;
+  if (added != entries.begin() && std::prev(added)->first == row.host)
     return;
-  if (after.has(client_row::slowed))
-    ++slowed_[client.network].entries;
-  else if (--slowed_.at(client.network).entries == 0)
-    slowed_.erase(client.network);
+  if (auto next = std::next(added); next != entries.end() && next->first == row.host)
+    firsts.erase(next->second);
+  firsts.insert(t);
+}
+
+void client_table::remove_slowed(ticket_number t, const client_row& row) {
+  auto& [lane, entries, firsts] = slowed_.at(row.network);
+  auto next = entries.erase(entries.find({row.host, t}));
+  if (firsts.erase(t) > 0 && next != entries.end() && next->first == row.host)
+    firsts.insert(next->second);
+  if (entries.empty())
+    slowed_.erase(row.network);
 }
 
 void client_table::forget(ticket_book& book, log_time now) {
@@ -227,7 +326,7 @@ std::vector<client_id> client_table::largest_clients(std::size_t networks_max) c
     keep();
   }
   for (const auto& [network, slowed] : slowed_)
-    consider(network, slowed.entries);
+    consider(network, slowed.entries.size());
   keep();
   std::set<client_id> clients;
   for (auto network : networks) {
@@ -267,7 +366,8 @@ std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& c
 }
 
 std::size_t client_table::bytes() const {
-  return counted_.bytes() + not_live_.bytes() + listed_.bytes() + slowed_entries_.bytes() + bought_.bytes();
+  return counted_.bytes() + not_live_.bytes() + sized_.bytes() + seats_.bytes() + listed_.bytes() +
+         slowed_entries_.bytes() + bought_.bytes();
 }
 
 } // namespace sluice::domain

@@ -9,14 +9,15 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
 namespace sluice::domain {
 
-/// An entry counts against its client's allowance while it is live, unless it waits in an overflow lane. If it has held anything,
-/// it goes on counting until its client is forgotten; a login's purchases do not. The rows are in the queue table, and all counts
-/// are derived from them. Part of `event_queue`. Deterministic.
+/// An entry counts as a full order while it is live or on a waiting list, unless it is slowed there. If it has held anything, it goes
+/// on counting with its seats until its client is forgotten; a login's purchases do not. The rows are in the queue table, and all
+/// counts are derived from them. Part of `event_queue`. Deterministic.
 class client_table {
 public:
   /// The client of an ended entry is forgotten this long after the join, or up to an hour later.
@@ -54,9 +55,19 @@ public:
 
   // Allowances
 
+  /// Whether the client can have so many seats more, in place of what its entry `own` counts now.
+  bool is_within_share(const client_id& client, const allowance& allowed, std::uint64_t seats,
+                       const client_row& own = {}) const;
+  /// The network's live entries that are not slowed, without logins.
+  std::uint64_t live_in(std::uint32_t network) const;
   /// The overflow lane for the client's next entry; 0: it is within its allowance. Empty: it has `slowed_max` entries there.
   std::optional<std::uint32_t> overflow_lane(const client_id& client, const allowance& allowed,
-                                             const waiting_room& room) const;
+                                             const waiting_room& room, std::uint32_t level) const;
+  /// Slowed entries whose clients are within their shares again count from now on. Returns them, in order within each network.
+  /// It looks only at networks that have changed since the last call, so end every superstep with it.
+  std::vector<ticket_number> release(ticket_book& book, const allowance& allowed);
+  /// The next `release` looks at all networks.
+  void review_all();
   /// By how many entries the entry's client would exceed its allowance on the waiting lists, with this one; up to `slowed_max`.
   std::uint64_t excess_on_lists(const ticket_book& book, ticket_number t, const allowance& allowed) const;
 
@@ -67,7 +78,8 @@ public:
   void end(ticket_book& book, ticket_number t);
   /// A raffle has given it a new number. `row` is what it had before.
   void move(ticket_book& book, ticket_number from, ticket_number to, const client_row& row);
-  void set_stock(ticket_book& book, const entry_stock& stock);
+  /// Returns by how many seats it has exceeded what it had before.
+  std::uint32_t set_stock(ticket_book& book, const entry_stock& stock);
 
   /// Admissions only.
   std::uint32_t held_by(ticket_number t) const;
@@ -106,22 +118,31 @@ private:
   /// All of a network's slowed entries share one lane.
   struct slowed_network {
     std::uint32_t lane = 0;
-    std::uint32_t entries = 0;
+    std::set<std::pair<std::uint16_t, ticket_number>> entries; // by host
+    std::set<ticket_number> firsts;                            // of each host
   };
 
   void set_row(ticket_book& book, ticket_number t, client_row row);
   void store(ticket_book& book, ticket_number t, const client_row& row);
   void recount(const client_row& before, const client_row& after);
+  void add_slowed(ticket_number t, const client_row& row);
+  void remove_slowed(ticket_number t, const client_row& row);
+  std::uint64_t seats_used(const client_id& client, const allowance& allowed) const;
+  /// The network's first slowed entry whose client is within its share; 0: none.
+  ticket_number next_to_release(const ticket_book& book, std::uint32_t network, const allowance& allowed) const;
 
   stored state_;
   client_counts counted_;
   client_counts not_live_; // of those: the ended entries, and all of logins
-  client_counts listed_;   // this and the next two leave out logins
+  client_counts sized_;    // of those: the entries that count with their seats; from here on without logins
+  client_counts seats_;    // of those entries
+  client_counts listed_;
   client_counts slowed_entries_;
   client_counts bought_;
   std::uint32_t buyers_ = 0;
   std::uint32_t listed_total_ = 0;
   std::map<std::uint32_t, slowed_network> slowed_;
+  std::set<std::uint32_t> to_review_; // networks; empty between supersteps
 };
 
 } // namespace sluice::domain

@@ -13,8 +13,8 @@ namespace sluice::domain {
 
 event_queue::event_queue(stored state, waiting_room room, client_table::stored clients,
                          const event_definition* definition)
-    : room_{std::move(room)}, clients_{std::move(clients), room_}, by_stock_{state.counts_seekers},
-      order_statement_{std::move(state.order_statement)} {
+    : room_{std::move(room)}, clients_{std::move(clients), room_}, spare_{std::move(state.spare)},
+      by_stock_{state.counts_seekers}, order_statement_{std::move(state.order_statement)} {
   if (definition != nullptr)
     set_allowance(*definition);
   if (state.draw)
@@ -24,6 +24,7 @@ event_queue::event_queue(stored state, waiting_room room, client_table::stored c
 void event_queue::reset(std::uint64_t index_seed) {
   room_ = waiting_room{index_seed};
   clients_ = {};
+  spare_ = {};
   by_stock_.clear();
   order_statement_.clear();
   draw_.reset();
@@ -32,6 +33,7 @@ void event_queue::reset(std::uint64_t index_seed) {
 void event_queue::configure(event_context& ctx) {
   room_.change_lane_weights(lane_weights(ctx.definition()));
   set_allowance(ctx.definition());
+  clients_.review_all();
   if (is_renumbering() &&
       ctx.definition().admission.away_after_seconds == 0) { // they come back under their new numbers
     std::vector<ticket_number> absent;
@@ -42,11 +44,6 @@ void event_queue::configure(event_context& ctx) {
   }
   if (auto back = room_.configure(ctx.now().log, ctx.definition().admission); !back.empty())
     ctx.record(presence_changed{{}, std::move(back)});
-}
-
-void event_queue::set_allowance(const event_definition& d) {
-  allowance_ = allowance_of(d);
-  room_.set_overflow_interval(allowance_.interval);
 }
 
 void event_queue::announce_visits() {
@@ -86,11 +83,15 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
                  : ctx.is_active(queue_rules_level) ? why_not_rejoin(room_, known, c, lane)
                                                     : std::nullopt)
     return ctx.respond(std::move(*why));
-  auto overflow = live || c.is_through_proxy ? 0 : clients_.overflow_lane(c.client, allowance_, room_);
+  release_slowed(ctx); // they go before a newcomer from their address
+  auto overflow = live || c.is_through_proxy ? 0 : clients_.overflow_lane(c.client, allowance_, room_, ctx.now().level);
   if (!overflow || (*overflow > 0 && room_.is_full(true)))
     return ctx.refuse(errc::line_full, "too many people wait from this address or network; try another connection");
+  overflow_pace own_pace;
   if (*overflow > 0)
     lane = overflow;
+  if (*overflow > 0 && ctx.is_active(share_level))
+    own_pace = [at = spare_at(ctx.now().log, sale, c.client.network)](ticket_number) { return at; };
   if (live) {
     mark_present(ctx, known);
   } else if (ctx.is_active(queue_rules_level)) {
@@ -98,7 +99,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     for (const auto& member : c.party)
       dissolve_former_party(ctx, member);
   }
-  auto joined = room_.join(c.user, ctx.now().log, has_vacancy(ctx.now(), sale), c.party, lane.value_or(0));
+  auto joined = room_.join(c.user, ctx.now().log, has_vacancy(ctx.now(), sale), c.party, lane.value_or(0), own_pace);
   bool may_have_groups =
       known || (!d.provider.login.empty() && ctx.is_active(eligibility_level)); // from a saved selection
   auto revoked = may_have_groups && !live ? groups_without_codes(d) : std::vector<std::string>{};
@@ -107,7 +108,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   if (!c.claims.empty() || !d.provider.report_claims.empty())
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
-    clients_.add(room_.book(), joined.ticket, c.client, lane.value_or(0));
+    clients_.add(room_.book(), joined.ticket, c.client, joined.passed_at_once ? 0 : lane.value_or(0));
     clients_.set_flag(room_.book(), joined.ticket, client_row::proxy, c.is_through_proxy);
     user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
     if (checked != nullptr && ctx.is_active(access_record_level))
@@ -227,8 +228,9 @@ bool event_queue::has_vacancy(const entry_time& now, const queue_conditions& sal
 std::optional<log_time> event_queue::next_deadline(const entry_time& now, const queue_conditions& sale) const {
   if (draw_)
     return now.log;
-  auto next = room_.next_deadline(now.log, has_vacancy(now, sale));
+  auto next = room_.next_deadline(now.log, has_vacancy(now, sale), pace(now, sale));
   keep_earliest(next, clients_.next_deadline(book()));
+  keep_earliest(next, spare_.state().lists_due);
   return next;
 }
 
@@ -256,20 +258,25 @@ std::vector<ticket_number> event_queue::promote(event_context& ctx, const queue_
     bool loses = is_blocked(t, ctx.now().wall);
     if (loses)
       blocked.push_back(t);
+    else // before the pace is asked about the next entry
+      clients_.set_flag(room_.book(), t, client_row::slowed, false);
     return loses;
   };
   auto admitted = room_.promote(ctx.now().log, people_to_admit(room_, sale, ctx.now().level),
-                                ctx.is_active(queue_rules_level), std::ref(loses_turn));
+                                ctx.is_active(queue_rules_level), std::ref(loses_turn), pace(ctx.now(), sale));
   for (auto t : blocked)
     report_end(ctx, {t, ticket_state::expired, false, end_reason::removed}, waitlists);
-  for (auto t : admitted)
-    clients_.set_flag(room_.book(), t, client_row::slowed, false);
   return admitted;
 }
 
 void event_queue::admit(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists) {
   if (is_admitting(sale.phase))
     end_blocked_visits(ctx, waitlists);
+  if (ctx.is_active(share_level) &&
+      spare_.follow_sale(ctx.now().log,
+                         allowance_ && (is_admitting(sale.phase) || sale.phase == event_phase::sold_out)))
+    clients_.review_all(); // also after the level's activation
+  release_slowed(ctx);
   if (by_stock_.start_counting(ctx, room_))
     for (const auto& [t, v] : room_.visits())
       if (v.claimed)
@@ -315,9 +322,11 @@ void event_queue::on(const event_context&, const holding_changed& t) {
   room_.note_holding(t.ticket, t.holds);
 }
 
-void event_queue::on(const event_context&, const entry_stock_changed& t) {
-  if (book().contains(t.stock.entry) && book().user_of(t.stock.entry) == t.user) // the id may be the box office's
-    clients_.set_stock(room_.book(), t.stock);
+void event_queue::on(const event_context& ctx, const entry_stock_changed& t) {
+  if (!book().contains(t.stock.entry) || book().user_of(t.stock.entry) != t.user) // the id may be the box office's
+    return;
+  if (auto seats = clients_.set_stock(room_.book(), t.stock); seats > 0 && allowance_)
+    spare_.add_demand(ctx.now().log, seats);
 }
 
 // The next two count as a change of stock, which defers admission to the next entry. Otherwise every admission could cause
@@ -403,41 +412,20 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const end
   ctx.respond(done{});
 }
 
-// ---- waiting lists --------------------------------------------------------------------------------------------------
-
-void event_queue::enrol(event_context& ctx, const list_user& t, event_phase phase, const inventory& stock,
-                        event_waitlists& waitlists) {
-  constexpr std::uint64_t excess_max = 500; // so that one client cannot fill the lists
-  auto entry = t.command.hold.queue_entry();
-  bool is_own = book().contains(entry) && book().user_of(entry) == t.user;
-  auto excess = is_own ? clients_.excess_on_lists(book(), entry, allowance_) : 0;
-  if (excess > excess_max)
-    return ctx.refuse(errc::waiting_list_full, "too many people from this address or network are on the lists");
-  if (allowance_ && is_own && book().joined(entry) + client_table::memory <= ctx.now().log &&
-      !book().client_of(entry) && is_terminal(book().state_of(entry)))
-    return ctx.refuse(errc::ticket_unknown, "the queue entry is too old; join the queue again");
-  auto delay = allowance_.interval * static_cast<std::int64_t>(excess);
-  if (waitlists.enrol(ctx, t, phase, book(), stock, delay) && is_own)
-    clients_.set_flag(room_.book(), entry, client_row::listed, true);
-}
-
-void event_queue::follow_lists(event_waitlists& waitlists) {
-  for (auto t : waitlists.take_unlisted())
-    if (book().contains(t) && !waitlists.lists().is_listed_with(std::string{book().user_of(t)}, t))
-      clients_.set_flag(room_.book(), t, client_row::listed, false);
-}
-
 // ---- timeouts -------------------------------------------------------------------------------------------------------
 
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
   for (const auto& ended : room_.expire(ctx.now().log))
     report_end(ctx, ended, waitlists);
   clients_.forget(room_.book(), ctx.now().log);
+  if (spare_.take_list_recall(ctx.now().log))
+    waitlists.reconsider_skipped(errc::too_many_requests);
 }
 
 bool event_queue::clear(event_context& ctx, event_waitlists& waitlists) {
   if (is_renumbering())
     return false;
+  spare_.follow_sale(ctx.now().log, false);
   for (const auto& ended : room_.expire_all())
     report_end(ctx, ended, waitlists);
   return room_.count().waiting == 0;
@@ -562,7 +550,10 @@ void event_queue::describe(board_update& board, const entry_time& now, const que
   board.servable = servable_entries(room_, sale, now.level);
   board.order_statement = order_statement_;
   board.lane_turns = count.turns;
-  board.overflow_waits_ms = room_.overflow_waits(now.log);
+  if (now.level < share_level)
+    board.overflow_waits_ms = room_.overflow_waits(now.log);
+  else if (allowance_)
+    board.spare = spare_.outlook(now.log, supply_of(sale), sale.seats_per_buyer);
   board.blocks_digest = clients_.state().blocks_digest;
 }
 

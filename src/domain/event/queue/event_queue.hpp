@@ -4,6 +4,7 @@
 #include "domain/event/event_context.hpp"
 #include "domain/event/queue/client_table.hpp"
 #include "domain/event/queue/queue_conditions.hpp"
+#include "domain/event/queue/spare_stock.hpp"
 #include "domain/event/queue/stepped_draw.hpp"
 #include "domain/event/queue/stock_admission.hpp"
 #include "domain/event/queue/waiting_room.hpp"
@@ -25,6 +26,7 @@ public:
     std::string order_statement; // the node's last signed statement of the queue's order
     bool counts_seekers = false;
     std::optional<stepped_draw::stored> draw = std::nullopt;
+    spare_stock::stored spare = {};
   };
 
   event_queue() = default;
@@ -33,7 +35,8 @@ public:
   event_queue(stored state, waiting_room room, client_table::stored clients, const event_definition* definition);
 
   stored state() const {
-    return {order_statement_, by_stock_.counts_seekers(), draw_ ? std::optional{draw_->state()} : std::nullopt};
+    return {order_statement_, by_stock_.counts_seekers(), draw_ ? std::optional{draw_->state()} : std::nullopt,
+            spare_.state()};
   }
 
   const waiting_room& room() const { return room_; }
@@ -123,7 +126,9 @@ public:
   void enrol(event_context& ctx, const list_user& t, event_phase phase, const inventory& stock,
              event_waitlists& waitlists);
   /// Call at the end of a superstep: entries of waiting lists that have ended no longer count.
-  void follow_lists(event_waitlists& waitlists);
+  void follow_lists(event_context& ctx, event_waitlists& waitlists);
+  /// Whether a slowed entry of a waiting list can get an offer. If not, it gets another turn later.
+  bool may_offer(const event_context& ctx, const queue_conditions& sale, const waiting_entry& entry, bool others_wait);
 
   bool is_blocked(ticket_number t, wall_time now) const {
     return book().contains(t) && clients_.is_blocked(book().client_of(t), now);
@@ -152,7 +157,16 @@ private:
   ticket_reply reply_for(ticket_number t, const entry_time& now, const queue_conditions& sale) const;
   bool has_vacancy(const entry_time& now, const queue_conditions& sale) const;
 
+  // Shares; see queue_shares.cpp
   void set_allowance(const event_definition& d);
+  /// Lets slowed entries move up whose clients are within their shares again.
+  void release_slowed(const event_context& ctx);
+  spare_stock::supply supply_of(const queue_conditions& sale) const;
+  /// When there is spare stock for one more visit from this network.
+  log_time spare_at(log_time now, const queue_conditions& sale, std::uint32_t network) const;
+  /// For those who wait. It refers to `sale`.
+  overflow_pace pace(const entry_time& now, const queue_conditions& sale) const;
+
   /// A blocked client keeps its visits until somebody waits.
   void end_blocked_visits(event_context& ctx, event_waitlists& waitlists);
   std::vector<ticket_number> promote(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists);
@@ -171,6 +185,7 @@ private:
   waiting_room room_;
   client_table clients_;
   allowance allowance_;
+  spare_stock spare_;
   stock_admission by_stock_;
   std::string order_statement_;
   std::optional<stepped_draw> draw_;

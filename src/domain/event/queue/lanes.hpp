@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,14 +18,15 @@ namespace sluice::domain {
 
 /// Knows who waits in lanes 1, 2, …; lane 0 is everybody else's, and its people are the caller's. Whichever lane had the fewest
 /// turns for its weight goes next. One that was empty begins where the others are, so that nobody saves turns up, or owes some.
-/// Overflow lanes take no turns; the waiting room paces them.
+/// Overflow lanes take no turns; the waiting room paces them. An entry that is released there stays in its lane, so no position rises.
 /// Owned by a waiting room. Deterministic.
 class lanes {
 public:
   struct place {
     std::uint32_t lane = 0;
+    ticket_number behind = {}; // once released: it goes right after the entries up to this one
 
-    static void fields(auto& m, auto& f) { f(2, m.lane); }
+    static void fields(auto& m, auto& f) { f(2, m.lane)(3, m.behind); }
 
     friend bool operator==(const place&, const place&) = default;
   };
@@ -37,7 +39,7 @@ public:
     for (const auto& [ticket, p] : all_) {
       ++waiting_[p.lane];
       if (!away(ticket))
-        present_of(p.lane).insert(ticket);
+        arrive(ticket, p);
     }
   }
 
@@ -102,15 +104,39 @@ public:
   void others_begin(std::vector<std::uint64_t>& turns) { begin(0, turns, false); }
 
   void leave(ticket_number t) {
-    if (auto found = all_.find(t); found != all_.end())
+    if (auto found = all_.find(t); found != all_.end()) {
       present_of(found->second.lane).erase(t);
+      released_.erase({found->second.behind, t});
+    }
+  }
+
+  /// An entry of an overflow lane goes after those up to `last`, as if it had just joined.
+  void release(ticket_number t, ticket_number last) {
+    auto& p = all_.at(t);
+    p.behind = last;
+    if (present_of(p.lane).contains(t))
+      arrive(t, p);
+  }
+
+  bool is_released(ticket_number t) const { return has(t) && all_.at(t).behind; }
+
+  /// Whether a released entry is present.
+  bool has_released() const { return !released_.empty(); }
+
+  /// The first released entry that is present, if it goes before these.
+  std::optional<ticket_number> released_before(std::initializer_list<std::optional<ticket_number>> others) const {
+    if (released_.empty())
+      return std::nullopt;
+    auto [behind, t] = *released_.begin();
+    bool is_first = std::ranges::all_of(others, [behind](auto other) { return !other || *other > behind; });
+    return is_first ? std::optional{t} : std::nullopt;
   }
 
   /// From an absence.
   void come_back(ticket_number t, std::vector<std::uint64_t>& turns, bool others_wait) {
     auto lane = all_.at(t).lane;
     begin(lane, turns, others_wait);
-    present_of(lane).insert(t);
+    arrive(t, all_.at(t));
   }
 
   void end(ticket_number t) {
@@ -127,11 +153,13 @@ public:
     if (found == all_.end())
       return;
     auto place = found->second;
+    if (place.behind) // it has the place that it has drawn
+      place.behind = to;
     end(from);
     all_.emplace(to, place);
     ++waiting_[place.lane];
     if (!is_away)
-      present_of(place.lane).insert(to);
+      arrive(to, place);
     changed_.insert(to);
   }
 
@@ -193,6 +221,12 @@ private:
     return present_[lane - 1];
   }
 
+  void arrive(ticket_number t, const place& p) {
+    present_of(p.lane).insert(t);
+    if (p.behind)
+      released_.emplace(p.behind, t);
+  }
+
   bool is_waited_in(std::uint32_t lane) const { return lane <= present_.size() && !present_[lane - 1].empty(); }
 
   void begin(std::uint32_t lane, std::vector<std::uint64_t>& turns, bool others_wait) {
@@ -212,7 +246,8 @@ private:
 
   std::map<ticket_number, place> all_; // who wait there, also those away
   std::vector<std::set<ticket_number>> present_;
-  std::map<std::uint32_t, std::uint32_t> waiting_; // by lane
+  std::set<std::pair<ticket_number, ticket_number>> released_; // of those, by `behind`
+  std::map<std::uint32_t, std::uint32_t> waiting_;             // by lane
   std::vector<std::uint32_t> weights_;
   std::set<ticket_number> changed_; // not replicated
 };

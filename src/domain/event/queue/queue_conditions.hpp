@@ -28,6 +28,9 @@ struct queue_conditions {
   ticket_number last_before_phase;   // the last one of earlier sale phases
   log_time earliest_resumption{};    // of suspended timeouts
   std::optional<seat_supply> supply; // empty: the event does not admit by stock
+  std::uint32_t free_seats = 0;      // these two without extras
+  std::uint32_t held_seats = 0;
+  std::uint32_t seats_per_buyer = 1;
 };
 
 } // namespace sluice::domain

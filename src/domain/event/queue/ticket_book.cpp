@@ -134,6 +134,11 @@ void ticket_book::set_client(ticket_number t, const client_row& client) {
     rows.resize(rows.size() - client_row::bytes);
   if (rows.empty())
     rows.shrink_to_fit();
+  if (auto& seats = chunk.seats; client.seats > 0 || row_of(t) < seats.size()) {
+    seats.resize(std::max<std::size_t>(seats.size(), row_of(t) + 1));
+    seats[row_of(t)] = static_cast<char>(client.seats);
+    seats.resize(seats.find_last_not_of('\0') + 1);
+  }
 }
 
 std::vector<std::pair<std::uint32_t, std::shared_ptr<const ticket_chunk>>> ticket_book::take_changed() {
@@ -176,7 +181,7 @@ std::size_t ticket_book::bytes() const {
   for (const auto& chunk : chunks_)
     total += sizeof(ticket_chunk) + chunk->states.capacity() + 4 * chunk->joined_ms.capacity() +
              2 * chunk->joined_high.capacity() + 4 * chunk->user_ends.capacity() + chunk->users.capacity() +
-             chunk->clients.capacity() + 4 * chunk->formers.capacity();
+             chunk->clients.capacity() + chunk->seats.capacity() + 4 * chunk->formers.capacity();
   return total;
 }
 

@@ -30,6 +30,7 @@ struct ticket_chunk {
   std::string clients = {};                // a `client_row` each, up to the last one that is known
   std::string reasons = {};                // an `end_reason` each, up to the last one that has one
   std::vector<std::uint32_t> formers = {}; // of rows that a stepped draw has filled: the row that has their user
+  std::string seats = {};                  // `client_row::seats`, up to the last one that has any
 
   client_row client_at(std::uint32_t row) const {
     auto at = std::size_t{row} * client_row::bytes;
@@ -37,7 +38,8 @@ struct ticket_chunk {
       return {};
     auto byte = [&](std::size_t i) { return std::uint32_t{static_cast<std::uint8_t>(clients[at + i])}; };
     return {byte(0) | byte(1) << 8U | byte(2) << 16U | byte(3) << 24U,
-            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U), static_cast<std::uint8_t>(byte(6))};
+            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U), static_cast<std::uint8_t>(byte(6)),
+            static_cast<std::uint8_t>(row < seats.size() ? seats[row] : 0)};
   }
 
   /// Empty if the row is reserved, or has a former one.
@@ -52,7 +54,7 @@ struct ticket_chunk {
 
   static void fields(auto& m, auto& f) {
     f(1, m.first_joined).bytes(2, m.states)(3, m.joined_ms)(4, m.user_ends).bytes(5, m.users)(6, m.joined_high);
-    f.bytes(7, m.clients).bytes(8, m.reasons)(9, m.formers);
+    f.bytes(7, m.clients).bytes(8, m.reasons)(9, m.formers).bytes(10, m.seats);
   }
 
   friend bool operator==(const ticket_chunk&, const ticket_chunk&) = default;

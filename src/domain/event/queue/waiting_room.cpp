@@ -6,6 +6,7 @@
 #include "domain/model/queue/lot_table.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace sluice::domain {
@@ -17,6 +18,7 @@ waiting_room::waiting_room(ticket_book book, std::map<ticket_number, visit> visi
   for (const auto& [ticket, v] : visits_) {
     deadlines_.emplace(v.deadline, ticket);
     holders_ += v.holds ? 1 : 0;
+    spare_visits_ += v.takes_spare ? 1 : 0;
     seekers_ += seekers_of(ticket, v);
   }
   for (const auto& [ticket, party] : parties_.all())
@@ -68,7 +70,8 @@ std::uint32_t waiting_room::steered_rate() const {
 }
 
 waiting_room::joined waiting_room::join(std::string_view user, log_time now, bool may_pass,
-                                        const std::vector<std::string>& party, std::uint32_t lane) {
+                                        const std::vector<std::string>& party, std::uint32_t lane,
+                                        const overflow_pace& pace) {
   auto known = book_.find(user);
   if (known && !is_terminal(book_.state_of(known)))
     return {known, false, false};
@@ -91,10 +94,17 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
   }
   traffic{count_.rush}.joined(now, settings_.queue_above_per_minute);
   // Whoever waits goes first: only an empty line lets a newcomer through at once.
-  bool passes = may_pass && !is_overflow_lane(lane) && present() == 1 && room(now) > 0 && ripe(ticket) <= now;
+  bool is_next = is_overflow_lane(lane) ? pace && present() == 0 && lanes_.slowed() == 1
+                                        : present() == 1 && !lanes_.has_released();
+  bool passes = may_pass && is_next && room(now) > 0 && ripe(ticket, pace) <= now;
   if (passes)
-    admit(ticket, now);
+    admit(ticket, now, pace);
   return {ticket, true, passes};
+}
+
+void waiting_room::release(ticket_number t) {
+  lanes_.release(t, book_.last());
+  changed_visits_.insert(ticket_book::chunk_of(t));
 }
 
 bool waiting_room::counts_already(std::string_view user, std::string_view with) const {
@@ -163,7 +173,8 @@ std::vector<ended_ticket> waiting_room::expire_all() {
 }
 
 std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t most, bool counts_members,
-                                                 const std::function<bool(ticket_number)>& loses_turn) {
+                                                 const std::function<bool(ticket_number)>& loses_turn,
+                                                 const overflow_pace& pace) {
   std::vector<ticket_number> admitted;
   auto is_awaited = [this] { return count_.waiting > absent_.away(); };
   if (!is_awaited())
@@ -172,8 +183,8 @@ std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t mos
   std::size_t lost = 0;
   for (auto left = room(now); left > 0 && most > 0 && lost < lapses_max && is_awaited();) {
     move_head();
-    auto next = next_in_line();
-    if (!next || ripe(*next) > now)
+    auto next = next_in_line(pace);
+    if (!next || ripe(*next, pace) > now)
       break;
     if (loses_turn && loses_turn(*next)) {
       end(*next, ticket_state::expired);
@@ -183,7 +194,7 @@ std::vector<ticket_number> waiting_room::promote(log_time now, std::uint32_t mos
     --left;
     most -= std::min(most, counts_members ? people_of(*next) : 1);
     admitted.push_back(*next);
-    admit(*next, now);
+    admit(*next, now, pace);
   }
   if (!admitted.empty())
     last_batch_ = now;
@@ -313,7 +324,8 @@ const visit& waiting_room::claim(ticket_number t, entry_time now, const admissio
   auto ttl = delay + std::chrono::seconds{settings_.visit_seconds()};
   deadlines_.erase({v.deadline, t});
   bool frees_party = now.level >= queue_rules_level && parties_.others_with(t) > 0;
-  v = {true, now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party, limit_of(v, now.log + delay)};
+  v = {true,  now.log + ttl, id, now.wall, now.wall + ttl, false, v.served, frees_party, limit_of(v, now.log + delay),
+       false, v.takes_spare};
   deadlines_.emplace(v.deadline, t);
   book_.set_state(t, ticket_state::active);
   changed_visits_.insert(ticket_book::chunk_of(t));
@@ -425,7 +437,7 @@ bool waiting_room::is_full(bool for_overflow) const {
          count_.waiting - (for_overflow ? 0 : lanes_.waiting_in_overflow()) >= settings_.max_waiting_users;
 }
 
-std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass) const {
+std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass, const overflow_pace& pace) const {
   std::optional<log_time> next;
   if (!deadlines_.empty() && !count_.suspended.visits)
     keep_earliest(next, deadlines_.begin()->first);
@@ -438,11 +450,12 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass)
       if (first)
         keep_earliest(next, waiting_deadline(*first));
   }
-  auto passes = may_pass ? next_in_line() : std::nullopt;
-  if (passes && (active() < cap() || is_free_for_all())) {
+  auto passes = may_pass ? next_in_line(pace) : std::nullopt;
+  auto from = passes ? ripe(*passes, pace) : log_time::max();
+  if (from != log_time::max() && (active() < cap() || is_free_for_all())) {
     // One pulse a batch, however fast the credit trickles in.
     auto spaced = last_batch_ ? *last_batch_ + milliseconds{settings_.batch_ms} : now;
-    keep_earliest(next, std::max({is_free_for_all() ? now : flow_.next(now), spaced, ripe(*passes)}));
+    keep_earliest(next, std::max({is_free_for_all() ? now : flow_.next(now), spaced, from}));
   }
   return next;
 }
@@ -533,12 +546,14 @@ std::uint32_t waiting_room::room(log_time now) const {
   return active() >= cap() ? 0 : std::min(flow_.available(now), cap() - active());
 }
 
-log_time waiting_room::ripe(ticket_number t) const {
+log_time waiting_room::ripe(ticket_number t, const overflow_pace& pace) const {
   bool all_queue = !is_free_for_all() && (settings_.mode == admission_mode::always || count_.rush.queues);
   auto from = all_queue ? book_.joined(t) + milliseconds{settings_.batch_ms} : log_time{};
   auto lane = lanes_.lane_of(t);
   if (!is_overflow_lane(lane) || is_free_for_all())
     return from;
+  if (pace)
+    return lanes_.is_released(t) ? from : std::max(from, pace(t));
   const auto& admitted = count_.overflow_admitted;
   log_time last{milliseconds{admitted.empty() ? 0 : admitted[lane - first_overflow_lane]}};
   return std::max(from, std::max(book_.joined(t), last) + overflow_interval_);
@@ -566,21 +581,27 @@ void waiting_room::move_head() {
   count_.head = first_present().value_or(ticket_number{book_.last().value + 1});
 }
 
-std::optional<ticket_number> waiting_room::next_in_line() const {
+std::optional<ticket_number> waiting_room::next_in_line(const overflow_pace& pace) const {
   if (!absent_.back().empty())
     return *absent_.back().begin();
-  if (auto other = lanes_.next(count_.turns, others() > 0))
+  auto other = lanes_.next(count_.turns, others() > 0);
+  if (auto released = lanes_.has_released() ? lanes_.released_before({other, first_present()}) : std::nullopt)
+    return released;
+  if (other)
     return other;
   if (others() > 0 || lanes_.slowed() == 0)
     return first_present();
-  std::optional<ticket_number> soonest;
-  for (auto lane = first_overflow_lane; lane < first_overflow_lane + overflow_lanes; ++lane)
-    if (lanes_.present_in(lane) > 0 && (!soonest || ripe(lanes_.first_in(lane)) < ripe(*soonest)))
-      soonest = lanes_.first_in(lane);
-  return soonest;
+  auto rank = [&](std::uint32_t lane) { // the lanes take spare stock in turn
+    const auto& admitted = count_.overflow_admitted;
+    return std::pair{ripe(lanes_.first_in(lane), pace),
+                     pace && !admitted.empty() ? admitted[lane - first_overflow_lane] : 0};
+  };
+  auto awaited = std::views::iota(first_overflow_lane, first_overflow_lane + overflow_lanes) |
+                 std::views::filter([this](std::uint32_t lane) { return lanes_.present_in(lane) > 0; });
+  return lanes_.first_in(*std::ranges::min_element(awaited, {}, rank));
 }
 
-void waiting_room::admit(ticket_number t, log_time now) {
+void waiting_room::admit(ticket_number t, log_time now, const overflow_pace& pace) {
   if (!is_free_for_all()) {
     flow_.take(now, 1);
     count_.flow = flow_.saved();
@@ -591,11 +612,15 @@ void waiting_room::admit(ticket_number t, log_time now) {
   ++count_.admitted_total;
   turnover_.admitted.push_back(t);
   auto lane = lanes_.lane_of(t);
-  for (auto away = absent_.first_ahead(lane); away && *away < t; away = absent_.first_ahead(lane))
+  bool is_by_share = pace && is_overflow_lane(lane); // not in the lane's order, so nobody there has missed a turn
+  bool takes_spare = is_by_share && !lanes_.is_released(t);
+  for (auto away = absent_.first_ahead(lane); !is_by_share && away && *away < t; away = absent_.first_ahead(lane))
     pass(*away, now);
   if (is_overflow_lane(lane)) {
-    count_.overflow_admitted.resize(overflow_lanes);
-    count_.overflow_admitted[lane - first_overflow_lane] = now.time_since_epoch().count();
+    auto& admitted = count_.overflow_admitted;
+    admitted.resize(overflow_lanes);
+    std::int64_t time = now.time_since_epoch().count();
+    admitted[lane - first_overflow_lane] = is_by_share ? std::max(time, std::ranges::max(admitted) + 1) : time;
   } else if (lanes_.is_used()) {
     lanes_.count_turn(t, count_.turns);
   }
@@ -607,7 +632,8 @@ void waiting_room::admit(ticket_number t, log_time now) {
   }
   absent_.end(t);
   auto deadline = now + std::chrono::seconds{settings_.claim_window_seconds};
-  visits_.emplace(t, visit{false, deadline, {}, {}, {}, false});
+  visits_.emplace(t, visit{.deadline = deadline, .takes_spare = takes_spare});
+  spare_visits_ += takes_spare ? 1 : 0;
   deadlines_.emplace(deadline, t);
   book_.set_state(t, ticket_state::admitted);
   changed_visits_.insert(ticket_book::chunk_of(t));
@@ -619,6 +645,7 @@ void waiting_room::drop_visit(ticket_number t) {
   SLUICE_ASSERT(found != visits_.end(), "a ticket inside has no visit");
   deadlines_.erase({found->second.deadline, t});
   holders_ -= found->second.holds ? 1 : 0;
+  spare_visits_ -= found->second.takes_spare ? 1 : 0;
   seekers_ -= seekers_of(t, found->second);
   visits_.erase(found);
   turnover_.vacated.push_back(t);

@@ -39,14 +39,19 @@ struct visit {
   // The rest since feature level 6.
   std::optional<log_time> limit = std::nullopt; // no renewal moves the deadline beyond it
   bool is_ending = false;                       // it is not renewed, and completes at its deadline
+  bool takes_spare = false;                     // it was admitted beyond its client's share; since feature level 9
 
   static void fields(auto& m, auto& f) {
     f(2, m.claimed)(3, m.deadline).unless(admission_id{}, 4, m.id)(5, m.claimed_at)(6, m.expires_at)(7, m.holds);
-    f(8, m.served)(9, m.frees_party)(10, m.limit)(11, m.is_ending);
+    f(8, m.served)(9, m.frees_party)(10, m.limit)(11, m.is_ending)(12, m.takes_spare);
   }
 
   friend bool operator==(const visit&, const visit&) = default;
 };
+
+/// From when on there is spare stock for an entry of an overflow lane: now at the earliest, or `log_time::max()`.
+/// Below `share_level` it is empty, and each overflow lane admits one entry per interval.
+using overflow_pace = std::function<log_time(ticket_number)>;
 
 struct ended_ticket {
   ticket_number ticket;
@@ -129,7 +134,9 @@ public:
 
   /// `may_pass`: the event lets people through now. `others`: who came with them, and have no ticket of their own.
   joined join(std::string_view user, log_time now, bool may_pass, const std::vector<std::string>& others = {},
-              std::uint32_t lane = 0);
+              std::uint32_t lane = 0, const overflow_pace& pace = {});
+  /// An entry of an overflow lane is admitted as if it had just joined without one.
+  void release(ticket_number t);
 
   /// Has a place, in a party or alone, or had one that was served; not with this friend, whose visit is over.
   bool counts_already(std::string_view user, std::string_view with) const;
@@ -159,7 +166,8 @@ public:
   /// With `counts_members`, `most` is in people, and the last party may exceed it.
   /// Up to `lapses_max` of those for whom `loses_turn` holds expire instead, and use none of the rate.
   std::vector<ticket_number> promote(log_time now, std::uint32_t most = everybody, bool counts_members = false,
-                                     const std::function<bool(ticket_number)>& loses_turn = {});
+                                     const std::function<bool(ticket_number)>& loses_turn = {},
+                                     const overflow_pace& pace = {});
   /// How many tickets `promote` would admit for so many people. An estimate with lanes, and far from the front.
   std::uint32_t tickets_for(std::uint32_t people) const;
 
@@ -218,7 +226,7 @@ public:
     lanes_.set_weights(std::move(weights));
   }
 
-  /// Overflow lanes go last, and each admits one entry per interval.
+  /// See `overflow_pace`.
   void set_overflow_interval(milliseconds interval) { overflow_interval_ = interval; }
 
   /// By overflow lane: in how many milliseconds its pace lets the next one in. Empty if nobody is present there.
@@ -227,7 +235,13 @@ public:
   /// Those who wait, and are neither away nor in an overflow lane.
   std::uint32_t present() const { return count_.waiting - absent_.away() - lanes_.slowed(); }
 
+  /// `maxActiveUsers`.
+  std::uint32_t cap() const;
+
   std::uint32_t active() const { return static_cast<std::uint32_t>(visits_.size()); }
+
+  /// Those inside who were admitted beyond their clients' shares.
+  std::uint32_t spare_visits() const { return spare_visits_; }
 
   /// Those inside who hold seats or pay for some.
   std::uint32_t holders() const { return holders_; }
@@ -239,7 +253,7 @@ public:
   bool is_full(bool for_overflow = false) const;
 
   /// When something is due: a lapse, or (while people may pass) the next batch.
-  std::optional<log_time> next_deadline(log_time now, bool may_pass) const;
+  std::optional<log_time> next_deadline(log_time now, bool may_pass, const overflow_pace& pace = {}) const;
 
   /// When the ticket's present state ends by itself; empty once it ended.
   /// A suspended timeout counts as if it began afresh at `resumption`.
@@ -268,8 +282,6 @@ public:
   std::set<std::uint32_t> take_changed_visits();
 
 private:
-  std::uint32_t cap() const;
-
   bool is_free_for_all() const { return settings_.mode == admission_mode::off; }
 
   /// Who waits in no lane and is neither away nor back.
@@ -279,10 +291,10 @@ private:
 
   /// From `head` on, the first of those.
   std::optional<ticket_number> first_present() const;
-  std::optional<ticket_number> next_in_line() const;
+  std::optional<ticket_number> next_in_line(const overflow_pace& pace) const;
   void move_head();
   /// From when on the ticket may pass: where everybody queues, not before the next batch.
-  log_time ripe(ticket_number t) const;
+  log_time ripe(ticket_number t, const overflow_pace& pace = {}) const;
   std::uint32_t room(log_time now) const;
   std::uint32_t people_of(ticket_number t) const;
   std::uint32_t seekers_of(ticket_number t, const visit& v) const;
@@ -296,7 +308,7 @@ private:
   /// Gives the visit its full time from now, up to its limit. False: it has that already.
   bool restart(ticket_number t, visit& v, entry_time now);
   void move_deadline(ticket_number t, visit& v, entry_time now, log_time deadline);
-  void admit(ticket_number t, log_time now);
+  void admit(ticket_number t, log_time now, const overflow_pace& pace);
   /// Starts the timeout of a ticket that is away.
   void pass(ticket_number t, log_time now);
   void expire_waiting(log_time now, std::vector<ended_ticket>& ended);
@@ -309,6 +321,7 @@ private:
   std::set<std::pair<log_time, ticket_number>> deadlines_; // of visits_
   std::uint32_t holders_ = 0;                              // among them
   std::uint32_t seekers_ = 0;
+  std::uint32_t spare_visits_ = 0;
   std::uint32_t members_waiting_ = 0; // of parties, without their leaders
   counters count_;
   outflow flow_;

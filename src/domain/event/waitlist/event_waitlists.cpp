@@ -274,7 +274,7 @@ std::optional<refusal> event_waitlists::claim_public_stock(const event_context& 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
 bool event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book,
-                            const inventory& stock, milliseconds delay) {
+                            const inventory& stock, wall_time slowed_until) {
   const auto& c = t.command;
   auto list = list_named(ctx.placed(), c.wish);
   auto answer = earlier_entry(t, list);
@@ -287,8 +287,7 @@ bool event_waitlists::enrol(event_context& ctx, const list_user& t, event_phase 
     return false;
   }
   waiting_entry entry{{}, t.user, *list, c.wish, c.hold, ctx.now().wall};
-  if (delay.count() > 0)
-    entry.slowed_until = ctx.now().wall + delay;
+  entry.slowed_until = slowed_until;
   const auto& made = state_.lists.add(std::move(entry));
   record_entry(ctx, moved_record(made));
   ctx.respond(waiting_list_reply{{lists().listed(made.number)}, true});

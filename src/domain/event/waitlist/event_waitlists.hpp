@@ -72,9 +72,9 @@ public:
 
   // Entries
 
-  /// A new entry gets no offer for `delay`. False: there is no new entry.
+  /// See `waiting_entry::slowed_until`. False: there is no new entry.
   bool enrol(event_context& ctx, const list_user& t, event_phase phase, const ticket_book& book, const inventory& stock,
-             milliseconds delay = {});
+             wall_time slowed_until);
   /// Whether the areas in `with` are in the cluster of the awaited one, whose lists take their turns in one order.
   bool has_related_areas(const event_context& ctx, const stock_layout& layout, const join_waiting_list& c) const;
   void edit(event_context& ctx, const list_user& t, const waiting_lists::screen& screen);

@@ -85,6 +85,10 @@ void waiting_lists::screened_pass::advance(stock_pool& p, std::size_t& rows, std
       auto is_earlier = [&](const auto& other) { return other.first != p.id && other.second < number; };
       if (e.wish.quantity > left || std::ranges::any_of(linked, is_earlier) || !users.insert(e.user).second)
         return;
+      // What is left of a share, and of the spare stock, is known only when an attempt has ended.
+      auto is_slowed = [this](const attempt& a) { return lists_.entries_.at(a.entry).is_slowed(); };
+      if (e.is_slowed() && lists_.level_ >= share_level && std::ranges::any_of(taken.attempts, is_slowed))
+        return;
       if (p.cluster != 0) // it can change the stock of all linked pools, so they wait as if for an earlier entry
         linked[list_id{}] = entry_number{};
       left -= e.wish.quantity;

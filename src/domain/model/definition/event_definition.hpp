@@ -456,7 +456,7 @@ struct event_definition {
   bool internal_tokens = false;
   contact_policy buyer_name = contact_policy::off;
   wording_style wording = wording_style::tickets;
-  bool fair_share = false; // see fair_share.hpp
+  bool fair_share = false; // of records; an event file's default is true. See fair_share.hpp
   // These are texts.
   std::string identity_key;   // PEM; whose signatures count under `signed`
   identity_provider provider; // more keys, and the claims that tokens must have
@@ -497,11 +497,6 @@ struct event_definition {
 
   /// The organiser's site or identity provider says who a user is.
   bool has_verified_users() const { return identity == identity_mode::keyed || identity == identity_mode::signed_; }
-
-  challenge_policy effective_challenge() const {
-    bool is_implied = fair_share && !has_verified_users(); // the score judges by address
-    return is_implied && challenge == challenge_policy::never ? challenge_policy::on_score : challenge;
-  }
 
   bool pays_externally() const { return payment == external_payment; }
 
@@ -631,8 +626,7 @@ inline constexpr setting<event_definition> event_table[] = {
         .omitted_by_default(),
     flag<&event_definition::fair_share>(
         38, "fairShare",
-        "whether an address, a network or a login that takes more than its share waits in a slow lane; it also "
-        "challenges suspected bots, and limits wrong access codes")
+        "whether an address, a network or a login gets only spare stock beyond its share; it also limits wrong access codes")
         .since(clients_level)
         .omitted_by_default(),
 };

@@ -16,11 +16,26 @@ constexpr bool is_overflow_lane(std::uint32_t lane) {
   return lane >= first_overflow_lane;
 }
 
-/// In queue entries; `client_table` says which of them count. All are 0 without `fairShare`.
+/// The lane whose earlier entries go before an entry of this one. The order within an overflow lane depends on the clients, which the
+/// feed does not show.
+constexpr std::uint8_t lane_ahead_of(std::uint8_t lane) {
+  return is_overflow_lane(lane) ? 0 : lane;
+}
+
+/// Seats that were held or bought keep stock from being spare for this long.
+constexpr std::chrono::hours demand_memory{1};
+
+/// `client_table` says what counts. All are 0 without `fairShare`.
 struct allowance {
+  // In front of another site, a visit counts as one seat.
+  std::uint64_t order = 0; // the seats that one queue entry can get
+  std::uint64_t address_seats = 0;
+  std::uint64_t network_seats = 0;
+  std::uint32_t per_user = 0; // visits that hold without booking
+  milliseconds period{};      // after which spare stock returns
+  // In entries: for the passes of a gate, the length of waiting lists, and the queue below `share_level`.
   std::uint32_t per_address = 0;
   std::uint32_t per_network = 0;
-  std::uint32_t per_user = 0;
   milliseconds interval{}; // between two admissions from one overflow lane
 
   explicit operator bool() const { return per_address > 0; }

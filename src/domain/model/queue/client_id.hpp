@@ -24,23 +24,26 @@ struct client_id {
   friend auto operator<=>(const client_id&, const client_id&) = default;
 };
 
-/// What the queue table keeps of an entry's client, in `bytes` bytes.
+/// What the queue table keeps of an entry's client, in `bytes` bytes and one for `seats`.
 struct client_row {
   static constexpr std::uint32_t bytes = 7;
+  static constexpr std::uint8_t seats_max = 255; // or more
 
   enum flag : std::uint8_t {
     user = 1,
     live = 2,
-    slowed = 4, // waits in an overflow lane
+    slowed = 4, // waits in an overflow lane, and has not been released
     has_held = 8,
     has_bought = 16,
-    listed = 32, // has a live entry on a waiting list
-    proxy = 64,  // the address is probably a proxy's, and has no allowance
+    listed = 32,           // has a live entry on a waiting list
+    proxy = 64,            // the address is probably a proxy's, and has no allowance
+    listed_in_share = 128, // that entry on a list counts against the client's share
   };
 
   std::uint32_t network = 0;
   std::uint16_t host = 0;
   std::uint8_t flags = 0;
+  std::uint8_t seats = 0; // the most that it has had at once, held and bought; 0: none, or unknown
 
   explicit operator bool() const { return network != 0; }
 
@@ -51,7 +54,7 @@ struct client_row {
   void set(flag f, bool is_on = true) { flags = static_cast<std::uint8_t>(is_on ? flags | f : flags & ~f); }
 
   /// Once its queue entry is no longer live.
-  client_row ended() const { return {network, host, static_cast<std::uint8_t>(flags & ~(live | slowed))}; }
+  client_row ended() const { return {network, host, static_cast<std::uint8_t>(flags & ~(live | slowed)), seats}; }
 
   friend bool operator==(const client_row&, const client_row&) = default;
 };

@@ -99,6 +99,7 @@ struct entry_stock {
   ticket_number entry;
   std::optional<std::uint32_t> held = {}; // admissions; 0 if it holds only extras
   bool has_bought = false;
+  std::uint32_t seats = 0; // admissions, held and bought, and at least 1; since `share_level`
 
   friend bool operator==(const entry_stock&, const entry_stock&) = default;
 };

@@ -20,7 +20,7 @@ struct join {
   std::vector<std::string> groups = {}; // buyer groups by the claims of the signed identity; since feature level 5
   std::vector<claim_value> claims = {}; // see `report_claims`
   client_id client = {};
-  bool is_through_proxy = false; // `client` is probably a proxy, so it has no allowance
+  bool is_through_proxy = false; // `client` is probably a proxy, or is a local test, so no share applies
 
   static constexpr std::uint32_t wire_number = 5;
 

@@ -171,8 +171,8 @@ struct waiting_entry {
   errc skipped_for = errc::ok;   // why the last attempt failed
   wall_time paused_until{};      // see `pause_offers`
   bool has_unseen_terms = false; // its area has other times or credits than the user has accepted
-  wall_time slowed_until{};      // over its allowance: it gets no offer before then, or while others wait
-  bool is_signed_out = false;    // by staff, and the user has not been seen since
+  wall_time slowed_until{}; // set if its client was over its share; a later time than the join only below `share_level`
+  bool is_signed_out = false; // by staff, and the user has not been seen since
 
   bool is_slowed() const { return slowed_until != wall_time{}; }
 

@@ -445,7 +445,7 @@ void write_event(json::json_writer& w, const event_view& event, const plan_view&
     w.field("accessCodes", true);
   bool counts_devices =
       std::any_of(d.limits.begin(), d.limits.end(), [](const auto& l) { return l.per == domain::limit_scope::device; });
-  if (counts_devices || d.effective_challenge() != domain::challenge_policy::never)
+  if (counts_devices || d.challenge != domain::challenge_policy::never)
     w.field("looksForRobots", true);
   if (d.gate != domain::gate_mode::off)
     w.field("gate", true).field("gateFailsOpen", d.gate_when_down == domain::gate_failure::open);

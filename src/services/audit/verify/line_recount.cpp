@@ -1,6 +1,7 @@
 #include "services/audit/verify/line_recount.hpp"
 
 #include "base/core/overloaded.hpp"
+#include "domain/model/definition/fair_share.hpp"
 #include "domain/model/queue/lot_table.hpp"
 
 #include <algorithm>
@@ -44,9 +45,8 @@ void line_recount::take(wall_time at, const domain::fact& f) {
 
 void line_recount::let_in(wall_time at, ticket_number t) {
   auto& known = of(t);
-  auto& lane = present_[known.lane];
-  overtaken += lane.first().value_or(t.value) < t.value ? 1 : 0;
-  lane.erase(t.value);
+  overtaken += present_[domain::lane_ahead_of(known.lane)].first().value_or(t.value) < t.value ? 1 : 0;
+  present_[known.lane].erase(t.value);
   known.is_admitted = true;
   ++admitted;
   last_admitted = at;

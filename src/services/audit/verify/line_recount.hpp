@@ -19,7 +19,7 @@ public:
 
   std::uint64_t joined = 0;
   std::uint64_t admitted = 0;
-  std::uint64_t overtaken = 0; // let in past somebody of their lane who came earlier and was there
+  std::uint64_t overtaken = 0; // let in past somebody who came earlier and was there; see `lane_ahead_of`
   std::uint64_t left = 0;
   std::uint64_t expired = 0;
   std::uint64_t missed = 0; // let in, and did not come

@@ -33,7 +33,7 @@ void line_checker::compare(const entry_stamp& at, const domain::board_update& bo
       board.raffle.at == domain::raffle_state::stage::over)
     l.raffle = raffle_stage::over;
   if (std::exchange(l.may_be_postponed, false) && l.raffle == raffle_stage::over && has_raffle(l) && l.waiting > 0 &&
-      board.phase == domain::event_phase::prequeue)
+      board.raffle.at == domain::raffle_state::stage::closed)
     l.raffle = raffle_stage::awaits_draw;
   if (std::exchange(l.may_be_cold, false) && board.phase == domain::event_phase::scheduled)
     l.was_selling = false;

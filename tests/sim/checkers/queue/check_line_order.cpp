@@ -82,7 +82,8 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
     if (k == nullptr || k->state != ticket_state::waiting)
       return fail(at, event, "ticket " + std::to_string(t.value) + " was let through, but does not wait");
     check_order(at, event, *l, t);
-    for (std::uint32_t before = 1; l->away > 0 && before < t.value; ++before)
+    bool is_in_order = !domain::is_overflow_lane(k->lane) || at.level < domain::share_level;
+    for (std::uint32_t before = 1; is_in_order && l->away > 0 && before < t.value; ++before)
       if (auto& other = *l->at({before}); other.is_away && other.awaits_turn && other.lane == k->lane)
         pass(at, *l, other);
     const auto& a = l->definition->admission;
@@ -192,7 +193,8 @@ void line_checker::check_order(const entry_stamp& at, event_number event, line& 
     return fail(at, event, "ticket " + std::to_string(t.value) + " was let through while it is away");
   auto lane = l.at(t)->lane;
   if (domain::is_overflow_lane(lane)) {
-    if (present(l) > 0 || first_in(l, lane) != t)
+    auto first = first_in(l, 0); // client_checker has the rest of the later rule
+    if (at.level >= domain::share_level ? first && first < t : present(l) > 0 || first_in(l, lane) != t)
       fail(at, event, "ticket " + std::to_string(t.value) + " of an overflow lane has overtaken somebody");
     return;
   }

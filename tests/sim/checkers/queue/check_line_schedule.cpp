@@ -73,7 +73,9 @@ void line_checker::defined(const entry_stamp& at, event_number event, line& l, c
       l.raffle = raffle_stage::over;
     else if (is_opened_by_definition && !needs_draw)
       l.may_have_opened = true;
-    if (l.defined_at == at.index && due(before, at.wall).opens_after(at.wall))
+    bool was_closed_cold =
+        l.flags.closed && !l.flags_before.closed && before.warm_up == domain::warm_up_policy::require;
+    if (was_closed_cold || (l.defined_at == at.index && due(before, at.wall).opens_after(at.wall)))
       l.may_be_postponed = true;
     if (d->warm_up == domain::warm_up_policy::require && is_selling(event, l, at.wall) != l.was_selling)
       l.may_be_cold = l.was_selling = true;

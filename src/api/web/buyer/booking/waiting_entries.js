@@ -6,7 +6,7 @@ import { currentTerms } from '../courses/seen_terms.js';
 import { areaFacts } from '../purchase/area_row.js';
 import { button, el, every, say, setText } from '../ui/dom.js';
 import { itemText } from './order_text.js';
-import { count, moment, t } from '../ui/format.js';
+import { count, t } from '../ui/format.js';
 import { byId, hasCourses, nameOf } from '../items.js';
 import { askFirst } from '../ui/parts.js';
 import { explain } from '../ui/problems.js';
@@ -131,7 +131,7 @@ export function waitingEntries(event, { token, signal, box, onRead, offers }) {
     const given = entry.give?.items.map((item) => itemText(item, event).what).join('; ');
     const out = askFirst(t('Leave the waiting list'), { question: t('Leave? You lose your position.'), keep: t('Stay'), sure: t('Yes, leave'), act: () => leave(entry), danger: false });
     const delay = entry.slowedUntil
-      ? t('Many people have joined from your network, so others get their offers first, and you get none before {time}.', { time: moment(entry.slowedUntil) })
+      ? t('Many people have joined from your network, so others may get their offers first.')
       : entry.skippedFor && t('You were passed over, and keep your position. {reason}', { reason: entry.blockedBy ? '' : explain({ code: entry.skippedFor }).text });
     const skipped = delay && el('p', { class: 'small conflict', text: delay });
     const isPaused = given && entry.termsChanged;
