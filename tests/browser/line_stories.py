@@ -28,8 +28,6 @@ NOTE_HEADINGS = """window.titles = {};
 
 
 class Line(PageTest):
-    options = ("--trusted-proxy", "127.0.0.1")
-
     def crowd(self, ahead):
         """Somebody is inside, `ahead` others wait; returns their tokens in order."""
         self.sell(SMALL)

@@ -9,7 +9,7 @@ import pathlib
 import unittest
 
 import webdriver
-from page_case import main
+from page_case import World, main
 
 
 def stories():
@@ -25,4 +25,5 @@ def stories():
 if __name__ == "__main__":
     for name, value in stories():
         assert globals().setdefault(name, value) is value, f"two classes of stories are named {name}"
+    World.options = ("--trusted-proxy", "127.0.0.1")  # so that a story can give the browser another address
     main(webdriver.missing())

@@ -59,7 +59,7 @@ class EdgeCase(Case):
         cls.node = cls.make_node(*cls.OPTIONS, provider=cls.provider).start()
 
     def put(self, event, **more):
-        self.node.put_event(definition(event, **more))
+        self.node.put_event(definition(event, fairShare=False, **more))
         return f"/api/v1/events/{event}"
 
     def ctl(self, *words):

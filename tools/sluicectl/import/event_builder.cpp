@@ -337,6 +337,7 @@ domain::event_definition described_event(const import_options& options, const st
   d.venue = options.venue;
   d.sale_closes_at = d.starts_at = options.starts_at;
   d.identity = domain::identity_mode::anonymous;
+  d.fair_share = true;
   d.time_zone = options.time_zone;
   d.local_date = json::local_date(d.starts_at, d.time_zone);
   d.currency = options.currency;
