@@ -168,11 +168,11 @@ private:
   void quiet_moment() {
     int new_events = run_.settings.payments.has_accounts ? 4 : 1; // one for each way to pay, and each sends notes
     new_events += checkers_.sales.is_active() ? 1 : 0;
-    auto has_offer = [this](event_number event) { return checkers_.sales.lists.offered(event) > 0; };
-    for (int i = 0; i < 120 && going() && std::ranges::any_of(checkers_.events(), has_offer); ++i)
-      until(run_.time.now() + second); // stock becomes spare for slowed entries of waiting lists at about this time
-    for (int i = 0; i < 1'000 * new_events && going() && home_.is_at_work(); ++i)
-      until(run_.time.now() + 10 * ms);
+    auto has_offers = [this] { // stock becomes spare for slowed entries of waiting lists at about this time
+      return std::ranges::any_of(checkers_.events(), [this](auto e) { return checkers_.sales.lists.offered(e) > 0; });
+    };
+    for (int i = 0; i < 1'000 * new_events && going() && (has_offers() || home_.is_at_work()); ++i)
+      until(run_.time.now() + (has_offers() ? second : 10 * ms));
   }
 
   void reckon() {

@@ -193,6 +193,20 @@ TEST_CASE_METHOD(sale, "share: moving up before a raffle wins no place in it", "
   CHECK(is_in(drawn) == (drawn.value - entrants.value <= 10));
 }
 
+TEST_CASE_METHOD(sale, "share: entries that have waited for days do not renew it", "[domain][clients]") {
+  file.sale_opens_at = now.wall + 30h;
+  file.pre_queue_seconds = file.admission.waiting_ttl_seconds = 40 * 3'600;
+  apply();
+  auto first = joins(carrier).ticket;
+  auto second = joins_slowed(carrier);
+  wait(26h);
+  wait(4h);
+  wait(1s);
+  buys(first, 6);
+  wait(1s);
+  CHECK_FALSE(is_in(second));
+}
+
 TEST_CASE_METHOD(sale, "share: entries that were slowed at level 8 get spare stock", "[domain][clients]") {
   now.level = clients_level;
   apply();
@@ -252,6 +266,19 @@ TEST_CASE_METHOD(sold_out, "share: it also holds for returned seats", "[domain][
   CHECK(stock().held == 12);
   returns(10);
   CHECK(stock().held == 12); // twelve are asked for already
+}
+
+TEST_CASE_METHOD(sold_out, "share: entries that have been listed for days do not renew it", "[domain][clients]") {
+  for (int n = 0; n < 5; ++n)
+    lists(carrier, 6);
+  std::vector people{lists(campus, 6), lists(stranger(), 6)};
+  wait(26h);
+  returns(1);
+  const auto first = *the_event().head().waitlists.lists.find({1});
+  get<done>(queue, leave_waiting_list{first.user, first.number}); // declines
+  returns(1);
+  CHECK(has_offer(people[0]));
+  CHECK(has_offer(people[1]));
 }
 
 TEST_CASE_METHOD(sold_out, "share: a slowed entry of a waiting list gets seats once they are spare",

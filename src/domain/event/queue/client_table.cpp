@@ -88,7 +88,10 @@ ticket_number client_table::next_to_release(const ticket_book& book, std::uint32
   if (slowed == slowed_.end())
     return {};
   bool is_full = seats_used({network}, allowed) + allowed.order > allowed.network_seats;
-  for (auto t : slowed->second.firsts) { // a network with room has few addresses without any
+  // An entry from yesterday is forgotten as soon as it has bought, so such entries would take one share after the other.
+  const auto& firsts = slowed->second.firsts;
+  for (auto t :
+       std::ranges::subrange(firsts.upper_bound(state_.forgotten), firsts.end())) { // few are over their shares
     auto client = book.client_of(t).client();
     if (is_within_share(client, allowed, allowed.order))
       return t;

@@ -15,7 +15,9 @@ void event_queue::set_allowance(const event_definition& d) {
 // ---- the queue ------------------------------------------------------------------------------------------------------
 
 void event_queue::release_slowed(const event_context& ctx) {
-  for (auto t : clients_.release(room_.book(), ctx.is_active(share_level) ? allowance_ : allowance{}))
+  // During a draw, a script could give up a bad place for the next entry's lot. The opening reviews all networks.
+  bool may_release = ctx.is_active(share_level) && !is_renumbering();
+  for (auto t : clients_.release(room_.book(), may_release ? allowance_ : allowance{}))
     room_.release(t);
 }
 
@@ -82,7 +84,8 @@ bool event_queue::may_offer(const event_context& ctx, const queue_conditions& sa
     return ctx.now().wall >= entry.slowed_until && !others_wait;
   auto row = book().client_of(entry.hold.queue_entry());
   auto seats = std::min<std::uint64_t>(allowance_.order, std::uint64_t{row.seats} + entry.wish.quantity);
-  if (clients_.is_within_share(row.client(), allowance_, seats, row))
+  bool is_remembered = entry.hold.queue_entry() > clients_.state().forgotten; // or its seats would not count
+  if (is_remembered && clients_.is_within_share(row.client(), allowance_, seats, row))
     return true;
   auto now = ctx.now().log;
   auto at = spare_.available_at(now, supply_of(sale), entry.wish.quantity + room_.spare_visits() * allowance_.order);
