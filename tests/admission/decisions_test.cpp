@@ -9,23 +9,6 @@ using namespace sluice;
 using namespace sluice::admission;
 using namespace std::chrono_literals;
 
-TEST_CASE("admission: nobody is marked as away for 30 s after a node became unreachable", "[admission]") {
-  constexpr node_id a{1};
-  constexpr node_id b{2};
-  time_point start{1h};
-  reconnect_grace grace;
-  CHECK_FALSE(grace.update(start, {a, b}));
-  CHECK(grace.update(start + 1ms, {a})); // however soon the next step comes
-
-  SECTION("it stays away") {
-    CHECK(grace.update(start + 29s, {a}));
-    CHECK_FALSE(grace.update(start + 30s, {a}));
-  }
-  SECTION("it returns") {
-    CHECK_FALSE(grace.update(start + 2s, {a, b}));
-  }
-}
-
 TEST_CASE("admission: the node that saw a visitor last counts", "[admission]") {
   std::string shortest = "\xFF\xFF\xFF";
   merge_silences(shortest, "\x05\xC8");

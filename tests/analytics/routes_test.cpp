@@ -108,8 +108,6 @@ TEST_CASE("limiting factor: a full room names the setting that keeps its places 
   sale.idle = 40;
   CHECK(setting() == "activeTtlSeconds");
   sale.unclaimed = 45;
-  CHECK(setting() == "awayAfterSeconds");
-  sale.admission.away_after_seconds = 30;
   CHECK(setting() == "claimWindowSeconds");
   CHECK(views::limiting_setting(sale, views::limiting_factor::rate) == "usersPerMinute");
   CHECK(views::limiting_setting(sale, views::limiting_factor::paused).empty());

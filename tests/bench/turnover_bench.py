@@ -24,7 +24,7 @@ def sell(cluster, event):
     first = cluster[1]
     areas = [{"id": "floor", "category": "seat", "capacity": 1, "waitingList": True}]
     first.put_event(definition(event, areas=areas, receipts=True, tickets=True, keepActiveAfterBooking=True, gate="renewed",
-                               admission={"awayAfterSeconds": 60, "adaptive": True}))
+                               admission={"adaptive": True}))
     for node in cluster.nodes:
         wait_for(lambda: node.client().get(f"/api/v1/events/{event}/status").status == 200, 60, "the event is known")
         buyer = Customer(node, event).enter()

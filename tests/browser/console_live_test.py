@@ -88,6 +88,13 @@ class Live(ConsoleTest):
         self.assertEqual((stats["waitingUsers"], stats["activeUsers"], stats["sold"]), (0, 0, 2))
         self.assertEqual(self.stack.admin("GET", "/blocklist")["blocked"], [])
 
+        self.stack.admin("POST", "/blocklist", {"client": "203.0.113.0/24", "seconds": 600, "reason": "a script"})
+        self.browser.reload()
+        self.browser.wait_text("203.0.113.0/24")
+        self.look("script-blocked")
+        self.browser.press("main button", "Unblock")
+        self.browser.wait(lambda: not self.stack.admin("GET", "/blocklist")["blocked"], "the end of the block")
+
     def test_an_operator_ends_one_hold(self):
         self.begin_sale("held")
         self.open("/support")

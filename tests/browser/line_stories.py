@@ -153,48 +153,29 @@ class Line(PageTest):
         self.at_step("seats")
         self.assertGreaterEqual(from_now(0), opens)
 
-    def test_a_hidden_page_keeps_its_turn_like_a_locked_phone(self):
+    def test_a_locked_phone_is_next_when_it_returns(self):
         inside, = self.crowd(0)
-        self.change(admission={**SMALL["admission"], "awayAfterSeconds": 1, "claimWindowSeconds": 30, "waitingTtlSeconds": 3600})
+        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 2, "waitingTtlSeconds": 3600})
         self.join()
-        self.browser.wait_text("you have 30 seconds to enter. If you have been away for a while by then, your turn is kept for 30 minutes. "
-                               "If you have not entered by")
+        self.browser.wait_text("you have 30 minutes to enter. If you have not entered by")
         self.look("16-deadlines")
-        show = """Object.defineProperty(document, 'visibilityState', { value: arguments[0], configurable: true });
-                  document.dispatchEvent(new Event('visibilitychange'))"""
-        self.browser.run(show, "hidden")
-        self.browser.wait(lambda: "It is your turn" in self.browser.run("return document.title"), "the call", seconds=120)
-        self.stack.complete(self.event, inside)
-        self.assertEqual(self.stack.admin("GET", f"/events/{self.event}/stats")["awayUsers"], 1)
-        self.browser.run(show, "visible")
-        self.at_step("seats")
-
-    def test_a_phone_that_is_locked_during_a_pause_keeps_its_turn(self):
-        inside, = self.crowd(0)
-        self.change(admission={**SMALL["admission"], "awayAfterSeconds": 1})
-        self.join()
-        self.place(1)
-        self.stack.act(self.event, "pause")
-        self.stack.complete(self.event, inside)
         page = self.browser.run("return location.href")
         self.browser.open("about:blank")
-        self.browser.call("POST", "/window/new", {"type": "tab"})  # Chromium never shows a frozen tab again
-        self.browser.to_new_tab()
-        try:
-            self.browser.open(page)
-            self.place(1)
-            self.browser.cdp("Page.setWebLifecycleState", state="frozen")
-            wait_for(lambda: self.stack.admin("GET", f"/events/{self.event}/stats")["awayUsers"] == 1, 120, "it counts as away", 0.5)
-            self.stack.act(self.event, "resume")
-        finally:
-            self.browser.close_tab()
+        self.stack.complete(self.event, inside)
+        wait_for(lambda: self.stack.stats(self.event)["admittedTotal"] == 2 and not self.stack.stats(self.event)["activeUsers"], 20, "the turn is missed")
+        self.change(admission=SMALL["admission"])
+        inside, _ = self.stack.enter(self.event, "second")
+        self.stack.join(self.event, "third")
         self.browser.open(page)
+        self.browser.wait_text("You were away for a while")
+        self.place(1)
+        self.look("61-back")
+        self.stack.complete(self.event, inside)
         self.at_step("seats")
 
     def test_a_missed_turn_is_explained(self):
         inside, = self.crowd(0)
-        self.change(admission={**SMALL["admission"], "activeTtlSeconds": 5, "claimWindowSeconds": 3})
-        # A hidden page takes its turn, and the visit ends before anybody looks.
+        self.change(admission={**SMALL["admission"], "awayTtlSeconds": 5, "claimWindowSeconds": 3})
         handle = self.browser.before_each_page(
             "Object.defineProperty(document, 'visibilityState', { get: () => window.seen ? 'visible' : 'hidden' });")
         try:
@@ -203,7 +184,7 @@ class Line(PageTest):
             self.place(1)
             self.browser.run(NOTE_HEADINGS)
             self.stack.complete(self.event, inside)
-            self.browser.wait_text("the time for your visit has ended")
+            self.browser.wait_text("You did not enter in time")
             self.assertIn("It is your turn", self.browser.run("return window.titles")["It is your turn"])
             self.change(admission=SMALL["admission"])
             self.look("16-missed")
@@ -231,33 +212,11 @@ class Line(PageTest):
 
     def test_a_hidden_tab_keeps_its_turn_without_timers(self):
         token = self.wait_in_a_hidden_tab()
-        self.browser.wait(lambda: self.state_of(token) == "ACTIVE", "the claim")
-        self.browser.wait(lambda: re.search(r"\b1[12]:\d\d", self.browser.text(".turn")), "the countdown of the claim window and the visit")
+        self.browser.wait(lambda: re.search(r"\b(29|30):\d\d", self.browser.text(".turn")), "the countdown")
+        self.assertEqual((self.state_of(token), self.browser.run("return window.claims")), ("ADMITTED", 0))
         self.assertIn("It is your turn", self.browser.title())
         self.assertEqual(self.browser.run("return navigator.locks.query().then(({held}) => held.map(({name}) => name))"), ["sluice.waiting"])
-        self.look("17-turn-claimed")
-        self.browser.run("window.show()")
-        self.at_step("seats")
-
-    def test_a_hidden_tab_counts_down_the_hold_of_an_intent_and_tells_of_its_end(self):
-        inside, = self.crowd(0)
-        self.change(holdTtlSeconds=8)
-        _, joined = http("POST", f"{self.stack.url}/api/v1/events/{self.event}/queue", {"userId": "ann", "intent": {"seats": ["room-1-1"]}})
-        self.browser.open(f"{self.stack.url}/#/continue/{self.event}/{joined['ticketNumber']}/{joined['token']}")
-        self.place(1)
-        self.browser.run(HIDE)
-        self.stack.complete(self.event, inside)
-        self.browser.wait(lambda: re.search(r"\b0:0\d", self.browser.text(".turn")), "the countdown of the hold")
-        holds = f"{self.stack.url}/api/v1/events/{self.event}/holds"
-        self.browser.wait(lambda: re.search(r"\b11:\d\d", self.browser.text(".turn")), "the countdown of the claim window and the visit")
-        self.browser.wait(lambda: not http("GET", holds, token=joined["token"])[1]["holds"], "the end of the hold")
-        self.browser.run("window.show()")
-        self.at_step("seats")
-        self.browser.wait_text("the seats went back on sale")
-
-    def test_a_hidden_tab_does_not_start_the_visit_early_in_a_long_claim_window(self):
-        token = self.wait_in_a_hidden_tab(claimWindowSeconds=3600)
-        self.assertEqual((self.state_of(token), self.browser.run("return window.claims")), ("ADMITTED", 0))
+        self.look("17-turn-hidden")
         self.browser.run("window.show()")
         self.at_step("seats")
 
@@ -298,28 +257,18 @@ class Line(PageTest):
         self.join()
         for language, why in (("en", "Many people have joined from your network"), ("ko", "같은 네트워크에서 많은 분이 접속하여")):
             self.browser.wait_text(why)
-            self.place(1)
+            self.assertFalse(self.browser.run("return document.querySelector('.place').checkVisibility()"))
             self.look(f"59-slowed-{language}")
             self.browser.click("#language")
 
-    def test_stand_by_and_away_in_both_languages(self):
+    def test_stand_by_in_both_languages(self):
         self.sell(SMALL, sections=[], areas=[{"id": "pit", "name": "Pit", "capacity": 2, "category": "all"}],
-                  admission={**SMALL["admission"], "admitByStock": True, "awayAfterSeconds": 1})
+                  admission={**SMALL["admission"], "admitByStock": True})
         self.stack.enter(self.event, "first")
         self.join()
-        for language, stand_by, away in (("en", "You are on stand-by", "You were away"), ("ko", "예비 순번입니다", "자리를 비우신 사이")):
+        for language, stand_by in (("en", "You are on stand-by"), ("ko", "예비 순번입니다")):
             self.browser.wait_text(stand_by)
             self.look(f"60-stand-by-{language}")
-            self.browser.open(self.stack.url + "/healthz")
-            self.browser.wait(lambda: self.stack.stats(self.event)["awayUsers"] == 1, "the absence", 40)
-            if language == "en":  # both ways to return
-                self.browser.call("POST", "/back", {})
-            else:
-                self.browser.open(f"{self.stack.url}/#/event/{self.event}")
-            self.browser.wait_text(away)
-            self.place(1)
-            self.look(f"61-away-{language}")
-            self.browser.wait(lambda: self.stack.stats(self.event)["awayUsers"] == 0, "the return")
             self.browser.click("#language")
 
     def test_the_line_in_korean_on_a_phone(self):
@@ -353,7 +302,7 @@ class Line(PageTest):
         shows("turn", "입장 마감까지")
         self.stack.complete(self.event, self.journey()["token"])
         shows("ended", "다시 줄 서기")
-        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 3, "activeTtlSeconds": 5})
+        self.change(admission={**SMALL["admission"], "claimWindowSeconds": 3, "awayTtlSeconds": 5})
         join_again()
         shows("missed", "차례가 지났습니다")
         self.stack.act(self.event, "pause")

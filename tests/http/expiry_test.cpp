@@ -9,23 +9,29 @@ using namespace sluice;
 using namespace sluice::test;
 using namespace std::chrono_literals;
 
-TEST_CASE("expiry: a missed turn frees a slot", "[http][expiry]") {
+TEST_CASE("expiry: a missed turn frees a slot, and its owner is next on returning", "[http][expiry]") {
   test_node node;
   node.put_event("show", R"("maxActiveUsers":1,"claimWindowSeconds":2)");
   customer first{node, "show", "first"};
   customer after{node, "show", "after"};
   customer last{node, "show", "last"};
-  auto expires = first.join().time("/claimBefore");
-  CHECK(expires == node.now() + 2'000);
+  CHECK(first.join().time("/claimBefore") == node.now() + 1'800'000);
   node.admin("PATCH", "/events/show/admission", R"({"claimWindowSeconds":600})"); // only the first turn is short
   after.join();
   last.join();
   node.pass(1'980ms);
   CHECK(after.state() == "WAITING");
   REQUIRE(node.within(1s, [&] { return after.state() == "ADMITTED"; }));
-  CHECK(node.get(after.base + "/queue", after.token).time("/claimBefore") - 600'000 >= expires);
+  CHECK(first.state() == "ADMITTED");
+  auto late = node.post(first.base + "/queue/admission", "{}", first.token);
+  CHECK(late.status == 202);
+  CHECK(late.number("/position") == 1);
+  CHECK(node.get(last.base + "/queue", last.token).number("/position") == 1);
+  node.post(after.base + "/queue/complete", "{}", after.token);
+  REQUIRE(node.within(1s, [&] { return first.state() == "ADMITTED"; }));
   CHECK(last.state() == "WAITING");
-  CHECK(first.state() == "EXPIRED");
+  node.pass(30min, 10s);
+  CHECK(node.get(first.base + "/queue", first.token).text("/endReason") == "TURN_MISSED");
   CHECK(node.post(first.base + "/queue/admission", "{}", first.token).problem() == "410 TICKET_EXPIRED");
 }
 

@@ -144,7 +144,14 @@ private:
     last.copies_have_ended();
     last.schedules_follow_the_clock();
     operators_.settle();
-    until(run_.time.now() + 75 * second);
+    if (run_.level() >= domain::share_level && run_.options.seed % 4 == 0) {
+      last.open_quiet_sale();
+      until(run_.time.now() + 125 * second);
+      last.nobody_waits_beside_spare_stock();
+      until(run_.time.now() + 10 * second);
+    } else {
+      until(run_.time.now() + 75 * second);
+    }
     reconciliation_.finish();
     for (int i = 0; i < 600 && going() && reconciliation_.is_at_work(); ++i)
       until(run_.time.now() + second);

@@ -109,6 +109,14 @@ std::string words_for(const domain::fact& f) {
               text += " " + number(seat.seat) + "=" + seat.id + "/" + seat.row + "/" + seat.number;
             return text;
           },
+          [](const domain::turns_kept& x) {
+            std::string text;
+            for (const auto& [name, tickets] :
+                 {std::pair{"missed", x.missed}, {"back", x.back}, {"readmitted", x.readmitted}})
+              for (auto t : tickets)
+                text += std::string{name} + " " + number(t.value) + " ";
+            return text;
+          },
           [](const domain::presence_changed& x) {
             std::string text = "away:";
             for (auto t : x.away)

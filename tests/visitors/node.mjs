@@ -37,7 +37,6 @@ export class Node {
   lastId = 0;
   /** Hears 'admitted', 'claimed' or 'ended', and a queue number. After 'drawn', it also gets the new number. */
   onRecord = () => {};
-  editPath = (path) => path;
 
   constructor(program, level, event, opensInMs) {
     this.program = program;
@@ -61,7 +60,7 @@ export class Node {
   open(method, path, headers, body, hear) {
     const id = ++this.lastId;
     this.listeners.set(id, hear);
-    this.call({ do: 'open', id, method, path: this.editPath(path), headers, body: body ?? '' });
+    this.call({ do: 'open', id, method, path, headers, body: body ?? '' });
     return () => this.listeners.delete(id) && this.call({ do: 'close', id });
   }
 

@@ -1,6 +1,6 @@
 // The two ways to wait, without their DOM. Each returns a function that closes the page, and tells `screen` what it shows.
 import { Sluice } from '../../src/api/web/connection/client.js';
-import { claimDue, isWaiting } from '../../src/api/web/connection/deadlines.js';
+import { isClaimDue, isWaiting } from '../../src/api/web/connection/deadlines.js';
 import { follow } from '../../src/api/web/connection/follower.js';
 import { request } from '../../src/api/web/connection/request.js';
 import { ticketSubject } from '../../src/api/web/connection/ticket.js';
@@ -23,13 +23,11 @@ export function waitingPage(platform, { token, expiresAt }, screen) {
   }
 
   async function claimIfDue() {
-    const how = claimDue(seen, { isAttended: isAttended(), now: platform.now(), waitLimit: Date.parse(expiresAt) });
-    if (!how || isClaiming) return;
+    if (isClaiming || !isClaimDue(seen, { isAttended: isAttended(), now: platform.now(), waitLimit: Date.parse(expiresAt) })) return;
     isClaiming = true;
     const options = { token, signal, expect: 'state', hedge: true };
-    const url = `${queueUrl}/admission${how === 'background' ? '?background=true' : ''}`;
-    const answer = await request(platform, 'POST', url, options).catch(() => get(queueUrl, { ...options, tries: 1 }).catch(() => null));
-    if (answer && !signal.aborted) screen.show((seen = answer.body));
+    const answer = await request(platform, 'POST', `${queueUrl}/admission`, options).catch(() => get(queueUrl, { ...options, tries: 1 }).catch(() => null));
+    if (answer && !signal.aborted && !(isWaiting(answer.body) && answer.body.version < seen.version)) screen.show((seen = answer.body));
     isClaiming = false;
   }
 

@@ -10,7 +10,6 @@ export class Phone {
   state = 'looking';
   held = [];
   wakers = new Set();
-  hiders = new Set();
   connections = new Set();
 
   constructor(node, random) {
@@ -26,7 +25,6 @@ export class Phone {
       fetch: (url, init) => this.fetch(url, init),
       openStream: (...parameters) => this.openStream(...parameters),
       onWake: subscribe(this.wakers),
-      onHide: subscribe(this.hiders),
       isHidden: () => this.state === 'hidden' || this.state === 'locked',
       stayAwake: () => () => {},
       shareStreams: () => ({ mayHold: () => true, claim() {}, close() {} }),
@@ -39,7 +37,7 @@ export class Phone {
     this.state = state === 'locked' ? 'hidden' : state;
     if (before === 'offline' || state === 'offline') this.loseConnections();
     if (before === 'locked') this.held.splice(0).forEach((call) => call());
-    [...(this.state === 'hidden' ? this.hiders : this.wakers)].forEach((call) => call());
+    if (this.state !== 'hidden') [...this.wakers].forEach((call) => call());
     if (state !== 'locked') return;
     this.state = state;
     this.node.after(suspendedAfter, () => this.state === state && [...this.connections].forEach((connection) => connection.break()));

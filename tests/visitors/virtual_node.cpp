@@ -5,13 +5,13 @@
 #include "base/json/times.hpp"
 #include "domain/model/queue/lot_table.hpp"
 #include "formats/codec/fact.hpp"
-#include "services/admission/presence_watch.hpp"
 #include "support/machine_host.hpp"
 #include "support/test_node.hpp"
 
 #include <fstream>
 #include <iostream>
 #include <map>
+#include <set>
 
 namespace {
 
@@ -94,27 +94,8 @@ private:
       auto step = std::min<milliseconds>(time, 1s);
       node_.pass(step, step);
       time -= step;
-      if (auto now = event_->clock().steady(); now - watched_ >= 2s) {
-        watched_ = now;
-        watch_presence();
-      }
       receive();
     }
-  }
-
-  /// What `presence_watch` does on a node, without asking others.
-  void watch_presence() {
-    if (event_->with_board([](const auto& board) { return board.figures().admission.away_after_seconds == 0; }))
-      return;
-    auto exempt = event_->with_board([this](const auto& board) { return front_.update(watched_, board); });
-    auto due = admission::due_soon(*event_);
-    if (!due)
-      return;
-    for (auto t : visitors_)
-      if (t >= due->first && t <= due->second)
-        if (auto silent = admission::find_silent(*event_, {t, t, event_->silence(t, t)}, exempt);
-            !silent.tickets.empty())
-          node_.machines().execute(entity_ref::of_event(event_->number()), codec::encode(silent));
   }
 
   void receive() {
@@ -138,9 +119,17 @@ private:
       if (!visitors_.empty() && t >= visitors_.front() && t.value <= visitors_.back().value + 1)
         tell(what, t.value, {});
     };
-    if (const auto* admitted = std::get_if<domain::users_admitted>(&fact))
+    if (const auto* kept = std::get_if<domain::turns_kept>(&fact)) {
+      returning_.insert_range(kept->back);
+      for (auto t : kept->readmitted)
+        returning_.erase(t);
+    }
+    if (const auto* admitted = std::get_if<domain::users_admitted>(&fact)) {
       for (auto t : admitted->tickets)
         tell_of("admitted", t);
+      for (auto t : std::exchange(returning_, {}))
+        tell_of("overtaken", t);
+    }
     if (const auto* claimed = std::get_if<domain::turn_claimed>(&fact))
       tell_of("claimed", claimed->ticket);
     if (const auto* ended = std::get_if<domain::ticket_ended>(&fact))
@@ -157,9 +146,8 @@ private:
   std::shared_ptr<views::event_view> event_;
   std::map<std::int64_t, std::unique_ptr<test::pending_request>> connections_;
   std::vector<ticket_number> visitors_;
+  std::set<ticket_number> returning_; // to missed turns
   std::uint64_t crowd_size_ = 0;
-  admission::front_history front_;
-  steady_time watched_{};
   std::string news_;
 };
 

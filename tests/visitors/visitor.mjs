@@ -36,7 +36,6 @@ export class Visitor {
 
   do(what, ms) {
     this.note(what);
-    if (this.isLooking && what !== 'looking') this.lookedUntil = this.node.now;
     if (!this.isLooking && what === 'looking') this.looksSince = this.node.now;
     this.doing = what;
     const wasOpen = Boolean(this.close);
@@ -61,7 +60,7 @@ export class Visitor {
     else this.do('looking', 20_000 * 10 ** this.random());
   }
 
-  /** Its turn has come, whether it was admitted or skipped. Or its entry has ended before that. */
+  /** Its turn has come, or its entry has ended before that. */
   comeBack() {
     if (this.isReturning) return;
     this.isReturning = true;
@@ -81,8 +80,7 @@ export class Visitor {
     const { screen, told, node } = this;
     if (!screen || !this.isLooking || this.isDone) return;
     if (isWaiting(screen)) {
-      told.claimWindowSeconds = screen.claimWindowSeconds;
-      told.keptAwaySeconds = screen.keptAwaySeconds;
+      told.secondsToEnter = screen.keptAwaySeconds ?? screen.claimWindowSeconds;
       const waitLimit = Date.parse(this.joined.expiresAt);
       if (showsWaitLimit(screen, { now: node.now, waitLimit })) told.waitLimit = waitLimit;
     } else if (screen.state === 'EXPIRED') {

@@ -63,7 +63,7 @@ test('far back, a page holds no stream and rarely reads its entry, yet keeps up 
   assert.deepEqual([queue.reads, world.requests.length, page.losses], [4, 0, 0]);
 });
 
-test('a hidden page reads its entry only when it is looked at, or if silence would count as away', async () => {
+test('a hidden page reads its entry only when it is looked at', async () => {
   const { world, queue, tab } = setUp(1);
   tab.isVisible = false;
   openPage(tab);
@@ -73,13 +73,6 @@ test('a hidden page reads its entry only when it is looked at, or if silence wou
   tab.wake();
   await world.pass(1_000);
   assert.equal(queue.reads, 2);
-  tab.isVisible = false;
-  await world.pass(400_000);
-  queue.tracksPresence = true;
-  await world.pass(100_000);
-  assert.equal(queue.reads, 2, 'a crowd would read at the same moment');
-  await world.pass(200_000);
-  assert.equal(queue.reads, 3);
 });
 
 test('a pause, a sell-out and a message show within 10 s, and cost no read', async () => {

@@ -8,7 +8,6 @@ export class LargeQueue {
   message = '';
   version = 1;
   awaitsDraw = false;
-  tracksPresence = false;
   /** How long the cache keeps the progress; null: it refuses to pass it on. */
   cacheFor = 1_000;
   /** A node that lags answers with the entry of a second ago. */
@@ -97,7 +96,7 @@ export class LargeQueue {
     for (let number = this.endOfFront; number < this.last; number = (Math.floor(number / 8_192) + 1) * 8_192) numbers.push(number);
     const markers = numbers.length ? [...numbers, this.last].map((number) => ({ ...this.standing(number), entrants: this.awaitsDraw ? this.waiting.length : undefined })) : [];
     const otherLane = [1, this.last].map((ticketNumber) => ({ ...this.standing(1), ticketNumber }));
-    return { ...this.shared, seed: this.seed, ...this.bounds, tracksPresence: this.tracksPresence, lanes: this.lane ? [otherLane, markers] : [markers], asOf };
+    return { ...this.shared, seed: this.seed, ...this.bounds, lanes: this.lane ? [otherLane, markers] : [markers], asOf };
   }
 
   /** For a tab's `fetch`. */

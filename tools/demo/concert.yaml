@@ -59,7 +59,6 @@ admission:
   claimWindowSeconds: 120
   waitingTtlSeconds: 86400
   batchMs: 100
-  awayAfterSeconds: 60 # the line goes past the silent, who keep their place
   admitByStock: true   # no more people inside than there are seats for
   adaptive: true       # slower while payments or nodes cannot keep up
 

@@ -18,7 +18,6 @@ areas:
 admission:
   usersPerMinute: 60000
   maxActiveUsers: 1000
-  awayAfterSeconds: 90 # who is silent for so long is skipped, and next once they are back
   admitByStock: true   # nobody is let in for whom there is no place
 
 holdTtlSeconds: 300

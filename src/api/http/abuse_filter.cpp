@@ -176,12 +176,15 @@ void abuse_filter::identify(const call& c, domain::join& join) {
   if (!clients_)
     return;
   const auto& d = c.plan->definition();
+  auto address = address_of(c);
   if (d.has_verified_users() || !c.key_name.empty()) {
-    join.client = d.fair_share ? clients_->of_user(join.user) : domain::client_id{};
+    bool is_own = address && c.key_name.empty() && !is_shared(d, address); // and not that of the organiser's server
+    if (is_own && services_.models.catalogue()->feature_level >= domain::login_address_level)
+      join.address = clients_->of_address(*address);
+    join.client = d.fair_share || join.address ? clients_->of_user(join.user) : domain::client_id{};
     join.is_through_proxy = is_local_test(c);
     return;
   }
-  auto address = address_of(c);
   if (is_shared(d, address))
     return;
   join.client = address ? clients_->of_address(*address) : domain::client_id{};

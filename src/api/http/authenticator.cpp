@@ -19,7 +19,8 @@ bool may_be_live(const views::event_view& event, const auth::claims& who) {
       return board.is_inside(ticket);
     const auto& figures = board.figures();
     bool may_have_new_number = ticket <= figures.raffle.replaced && figures.waiting > 0; // this node may have missed it
-    return board.users_ahead(ticket) || figures.active > 0 || ticket > figures.last_ticket || may_have_new_number;
+    return board.users_ahead(ticket) || figures.active + figures.missed_turns > 0 || ticket > figures.last_ticket ||
+           may_have_new_number;
   });
 }
 

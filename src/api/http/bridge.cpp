@@ -243,7 +243,7 @@ bool bridge::has_secrets(const call_ptr& c) {
 bool bridge::is_current(const call_ptr& c) {
   if (!c->event->is_stale())
     return true;
-  // The visitor is still there, and must not count as away once the leader is back.
+  // The visitor is still there, and the visit must go on once the leader is back.
   if (c->who.ticket)
     c->event->heard_of(c->who.ticket);
   answer(c, stale_problem(*c));

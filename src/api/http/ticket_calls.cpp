@@ -38,6 +38,7 @@ void ask_leader(bridge& b, const call_ptr& c, std::function<bool(const views::ti
 void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chrono::steady_clock::time_point until) {
   struct state {
     bool is_background = false;
+    std::chrono::steady_clock::time_point began{};
     std::uint64_t seen = 0;
     lasting_presence presence;
     std::chrono::steady_clock::time_point ask_again{};
@@ -47,6 +48,7 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
 
   auto s = std::make_shared<state>();
   s->is_background = is_from_hidden_page(c->req);
+  s->began = b.clock().steady();
   auto finish = [&b, c, s](const views::ticket_view& v) {
     s->over = true;
     answer_ticket(b, c, v, 200, {});
@@ -74,10 +76,10 @@ void wait_for_change(bridge& b, const call_ptr& c, std::string known, std::chron
     if (now < s->ask_again && !time_is_up)
       return false;
     s->seen = changes;
-    s->ask_again = now + std::chrono::milliseconds{500};
     s->asking = true;
-    ask_leader(b, c, [&b, s, known, until, finish](const views::ticket_view& v) {
+    ask_leader(b, c, [&b, s, now, known, until, finish](const views::ticket_view& v) {
       s->asking = false;
+      s->ask_again = now + views::recheck_after(v, now - s->began);
       if (!s->over && (views::etag_of(v) != known || b.clock().steady() >= until))
         finish(v);
       return s->over;

@@ -19,7 +19,7 @@ std::string harm_to_queue(const event_definition& d, const event_definition& nex
   constexpr std::size_t past_raffles_max = 100;
   if (from.raffle.state().past.size() >= past_raffles_max && d.phases != next.phases)
     return "/sale/phases cannot change after " + std::to_string(past_raffles_max) + " draws: create a new event";
-  if (from.room.count().waiting + from.room.active() > 0 && !from.schedule.state().closed_by_hand)
+  if (from.room.count().waiting + from.room.visits().size() > 0 && !from.schedule.state().closed_by_hand)
     if (auto why = phase_conflict(d, next, from.schedule.phase_id(), now.wall); !why.empty())
       return why;
   bool has_joins = from.room.book().last().value > 0;

@@ -103,6 +103,17 @@ struct presence_changed {
   static void fields(auto& m, auto& f) { f(1, m.away)(2, m.back); }
 };
 
+/// Of entries that were admitted, and did not claim within the claim window. Feature level 9.
+struct turns_kept {
+  std::vector<ticket_number> missed = {};     // their slots are free for others
+  std::vector<ticket_number> back = {};       // they have claimed since, and are next
+  std::vector<ticket_number> readmitted = {}; // they have a slot again
+
+  static constexpr std::uint32_t wire_number = 247;
+
+  static void fields(auto& m, auto& f) { f(1, m.missed)(2, m.back)(3, m.readmitted); }
+};
+
 /// These visits last as long as if they began now, since the site behind the gate was used. Feature level 4.
 struct visits_renewed {
   std::vector<ticket_number> tickets;
@@ -345,6 +356,6 @@ using fact = large_variant<
                  visits_renewed, payment_stepped, user_called, sale_checked, refund_moved, payment_noted, items_held,
                  rules_defined, user_rescheduled, ticket_scanned, tickets_requested, contact_noted, off_sale_changed,
                  items_exchanged, waiting_entry_moved, users_erased, holder_messaged, selection_saved,
-                 group_grant_changed, areas_moved, awaited_area_changed, identity_noted, selection_booked>>;
+                 group_grant_changed, areas_moved, awaited_area_changed, identity_noted, selection_booked, turns_kept>>;
 
 } // namespace sluice::domain

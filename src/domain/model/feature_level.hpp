@@ -217,6 +217,12 @@ constexpr std::uint32_t new_defaults_level = 9;
 constexpr std::uint32_t recount_level = 9;
 /// Shares are counted in seats, and beyond its share a client gets spare stock. Before, overflow lanes had a fixed pace.
 constexpr std::uint32_t share_level = 9;
+/// A missed turn is kept without a slot. Before, the queue could only skip people whom the nodes had found to be silent.
+constexpr std::uint32_t missed_turn_level = 9;
+/// The queue entry of a login also has its address.
+constexpr std::uint32_t login_address_level = 9;
+/// Joining a waiting list of a sold-out event ends the wait in its queue.
+constexpr std::uint32_t list_ends_wait_level = 9;
 
 /// The level that a program needs to execute this command. Those below `checked_commands_level` need not be told apart.
 template <class Command>

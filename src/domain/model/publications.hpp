@@ -220,6 +220,10 @@ struct board_update {
   bool has_begun_recount = false; // see `booking_recount`
   std::int64_t test_revenue = 0;  // part of `revenue`
   spare_outlook spare = {};       // replaces `overflow_waits_ms`
+  bool keeps_turns = false;       // see `missed_turn_level`
+  std::uint32_t missed_turns = 0; // that are kept; neither `waiting` nor `active`
+
+  bool has_people() const { return waiting > 0 || active > 0 || missed_turns > 0; }
 
   /// A live cluster leaves out what was paid with test accounts.
   std::int64_t shown_revenue(bool is_test_cluster) const { return is_test_cluster ? revenue : revenue - test_revenue; }
@@ -242,7 +246,7 @@ struct board_update {
     f(160, m.checked_in)(240, m.payouts_due)(241, m.payout_amount)(242, m.rebookings_failed);
     f(243, m.phase_id)(244, m.past_raffles).fixed(245, m.blocks_digest)(246, m.overflow_waits_ms);
     f.unless(open_money{}, 247, m.open)(248, m.lots)(249, m.has_begun_recount)(250, m.test_revenue);
-    f.unless(spare_outlook{}, 251, m.spare);
+    f.unless(spare_outlook{}, 251, m.spare)(252, m.keeps_turns)(253, m.missed_turns);
   }
 
   friend bool operator==(const board_update&, const board_update&) = default;

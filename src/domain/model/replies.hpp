@@ -54,11 +54,13 @@ struct ticket_reply {
   std::vector<std::string> groups = {}; // the buyer groups that this join gave
   std::uint32_t overflow_lane = 0;      // in which it waits; 0: none
   end_reason reason = end_reason::none;
+  bool is_missed = false; // its turn is kept without a slot; WAITING: it has claimed, and is next
 
   static constexpr std::uint32_t wire_number = 3;
 
   static void fields(auto& m, auto& f) {
     f(1, m.ticket)(2, m.state)(3, m.passed_at_once)(4, m.ends)(100, m.groups)(240, m.overflow_lane)(241, m.reason);
+    f(242, m.is_missed);
   }
 
   friend bool operator==(const ticket_reply&, const ticket_reply&) = default;

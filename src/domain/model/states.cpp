@@ -23,7 +23,7 @@ std::string_view word_of(ticket_state s) {
 }
 
 std::string_view word_of(end_reason r) {
-  constexpr std::string_view words[] = {"", "WAIT_LIMIT", "AWAY", "TURN_MISSED", "VISIT_OVER", "REMOVED"};
+  constexpr std::string_view words[] = {"", "WAIT_LIMIT", "AWAY", "TURN_MISSED", "VISIT_OVER", "REMOVED", "LISTED"};
   return is_known(r) ? words[static_cast<std::size_t>(r)] : "UNKNOWN";
 }
 

@@ -9,7 +9,7 @@ namespace sluice::domain {
 /// Where one user stands in the line. The words are the HTTP contract's.
 enum class ticket_state : std::uint8_t {
   waiting = 1,
-  admitted = 2,  // may claim the turn until the claim window ends
+  admitted = 2,  // may claim the turn until it expires
   active = 3,    // claimed; may hold and pay
   completed = 4, // from here on terminal: a new join gives a new ticket
   left = 5,
@@ -25,11 +25,11 @@ constexpr bool is_terminal(ticket_state s) {
   return s >= ticket_state::completed;
 }
 
-/// Why a queue entry has ended against its owner's will. Feature level 8.
-enum class end_reason : std::uint8_t { none, wait_limit, away, turn_missed, visit_over, removed };
+/// Why a queue entry has ended, unless its owner ended it. Feature level 8, and 9 for `listed`.
+enum class end_reason : std::uint8_t { none, wait_limit, away, turn_missed, visit_over, removed, listed };
 
 constexpr bool is_known(end_reason r) {
-  return r <= end_reason::removed;
+  return r <= end_reason::listed;
 }
 
 enum class event_phase : std::uint8_t {

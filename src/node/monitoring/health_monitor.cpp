@@ -78,7 +78,8 @@ diagnosis::sale_observation observe_sale(const views::event_view& event, const d
         .requires_warm_up = definition.warm_up == domain::warm_up_policy::require,
         .queue = observe_queue(board, event.is_stale()),
         .dominant_share = event.clients().dominant_share(),
-        .lacks_addresses = definition.fair_share && event.clients().is_behind_proxy()};
+        .lacks_addresses = definition.fair_share && event.clients().is_behind_proxy(),
+        .only_slowed = f.phase == domain::event_phase::open && f.servable != 1 ? board.slowed() : 0};
   });
 }
 

@@ -249,6 +249,12 @@ void check_sale(const sale_observation& sale, findings& out) {
            " has one address or network with " + std::to_string(sale.dominant_share) +
                " % of its queue, visits, held stock or buyers",
            "it may be a script, a campus, or a proxy that --trusted-proxy lacks; see: sluicectl fairness " + sale.id);
+  else if (sale.only_slowed >= 10)
+    report(
+        code::buyers_slowed,
+        " has " + std::to_string(sale.only_slowed) + " people waiting only because their clients are over their shares",
+        "if they are a campus or an office, add it to sharedAddresses, and let them join again; see: sluicectl fairness " +
+            sale.id);
   if (sale.lacks_addresses)
     report(code::proxy_not_trusted, " cannot apply fairShare, since its visitors all seem to come from one proxy",
            "start every node with --trusted-proxy and the proxy's address, and let the proxy send X-Forwarded-For");

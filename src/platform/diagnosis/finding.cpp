@@ -81,6 +81,7 @@ constexpr std::array code_table{
     entry(code::consumer_failing, "CONSUMER_FAILING", severity::warning, scope::sale),
     entry(code::queue_stalled, "QUEUE_STALLED", severity::warning, scope::sale), // queue_watch delays it
     entry(code::client_dominates, "CLIENT_DOMINATES", severity::warning, scope::sale),
+    entry(code::buyers_slowed, "BUYERS_SLOWED", severity::warning, scope::sale),
     entry(code::proxy_not_trusted, "PROXY_NOT_TRUSTED", severity::warning, scope::sale),
     entry(code::notices_late, "NOTICES_LATE", severity::warning, scope::sale),
     entry(code::backup_overdue, "BACKUP_OVERDUE", severity::warning, scope::node),

@@ -85,6 +85,7 @@ enum class code : std::uint8_t {
   consumer_failing,
   queue_stalled,
   client_dominates,
+  buyers_slowed,
   proxy_not_trusted,
   notices_late,
   backup_overdue,

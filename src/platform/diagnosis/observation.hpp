@@ -146,6 +146,7 @@ struct sale_observation {
   queue_observation queue{};
   std::uint32_t dominant_share = 0; // of one address or network, in percent; 0: none dominates
   bool lacks_addresses = false;     // it has `fairShare`, but its visitors come through a proxy that is not trusted
+  std::uint32_t only_slowed = 0;    // entries in overflow lanes, while the sale is open and nobody else waits
 };
 
 // ---- the cluster ----------------------------------------------------------------------------------------------------

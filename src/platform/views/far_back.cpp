@@ -25,8 +25,7 @@ std::optional<std::uint32_t> front_size(const serving_board& board) {
   if (figures.waiting < large_queue || may_miss_turn || settings.mode == domain::admission_mode::off ||
       figures.phase == domain::event_phase::closed)
     return std::nullopt;
-  // It takes time at the front to find out who is away.
-  std::uint64_t lead_seconds = settings.away_after_seconds > 0 ? 120 : 20;
+  constexpr std::uint64_t lead_seconds = 20;
   constexpr std::uint64_t short_visit_seconds = 10;
   auto by_rate = settings.users_per_minute * lead_seconds / 60;
   auto by_cap = settings.max_active_users * (1 + lead_seconds / short_visit_seconds);

@@ -220,7 +220,9 @@ void event_view::apply(log_index version, const domain::board_update& u) {
     std::lock_guard lock{lock_};
     auto now = clock_.steady();
     board_.apply(version, u, clock_.wall(), now);
-    bool watches = u.admission.away_after_seconds > 0 || board_.outline().gate != domain::gate_mode::off;
+    bool may_be_away =
+        board_.away() > 0 || (!u.keeps_turns && u.admission.away_after_seconds > 0); // by a leader of 1.1
+    bool watches = may_be_away || board_.outline().gate != domain::gate_mode::off;
     if (watches && !watches_presence_)
       signs_.forget_all(); // nobody listened meanwhile
     if (watches)

@@ -288,7 +288,8 @@ queue_standing serving_board::standing_in(std::uint32_t lane, ticket_number t, s
   const auto& raffle = figures_.raffle;
   if (estimator_.awaits_draw() && (raffle.at == domain::raffle_state::stage::gathering || is_entrant(t))) {
     standing.in_draw = true;
-    standing.users_ahead = figures_.waiting - std::min(figures_.waiting, latecomers() + 1); // anybody may be last
+    auto rivals = standing.is_slowed ? figures_.waiting : waiting_ahead();
+    standing.users_ahead = rivals - std::min(rivals, latecomers() + 1); // anybody may be last
   }
   return standing;
 }

@@ -93,6 +93,10 @@ public:
 
   /// The same for any number, as if it waited in this lane.
   queue_standing standing_in(std::uint32_t lane, ticket_number t, steady_time now, wall_time wall) const;
+
+  /// The same for somebody who is back for a missed turn.
+  queue_standing standing_of_next(steady_time now, wall_time wall) const { return standing_at({}, now, wall); }
+
   /// The same for somebody who joins now without an access code. No wait: they pass at once.
   queue_standing standing_of_newcomer(steady_time now, wall_time wall, std::uint32_t overflow_lane = 0) const;
 

@@ -9,8 +9,7 @@
 namespace sluice::admission {
 
 admission_job::admission_job(parts p)
-    : parts_{std::move(p)}, commands_{parts_.routes}, silences_{parts_.models, parts_.calls}, presence_{commands_,
-                                                                                                        silences_},
+    : parts_{std::move(p)}, commands_{parts_.routes}, silences_{parts_.models, parts_.calls},
       outflow_{{&commands_, parts_.read_node}}, order_{{&parts_.models, &commands_, parts_.secrets, &parts_.feeds}},
       visits_{commands_}, activity_{silences_}, estimates_{parts_.calls}, caps_{commands_, parts_.accounts,
                                                                                 parts_.budget} {
@@ -45,7 +44,6 @@ void admission_job::step(time_point now) {
         event->with_board([](const auto& board) { return board.known() && !board.figures().has_begun_recount; }))
       commands_.propose(event->number(), domain::pulse{});
   }
-  presence_.step(now, led, others);
   clients_.step(now, led, parts_.secrets());
   caps_.step(now, led);
 }

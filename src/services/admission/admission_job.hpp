@@ -11,7 +11,6 @@
 #include "services/admission/estimate_watch.hpp"
 #include "services/admission/order_watch.hpp"
 #include "services/admission/outflow_watch.hpp"
-#include "services/admission/presence_watch.hpp"
 #include "services/admission/visit_watch.hpp"
 
 namespace sluice::admission {
@@ -48,7 +47,6 @@ private:
   parts parts_;
   rpc::event_port commands_;
   silence_poll silences_;
-  presence_watch presence_;
   outflow_watch outflow_;
   order_watch order_;
   visit_watch visits_;

@@ -42,7 +42,8 @@ void client_watch::step(std::chrono::steady_clock::time_point now,
     });
     if (needs_blocks)
       commands_.post(entity_ref::of_event(event->number()), blocked_, [](const domain::reply&) {});
-    if (!has_joins || event->is_idle())
+    auto plan = event->summary();
+    if (!has_joins || event->is_idle() || !plan || plan->definition().has_verified_users()) // a campus is no script
       event->clients().set_dominant_share(0);
     else if (measured_.try_emplace(event->number(), now).second)
       measure(event);

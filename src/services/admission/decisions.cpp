@@ -6,15 +6,6 @@
 
 namespace sluice::admission {
 
-bool reconnect_grace::update(time_point now, const std::vector<node_id>& reachable) {
-  for (auto node : reachable)
-    last_seen_[node] = now;
-  std::erase_if(last_seen_, [&](const auto& seen) { return now - seen.second >= length_; });
-  return std::any_of(last_seen_.begin(), last_seen_.end(), [&](const auto& seen) {
-    return std::find(reachable.begin(), reachable.end(), seen.first) == reachable.end();
-  });
-}
-
 void merge_silences(std::string& shortest, std::string_view reported) {
   for (std::size_t i = 0; i < std::min(shortest.size(), reported.size()); ++i)
     if (static_cast<unsigned char>(reported[i]) < static_cast<unsigned char>(shortest[i]))

@@ -15,19 +15,6 @@ namespace sluice::admission {
 
 using time_point = std::chrono::steady_clock::time_point;
 
-/// Visitors whose node became unreachable need time to reconnect to another one. Until then, nobody is marked as away.
-class reconnect_grace {
-public:
-  explicit reconnect_grace(std::chrono::seconds length = std::chrono::seconds{30}) : length_{length} {}
-
-  /// Takes the nodes that are reachable now, and returns whether a grace period is running.
-  bool update(time_point now, const std::vector<node_id>& reachable);
-
-private:
-  std::chrono::seconds length_;
-  std::map<node_id, time_point> last_seen_;
-};
-
 /// Lowers each byte of `shortest` to the one in a node's report, see views::silence. The report may have any length.
 void merge_silences(std::string& shortest, std::string_view reported);
 

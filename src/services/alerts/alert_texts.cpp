@@ -106,6 +106,8 @@ constexpr std::array alert_texts{
                msg("Check the limit of active users, and whether a raffle waits for its draw.")},
     alert_text{"CLIENT_DOMINATES", msg("One client has a large share of a sale"),
                msg("Look at the event's largest clients, and remove this one if it is a script.")},
+    alert_text{"BUYERS_SLOWED", msg("People wait only because of their network"),
+               msg("Look at the event's largest clients. A campus or an office belongs in sharedAddresses.")},
     alert_text{"PROXY_NOT_TRUSTED", msg("A sale is not protected against scripts"),
                msg("Name your proxy in --trusted-proxy on every node.")},
     alert_text{"NOTICES_LATE", msg("Notices to buyers are late"), msg("Check the mail server or the receiver.")},

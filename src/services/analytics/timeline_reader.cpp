@@ -80,7 +80,7 @@ void timeline_reader::each_open_visit(wall_time now,
   stored_.scan(visits_prefix(event_), {}, [&](std::string_view suffix, std::string_view bytes) {
     auto ticket = storage::read_be<std::uint32_t>(suffix) * visit_chunk::size;
     for (auto began : visit_chunk::decode(bytes).began) {
-      if (began != 0)
+      if (began > missed_turn_stamp)
         visit({ticket}, visit_age(began, now));
       ++ticket;
     }

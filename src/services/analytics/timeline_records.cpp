@@ -37,7 +37,7 @@ visit_chunk visit_chunk::decode(std::string_view bytes) {
 }
 
 std::uint32_t visit_stamp(wall_time at) {
-  return std::max(static_cast<std::uint32_t>(to_ms(at) / visit_stamp_ms), 1u);
+  return std::max(static_cast<std::uint32_t>(to_ms(at) / visit_stamp_ms), missed_turn_stamp + 1);
 }
 
 milliseconds visit_age(std::uint32_t stamp, wall_time now) {

@@ -48,12 +48,14 @@ struct totals {
   std::int64_t revenue = 0;          // minor units
   std::int64_t waiting_ms = 0;       // of all queue entries together
   std::int64_t box_office_seats = 0; // booked without a visit, and so neither holds nor purchases
+  std::int64_t readmitted = 0;       // got a slot again after a missed turn
 
-  levels now() const { return {joined - gave_up - admitted, admitted - vacated, taken - sold}; }
+  levels now() const { return {joined - gave_up - admitted, admitted + readmitted - vacated, taken - sold}; }
 
   static void fields(auto& m, auto& f) {
     f(1, m.joined)(2, m.gave_up)(3, m.admitted)(4, m.entered)(5, m.vacated)(6, m.holds)(7, m.purchases);
     f(8, m.payment_failures)(9, m.taken)(10, m.sold)(11, m.revenue)(12, m.waiting_ms)(13, m.box_office_seats);
+    f(14, m.readmitted);
   }
 
   friend bool operator==(const totals&, const totals&) = default;
@@ -113,6 +115,9 @@ struct timeline_head {
 
   friend bool operator==(const timeline_head&, const timeline_head&) = default;
 };
+
+/// In place of a `visit_stamp`: the turn is kept without a slot.
+constexpr std::uint32_t missed_turn_stamp = 1;
 
 /// When the open visits of consecutive queue entries began, as `visit_stamp`s; 0: that entry has no open visit.
 struct visit_chunk {

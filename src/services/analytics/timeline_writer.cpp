@@ -21,7 +21,7 @@ bool timeline_writer::counts(std::uint32_t wire_number) {
   constexpr std::array counted{event_changed::wire_number,     user_joined::wire_number,  users_admitted::wire_number,
                                turn_claimed::wire_number,      ticket_ended::wire_number, stock_moved::wire_number,
                                reservation_moved::wire_number, refund_moved::wire_number, payment_noted::wire_number,
-                               items_exchanged::wire_number};
+                               items_exchanged::wire_number,   turns_kept::wire_number};
   return std::ranges::find(counted, wire_number) != counted.end();
 }
 
@@ -148,10 +148,20 @@ void timeline_writer::count(const domain::turn_claimed&) {
   ++head_.sums.entered;
 }
 
+void timeline_writer::count(const domain::turns_kept& r) {
+  for (auto ticket : r.missed) {
+    count(domain::ticket_ended{ticket, domain::ticket_state::expired});
+    visit_of(ticket) = missed_turn_stamp;
+  }
+  head_.sums.readmitted += std::ssize(r.readmitted);
+  for (auto ticket : r.readmitted)
+    visit_of(ticket) = visit_stamp(head_.clock);
+}
+
 void timeline_writer::count(const domain::ticket_ended& r) {
   auto began = std::exchange(visit_of(r.ticket), 0);
-  if (began == 0) {
-    ++head_.sums.gave_up;
+  if (began <= missed_turn_stamp) {
+    head_.sums.gave_up += began == 0 ? 1 : 0;
     return;
   }
   ++head_.sums.vacated;

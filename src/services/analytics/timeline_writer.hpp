@@ -40,6 +40,7 @@ private:
   void count(const domain::users_admitted& r);
   void count(const domain::turn_claimed& r);
   void count(const domain::ticket_ended& r);
+  void count(const domain::turns_kept& r);
   void count(const domain::stock_moved& r);
   void count(const domain::reservation_moved& r);
   void count(const domain::refund_moved& r);

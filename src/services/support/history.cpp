@@ -147,6 +147,12 @@ void customer_history::follow(const domain::presence_changed& m) {
   add_for_own(m.back, "queue.back");
 }
 
+void customer_history::follow(const domain::turns_kept& m) {
+  add_for_own(m.missed, "queue.away");
+  add_for_own(m.back, "queue.back");
+  add_for_own(m.readmitted, "queue.admitted");
+}
+
 void customer_history::follow(const domain::places_drawn& m) {
   for (auto former : order_of(m)) {
     ++last_queue_entry_.value;

@@ -74,6 +74,7 @@ private:
   void follow(const domain::user_called& m);
   void follow(const domain::turn_claimed& m);
   void follow(const domain::presence_changed& m);
+  void follow(const domain::turns_kept& m);
   void follow(const domain::places_drawn& m);
   void follow(const domain::ticket_ended& m);
   void follow(const domain::event_changed& m);

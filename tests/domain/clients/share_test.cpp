@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include <cstdio>
+
 namespace share_test {
 
 using namespace sluice;
@@ -207,6 +209,37 @@ TEST_CASE_METHOD(sale, "share: entries that have waited for days do not renew it
   CHECK_FALSE(is_in(second));
 }
 
+TEST_CASE_METHOD(sale, "share: a slowed person who misses the turn does not stop the others", "[domain][clients]") {
+  file.admission.max_active_users = 10;
+  apply();
+  buys(joins(carrier).ticket, 2);
+  wait(2min);
+  REQUIRE(joins(carrier).passed_at_once);
+  auto next = joins_slowed(carrier);
+  wait(2min);
+  CHECK(is_in(next));
+}
+
+TEST_CASE_METHOD(sale, "share: staff see the addresses of logins, which have no share", "[domain][clients]") {
+  apply();
+  std::vector<ticket_number> entries;
+  for (std::uint32_t n = 1; n <= 5; ++n) {
+    auto told = get<ticket_reply>(
+        queue, join{.user = "account" + std::to_string(n), .client = {n, 0, true}, .address = campus});
+    REQUIRE(told.passed_at_once);
+    entries.push_back(told.ticket);
+  }
+  buys(entries[0], 2);
+  buys(entries[1], 1);
+  auto asked = [this](const client_id& client) {
+    return std::get<clients_reply>(the_event().ask(now, ask_clients{client}));
+  };
+  CHECK(asked({}).clients == std::vector<client_usage>{{.client = campus, .visits = 3, .buyers = 2}});
+  CHECK(asked(campus).users == std::vector<std::string>{"account1", "account2"});
+  CHECK(get<clients_reply>(queue, remove_client{campus}).clients.at(0).visits == 3);
+  CHECK_FALSE(is_in(entries[2]));
+}
+
 TEST_CASE_METHOD(sale, "share: entries that were slowed at level 8 get spare stock", "[domain][clients]") {
   now.level = clients_level;
   apply();
@@ -239,7 +272,6 @@ struct sold_out : sale {
     join_waiting_list wish{{"floor"}, id_for<hold_id>(t)};
     wish.wish.quantity = count;
     auto told = get<waiting_list_reply>(session_of(t), wish);
-    leaves(t);
     return told.entries.at(0).entry.number;
   }
 
@@ -266,6 +298,29 @@ TEST_CASE_METHOD(sold_out, "share: it also holds for returned seats", "[domain][
   CHECK(stock().held == 12);
   returns(10);
   CHECK(stock().held == 12); // twelve are asked for already
+}
+
+TEST_CASE_METHOD(sold_out, "scripts: one that is first on a waiting list gets a small share of the returns",
+                 "[domain][clients][scripts]") {
+  auto addresses = GENERATE(1U, 50U);
+  std::vector<entry_number> script(50);
+  for (std::uint32_t n = 0; n < script.size(); ++n)
+    script[n] = lists({7, n % addresses}, 6);
+  for (int n = 0; n < 50; ++n)
+    lists(stranger(), 6);
+  returns(30);
+  auto offers = std::ranges::count_if(script, [this](entry_number e) { return has_offer(e); });
+  auto percent = 100.0 * 6 * static_cast<double>(offers) / 300;
+  std::printf("300 places, 180 returned, script with %2u addresses first on the list: %.1f %%\n", addresses, percent);
+  CHECK(stock().held == 180);
+  CHECK(percent <= (addresses == 1 ? 2 : 5));
+}
+
+TEST_CASE_METHOD(sold_out, "waiting list: joining it ends the wait in the queue", "[domain][clients]") {
+  lists(carrier, 2);
+  const auto& room = the_event().room();
+  CHECK(room.count().waiting == 0);
+  CHECK(room.book().reason_of(room.book().last()) == end_reason::listed);
 }
 
 TEST_CASE_METHOD(sold_out, "share: entries that have been listed for days do not renew it", "[domain][clients]") {

@@ -23,7 +23,7 @@ class OrderCase(Case):
     def event(self, name=None, **admission):
         name = name or self.id().rsplit(".", 1)[1].replace("_", "-")[:60]
         self.node.put_event(definition(name, rows=10, seats=50, area=1000,
-                                       admission={"claimWindowSeconds": WINDOW, "maxActiveUsers": 1_000_000, **admission}))
+                                       admission={"claimWindowSeconds": WINDOW, "awayTtlSeconds": 1, "maxActiveUsers": 1_000_000, **admission}))
         return name
 
     def join(self, http, event, user):

@@ -1,4 +1,4 @@
-"""Who is silent is skipped and keeps the place; who has to queue, and from when on; and nobody is let in for whom there is no seat."""
+"""A missed turn is kept; who has to queue, and from when on; and nobody is let in for whom there is no seat."""
 import base64
 import datetime
 import json
@@ -30,45 +30,25 @@ class Presence(ClusterCase):
     def finish(self, customer):
         self.assertEqual(customer.http.post(customer.base + "/queue/complete", {}, customer.token).status, 204)
 
-    def test_the_line_goes_past_the_silent_and_lets_them_in_first_when_they_are_back(self):
-        inside, silent, second, third, last = self.line("away", awayAfterSeconds=1)
+    def test_a_missed_turn_outlasts_a_failover_and_its_owner_is_next(self):
+        inside, locked, second, third, last = self.line("away", claimWindowSeconds=3)
+        self.finish(inside)
+        wait_for(lambda: self.look(second)["state"] == "ADMITTED", 10, "the slot goes to the next one")
+        self.cluster.any().act("away", "pause")
         leader = self.cluster.leader_of_event("away")
-        places = []
-
-        stream = third.node.stream(third.base + "/queue/stream", third.token, 60)
-        self.addCleanup(stream.close)
-
-        def is_missed():
-            """Meanwhile the others speak: one polls, one has a stream, one sends heartbeats."""
-            self.look(second)
-            self.assertEqual(last.http.post(last.base + "/queue/heartbeat", {}, last.token).status, 204)
-            return silent.node.stats("away")["awayUsers"] > 0  # its board may lag behind the leader's
-        wait_for(is_missed, 20, "the silent one is missed", 0.4)
-        self.assertEqual(leader.stats("away")["awayUsers"], 1)
-        places.append(self.look(last)["position"])
-        self.finish(inside)
-        wait_for(lambda: self.look(second)["state"] == "ADMITTED", 10, "the second one is let in instead")
-        places.append(self.look(last)["position"])
-        told = self.look(silent)
-        self.assertEqual((told["state"], told["position"]), ("AWAY", 1), told)
-        wait_for(lambda: self.look(silent)["state"] == "WAITING", 5, "it is noticed")
-        self.assertEqual(self.look(silent)["position"], 1)
-        self.finish(second)
-        wait_for(lambda: self.look(silent)["state"] == "ADMITTED", 5, "whoever came back is next")
-        self.assertEqual(self.look(third)["state"], "WAITING")
-        places.append(self.look(last)["position"])
-        self.assertEqual(places, sorted(places, reverse=True), "positions never rise")
-        self.assertEqual(places[-1], 2)
+        leader.kill()
+        leader.start()
+        self.cluster.await_replicated()
+        for customer in (locked, third, last):
+            customer.http.close()
+        claim = lambda: locked.http.post(locked.base + "/queue/admission", {}, locked.token)
+        told = wait_for(lambda: (answer := claim()).status == 202 and answer.json, 30, "the claim waits for the end of the pause")
+        self.assertEqual((told["state"], told["position"]), ("WAITING", 1))
+        self.cluster.any().admin("PATCH", "/events/away/admission", {"claimWindowSeconds": 600})
+        self.cluster.any().act("away", "resume")
+        wait_for(lambda: claim().status == 200, 10, "whoever came back is next")
+        self.assertEqual(self.look(last)["state"], "WAITING")
         self.assert_adds_up(self.cluster[1], "away")
-
-    def test_nobody_is_away_where_the_event_does_not_ask(self):
-        inside, silent, second, *_ = self.line("patient")
-        until = time.monotonic() + 6
-        while time.monotonic() < until:
-            self.look(second)
-            time.sleep(0.5)
-        self.finish(inside)
-        wait_for(lambda: self.look(silent)["state"] == "ADMITTED", 10, "first come, first served")
 
 
 class Doors(ClusterCase):
@@ -91,15 +71,6 @@ class Doors(ClusterCase):
                         "what was given back goes to the line")
         self.assertTrue(told)
         self.assertEqual(people[4].http.get(people[4].base + "/queue", people[4].token).json["state"], "STANDBY")
-
-    def test_asking_the_gate_is_a_sign_of_life(self):
-        node = self.put("gated", gate="fixed", admission={"maxActiveUsers": 1, "awayAfterSeconds": 1})
-        Customer(node, "gated").enter()
-        ann = Customer(node, "gated")
-        ann.join()
-        away = lambda: node.stats("gated")["awayUsers"]
-        wait_for(away, 30, "she is missed")
-        wait_for(lambda: ann.http.get(ann.base + "/gate", ann.token).status == 403 and not away(), 10, "she is back")
 
     def test_modes_change_at_once(self):
         node = self.put("moody", admission={"maxActiveUsers": 1, "mode": "off"})

@@ -50,6 +50,13 @@ class Scripts(ClusterCase):
         self.assertEqual(self.join(self.cluster.any(), "course", "198.51.100.1")["state"], "ADMITTED")
         self.cluster.await_equal_states()
 
+    def test_staff_are_told_of_people_who_wait_only_for_their_address(self):
+        self.cluster.put_event(definition("office", identity="anonymous"))
+        slowed = sum(bool(self.join(self.cluster.any(), "office", "198.51.100.200").get("slowed")) for _ in range(15))
+        self.join(self.cluster.any(), "office", "198.51.99.1")
+        wait_for(lambda: "BUYERS_SLOWED" in json.dumps(self.cluster.leader_of_event("office").describe()), 30, "the finding")
+        self.assertIn(f"in order except that {slowed} slowed entries were overtaken", self.ctl("fairness", "office"))
+
     def test_staff_are_alerted_and_clear_a_script_and_the_order_stays_true(self):
         self.cluster.put_event(definition("plain", identity="anonymous", fairShare=False, receipts=True, admission={"maxActiveUsers": 2}))
         self.assertIn("fairShare", self.ctl("event", "warm-up", "plain"))

@@ -76,7 +76,7 @@ class Room(Case):
         self.assertIn("1 of 2 admitted visitors used the site", self.node.ctl("event", "stats", "shop").stdout)
         waiting = [Visitor(self.gate).join() for _ in range(2)]
         wait_for(lambda: self.node.stats("shop")["limitedBy"].get("unclaimedUsers") == len(waiting), 20, "the room is full", 0.2)
-        self.assertIn("2 have not entered: awayAfterSeconds limits admission", self.node.ctl("event", "stats", "shop").stdout)
+        self.assertIn("2 have not entered: claimWindowSeconds limits admission", self.node.ctl("event", "stats", "shop").stdout)
         self.assertIn('sluice_gate_visits_in_use{event="shop"} 1', self.node.client().get("/metrics").body.decode())
 
     def test_a_restarted_node_knows_how_long_the_visits_have_left(self):

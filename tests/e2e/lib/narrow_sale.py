@@ -23,7 +23,7 @@ def event_file():
     return definition(EVENT, rows=ROWS, seats=PER_ROW, price=0, startsAt="2031-06-01T20:00", limitPerUser=SETTINGS["limit"],
                       holdTtlSeconds=SETTINGS["hold"] // 1000,
                       admission={"usersPerMinute": SETTINGS["rate"], "maxActiveUsers": SETTINGS["cap"],
-                                 "claimWindowSeconds": SETTINGS["window"] // 1000,
+                                 "claimWindowSeconds": SETTINGS["window"] // 1000, "awayTtlSeconds": 1,
                                  "activeTtlSeconds": SETTINGS["visit"] // 1000})
 
 

@@ -56,11 +56,13 @@ TEST_CASE_METHOD(fair_show, "clients: the excess is told why it waits, whatever 
     CHECK(told.number("/estimatedWaitSeconds/likely") == Approx(120).margin(5));
     token = told.text("/token");
   }
-  CHECK_THAT(node.get("/plain/show", {}, {{"Cookie", "sluice-line-show=" + token}}).body, Contains("slower line"));
+  CHECK_THAT(node.get("/plain/show", {}, {{"Cookie", "sluice-line-show=" + token}}).body,
+             Contains("Others go first") && !Contains("Your position"));
   auto person = join_from("198.51.100.1");
   CHECK(person.status == 200);
   CHECK(person.text("/phase") == "OPEN");
   CHECK(node.get("/api/v1/events/show/status").number("/waitingUsers") == 0);
+  CHECK(node.get("/api/v1/events/show/status").number("/slowedUsers") == 3);
   CHECK(node.admin("GET", "/events/show/stats").text("/limitedBy/code") == "FAIR_SHARE");
   node.pass(1min, 1s);
   CHECK(node.get("/api/v1/events/show/queue", token).number("/estimatedWaitSeconds/likely") == Approx(60).margin(5));

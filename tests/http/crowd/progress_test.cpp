@@ -38,7 +38,6 @@ TEST_CASE("progress: it is public, and has markers once the queue is large", "[h
   auto shared = node.get(progress);
   CHECK(shared.field("Cache-Control") == "public, max-age=1");
   CHECK(shared.text("/message") == "Soon");
-  CHECK_FALSE(shared.has("/tracksPresence"));
   CHECK(shared.number("/lanes/0/0/usersAhead") == shared.number("/lanes/0/0/ticketNumber") - 2);
 
   node.pass(2s); // a queue that stands still must not look like a stale cache
@@ -46,12 +45,6 @@ TEST_CASE("progress: it is public, and has markers once the queue is large", "[h
   node.cut_off(true);
   node.pass(5s);
   CHECK(node.get(progress).status == 503);
-}
-
-TEST_CASE("progress: it tells hidden pages whether they must read their entries", "[http][queue]") {
-  test_node node;
-  node.put_event("show", R"("awayAfterSeconds":30)");
-  CHECK_THAT(node.get(progress).body, Catch::Contains(R"("tracksPresence":true)"));
 }
 
 TEST_CASE("progress: a stream tells its client that it is far back, but not at once", "[http][queue]") {

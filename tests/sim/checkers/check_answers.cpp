@@ -181,7 +181,7 @@ void answer_checker::on(const domain::ask_ticket& m, const domain::ticket_reply&
   const auto* t = lines_.find(to_->event, r.ticket); // they may have got another one when lots were drawn
   if (t != nullptr && t->state == domain::ticket_state::drawn && lines_.is_drawing(to_->event))
     t = lines_.successor_of(to_->event, r.ticket); // either number stands for the entry until the draw has finished
-  if (t == nullptr || t->user != m.user || t->state != r.state)
+  if (t == nullptr || t->user != m.user || (t->back_since ? domain::ticket_state::waiting : t->state) != r.state)
     fail("ticket " + std::to_string(m.ticket.value) + " reads as " + std::string{word_of(r.state)} +
          ", the facts say otherwise");
 }

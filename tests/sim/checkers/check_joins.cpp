@@ -48,7 +48,7 @@ void join_checker::check_ticket(const entry_stamp& at, event_number event, const
   const auto* t = lines_.find(event, r.ticket);
   if (t == nullptr)
     return; // answer_checker reports it
-  bool is_waiting = r.state == domain::ticket_state::waiting;
+  bool is_waiting = r.state == domain::ticket_state::waiting && !r.is_missed;
   if (has_other_party(wish, *t))
     return fail(at, event, "the party of " + wish.user + " was neither applied nor refused");
   // The code's lane no longer matters once admitted, and an overflow lane takes its place.

@@ -25,6 +25,11 @@ public:
 
   /// Call before the queue's model has the record.
   void on(const entry_stamp& at, event_number event, const domain::users_admitted& f);
+
+  void on(const entry_stamp& at, event_number event, const domain::turns_kept& f) {
+    on(at, event, domain::users_admitted{f.readmitted});
+  }
+
   void end_entry(event_number event);
 
   void asked(const entity_ref& session, const domain::request_hold& m) {

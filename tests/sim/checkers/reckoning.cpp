@@ -118,6 +118,31 @@ void reckoning::buy(const std::string& account, std::function<void(const canary&
   next<domain::done>("founding", entity_ref::of_catalogue(), domain::found_cluster{"cluster", "keys", "hash"}, enrol);
 }
 
+void reckoning::open_quiet_sale() {
+  auto d = definition_book{run_, "quiet"}.calm();
+  d.areas = {{"floor", "Floor", 0, 300}};
+  d.party_size = 0;
+  d.admission = {.users_per_minute = 60'000, .claim_window_seconds = 1, .away_ttl_seconds = 3};
+  d.limit_per_user = 6;
+  d.fair_share = true;
+  auto define = [this, d](const domain::registered_reply& r) {
+    auto opened = [this, number = r.number](const domain::event_reply&) { quiet_sale_ = number; };
+    next<domain::event_reply>("a definition", entity_ref::of_event(r.number), domain::define_event{d, 7, "operator"},
+                              opened);
+  };
+  next<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{d.id}, define);
+}
+
+void reckoning::nobody_waits_beside_spare_stock() {
+  for (int n = 0; quiet_sale_ && n < 4; ++n) {
+    domain::join wish{.user = "colleague" + std::to_string(n), .proven = true, .client = {77, 1}};
+    next<domain::ticket_reply>("a join", entity_ref::of_event(quiet_sale_), wish, [this](const auto& told) {
+      if (told.state == domain::ticket_state::waiting)
+        run_.fail("clients", "one of four people at an address waits in a quiet sale, beside 300 free places");
+    });
+  }
+}
+
 void reckoning::everything_ended() {
   if (run_.failed())
     return;
@@ -279,7 +304,8 @@ void reckoning::ask_for_all(const user_client& user) {
       const auto* known = checkers_.lines.find(t.event, t.number);
       if (told != nullptr && known != nullptr && known->state == domain::ticket_state::drawn)
         known = checkers_.lines.find(t.event, told->ticket);
-      if (told == nullptr || known == nullptr || told->state != known->state)
+      if (told == nullptr || known == nullptr ||
+          told->state != (known->back_since ? domain::ticket_state::waiting : known->state))
         run_.fail("durability", "ticket " + std::to_string(t.number.value) + " of event " +
                                     std::to_string(t.event.value) + " was acknowledged, now it is unknown or other");
     });

@@ -29,6 +29,10 @@ public:
   void every_method_still_works(page_buyers& pages, shop& external);
   /// The same for the best seat with a ticket type, under rules, in the scenario `sales`.
   void sale_settings_still_work();
+  /// A sale with shares, which nobody visits.
+  void open_quiet_sale();
+  /// Call it some minutes later.
+  void nobody_waits_beside_spare_stock();
   /// No hold outlives its time, no payment runs, no effect or note is open, the sums agree.
   void everything_ended();
   /// Everything a user was told it has is still there.
@@ -72,6 +76,7 @@ private:
   network& net_;
   std::vector<std::shared_ptr<canary>> canaries_;
   std::vector<partition_id> copying_;
+  event_number quiet_sale_;
   std::uint32_t open_questions_ = 0;
 };
 

@@ -232,6 +232,10 @@ void user_client::leave() {
 /// A tunnel, a closed lid: the nodes notice after a while. Whoever comes back does so by asking for their turn, mostly.
 void user_client::fall_silent() {
   auto silent = *ticket_;
+  if (run_.level() >= domain::missed_turn_level) { // nobody needs to notice
+    lazy_until_ = run_.time.now() + run_.dice.between(0, 9 * second);
+    return;
+  }
   call(
       event(), [silent] { return domain::mark_away{{silent}}; },
       [this, silent, event = event_](const outcome&) {

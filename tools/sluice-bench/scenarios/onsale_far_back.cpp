@@ -38,7 +38,6 @@ queue_progress parse_progress(std::string_view json) {
   news.waiting = number_field(json, "waitingUsers").value_or(0);
   news.as_of = time_field(json, "asOf");
   news.has_message = !text_field(json, "message").empty();
-  news.tracks_presence = json.find(R"("tracksPresence":true)") != std::string_view::npos;
   constexpr std::string_view opening = R"({"ticketNumber")";
   for (auto at = json.find(opening); at != std::string_view::npos; at = json.find(opening, at + 1)) {
     auto marker = json.substr(at);
@@ -119,7 +118,7 @@ std::pair<std::uint64_t, std::uint64_t> far_back::numbers(const queue_place& pla
 void far_back::advance(queue_place& place, const queue_progress& news, time_point now) {
   if (news.version >= place.version) {
     known_at_ = std::max(known_at_, news.as_of);
-    is_refresh_optional_ = !news.tracks_presence;
+    is_refresh_optional_ = true;
     if (has_lot_ && !lot_ && !news.seed.empty()) {
       auto lot = sha256(news.seed + ':' + std::to_string(place.queue_number));
       lot_ = std::uint32_t{lot[0]} << 24U | std::uint32_t{lot[1]} << 16U | std::uint32_t{lot[2]} << 8U | lot[3];

@@ -41,7 +41,6 @@ struct queue_progress {
   std::uint64_t waiting = 0;
   time_point as_of;
   bool has_message = false;
-  bool tracks_presence = false;
   std::string seed = {};
   std::uint64_t last_entrant = 0;
   std::vector<lot_bound> lots = {};

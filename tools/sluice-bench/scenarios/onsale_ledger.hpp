@@ -135,7 +135,6 @@ struct progress {
   std::atomic<std::int64_t> far_back{0};     // people who follow the progress
   std::atomic<std::uint64_t> entry_reads{0}; // answers to GET …/queue
   std::atomic<std::uint64_t> expired{0};     // people who were told that their turn has expired
-  std::atomic<std::uint64_t> away{0};        // or that they count as away
   std::atomic<std::int64_t> guest_pause{
       0}; // nanoseconds by which those behind the guests arrive later; negative: not known yet
   std::atomic<bool> has_sample{false};

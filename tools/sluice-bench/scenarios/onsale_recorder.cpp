@@ -100,8 +100,6 @@ void recorder::lost_place(std::string_view state) {
   note(measure::ticket, state, true);
   if (state == "EXPIRED")
     ++run_.expired;
-  else if (state == "AWAY")
-    ++run_.away;
 }
 
 void recorder::bought(const person& p, std::string_view reservation) {

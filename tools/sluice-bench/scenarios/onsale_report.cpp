@@ -24,7 +24,6 @@ void report_times(report& out, const ledger& book) {
 void report_turns(report& out, const ledger& book) {
   out.add("lateTurns", static_cast<double>(times_of(book, measure::late_turn).count()), "");
   out.add("expired", static_cast<double>(book.run().expired), "");
-  out.add("away", static_cast<double>(book.run().away), "");
 }
 
 void report_edges(report& out, const ledger& book) {

@@ -37,7 +37,6 @@ struct settings {
   double think_seconds = 1;
   double wait_seconds = 0;
   double limit_seconds = 0; // 0: follows from the other times
-  std::uint32_t away_seconds = 0;
   double watching = 0.1;
   double leaving = 0.05;
   bool has_tls = false;
@@ -64,7 +63,7 @@ void choose_processes(settings& s) {
   auto connections = static_cast<double>(s.people) * (1.02 + s.watching);
   if (s.has_cdn) { // only the first to join and the front of the queue have streams
     auto admissions_per_second = static_cast<double>(s.seats) / party_size / s.sale_seconds;
-    connections = std::min(connections, 6'000 + admissions_per_second * (s.away_seconds > 0 ? 130 : 30));
+    connections = std::min(connections, 6'000 + admissions_per_second * 30);
   }
   auto processes = processes_for(connections);
   if (s.clients == 0)
@@ -86,9 +85,8 @@ crowd_plan put_on_sale(const settings& s, local_cluster& cluster) {
   wish.limit_per_user = 4;
   wish.batch_ms = 100;
   wish.raffle = plan.has_raffle = s.has_raffle;
-  if (s.people > 2'000'000 && s.away_seconds == 0)
+  if (s.people > 2'000'000)
     plan.awake = 200'000;
-  wish.away_after_seconds = s.away_seconds;
   // However slow the purchases are, admissions cannot empty the queue before the nodes are killed.
   if (!s.spares_nodes)
     wish.max_active_users = static_cast<std::uint32_t>(plan.seats / party_size);
@@ -551,7 +549,6 @@ void add_onsale(CLI::App& app, chosen_run& chosen) {
   add("--wait-seconds", s->wait_seconds, 0, 3'600, "time after the last join in which the cost of waiting is measured");
   add("--sale-seconds", s->sale_seconds, 0.1, 3'600, "time in which enough people are admitted to sell out");
   add("--think-seconds", s->think_seconds, 0, 60, "a buyer's pause before choosing seats, and before paying");
-  add("--away-seconds", s->away_seconds, 0, 3'600, "the event's awayAfterSeconds; 0: nobody can count as away");
   add("--watching", s->watching, 0, 1, "share of people whose page stays visible, and thus polls more often");
   add("--leaving", s->leaving, 0, 0.9, "share of people who leave the queue during the sale");
   add("--bridges", s->bridges, 0, 61,

@@ -14,13 +14,6 @@ struct poll_wish {
   std::uint64_t waiting = 100'000;
   std::uint64_t tokens = 4'096;
   bool over_http = false;
-  bool presence = false;
-
-  event_wish room() const {
-    auto wish = closed_room();
-    wish.away_after_seconds = presence ? 30 : 0;
-    return wish;
-  }
 };
 
 /// A node whose event has that many waiting, numbered 0 …; filled without HTTP, then started as a process of its own.
@@ -29,7 +22,7 @@ std::unique_ptr<own_node> filled_node(const poll_wish& w, report& r, const std::
   auto own = std::make_unique<own_node>(w.all);
   {
     in_process_node filler{own->data()};
-    auto wish = w.room();
+    auto wish = closed_room();
     wish.id = event;
     make_event(filler.admin(), wish);
     command_pump pump{filler};
@@ -50,7 +43,7 @@ int poll(const poll_wish& w) {
     node = std::make_unique<node_under_test>(w.all, filled_node(w, r, events.front(), prefix));
   } else {
     node = std::make_unique<node_under_test>(w.all);
-    events = make_events(*node, w.room(), w.all.events_per_run);
+    events = make_events(*node, closed_room(), w.all.events_per_run);
     auto began = clock::now();
     collect_tokens(*node, events, visit_goal::ticket, w.waiting, prefix, 1);
     r.say(grouped(static_cast<double>(w.waiting)) + " joined over HTTP, " +
@@ -84,7 +77,6 @@ void add_poll(CLI::App& app, chosen_run& chosen) {
       ->check(CLI::Range(1u, 1'000'000u));
   sub->add_flag("--fill-over-http", w->over_http,
                 "make them join over HTTP; with --start the default is a node inside this process, which is quicker");
-  sub->add_flag("--presence", w->presence, "the line notices who is silent (awayAfterSeconds)");
   sub->callback([w, &chosen] { chosen = [w] { return poll(*w); }; });
 }
 

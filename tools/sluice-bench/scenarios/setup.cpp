@@ -43,8 +43,6 @@ std::string event_file(const event_wish& wish) {
   w.field("usersPerMinute", wish.users_per_minute).field("maxActiveUsers", wish.max_active_users);
   w.field("claimWindowSeconds", wish.claim_window_seconds).field("activeTtlSeconds", wish.active_ttl_seconds);
   w.field("batchMs", wish.batch_ms);
-  if (wish.away_after_seconds > 0)
-    w.field("awayAfterSeconds", wish.away_after_seconds);
   w.end_object().field("holdTtlSeconds", wish.hold_ttl_seconds).field("limitPerUser", wish.limit_per_user);
   if (wish.raffle) {
     auto opens = wall_now() + std::chrono::hours{12};

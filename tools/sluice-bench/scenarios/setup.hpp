@@ -26,7 +26,6 @@ struct event_wish {
   std::uint32_t batch_ms = 10;
   std::uint32_t limit_per_user = 10'000;
   bool keep_active = false;
-  std::uint32_t away_after_seconds = 0;
   bool fair_share = false;
   bool raffle = false; // people join a pre-queue, until the sale is opened by hand
 };

@@ -15,7 +15,7 @@ using code_words = std::pair<std::string_view, std::string_view>;
 constexpr code_words history_sentences[] = {
     {"queue.joined", "joined the queue as number {number}{party}"},
     {"queue.drawn", "got number {number} in the draw"},
-    {"queue.away", "was marked as away, because their page had gone silent"},
+    {"queue.away", "was away, and kept their position"},
     {"queue.back", "came back to the queue"},
     {"queue.admitted", "was admitted"},
     {"queue.called", "was told to claim their turn before {until}"},

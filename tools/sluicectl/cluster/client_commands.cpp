@@ -36,7 +36,8 @@ void print_client_bookings(const json::document& told) {
                   printable(text_in(r, "userId")), printable(text_in(r, "state")), figure_in(r, "quantity"),
                   money(number_in(r, "amount"), text_in(r, "currency"))});
   put_line(bookings.size() == 0
-               ? "It has no bookings."
+               ? "No booking is known. An event knows the addresses of the last day, except in `sharedAddresses` "
+                 "and where your server joins for buyers."
                : "Its bookings and payments in progress stay; to cancel one, see: sluicectl refund --help");
   if (bookings.size() > 0)
     bookings.print();

@@ -261,9 +261,15 @@ void show_fairness(const settings& s, const std::string& event) {
                             : told.text);
   const auto& f = told.body;
   auto overtaken = number_in(f, "overtaken");
+  const auto* slowed = f.find("slowed");
+  auto in_order = slowed != nullptr && number_in(*slowed, "overtaken") > 0
+                      ? "in order except that " + figure_in(*slowed, "overtaken") + " slowed entries were overtaken"
+                      : "nobody was overtaken";
   put_line(printable(event) + ": " + grouped(number_in(f, "admitted")) + " of " + grouped(number_in(f, "joined")) +
-           " admitted, " +
-           (overtaken == 0 ? "nobody was overtaken" : "IN " + grouped(overtaken) + " CASES OUT OF ORDER"));
+           " admitted, " + (overtaken == 0 ? in_order : "IN " + grouped(overtaken) + " CASES OUT OF ORDER"));
+  if (slowed != nullptr)
+    put_line("  slowed       " + figure_in(*slowed, "joined") + " beyond their clients' shares, of whom " +
+             figure_in(*slowed, "waiting") + " still wait");
   static const json::document none;
   const auto* waits = f.find("waitMs");
   const auto* lost = f.find("notServed");

@@ -72,7 +72,6 @@ admission:
   activeTtlSeconds: 60     # a place is free again after so long without a request
   maxVisitSeconds: 1800
   claimWindowSeconds: 30
-  awayAfterSeconds: 30
 )";
 
 const char* identity_lines(const new_event& e) {

@@ -77,7 +77,7 @@ std::string limiting_factor_text(const json::document& limited_by) {
   auto cap = "the cap of " + figure("maxActiveUsers") + " active users is reached";
   if (setting == "activeTtlSeconds")
     cap += ", but " + figure("idleUsers") + " are idle: " + setting + " limits admission";
-  else if (setting == "claimWindowSeconds" || setting == "awayAfterSeconds")
+  else if (setting == "claimWindowSeconds")
     cap += ", but " + figure("unclaimedUsers") + " have not entered: " + setting + " limits admission";
   else if (limited_by.find("idleUsers") != nullptr)
     cap += ": " + setting + " limits admission";
@@ -95,9 +95,8 @@ std::string limiting_factor_text(const json::document& limited_by) {
       {"PROVIDER", "the payment account can serve " + lowered},
       {"ADAPTIVE", "the adaptive rate admits " + lowered},
       {"RATE", "the rate admits " + rate + " users per minute"},
-      {"FAIR_SHARE",
-       figure("slowedUsers") +
-           " entries wait because their address or login is over its allowance; see `sluicectl fairness`"},
+      {"FAIR_SHARE", figure("slowedUsers") +
+                         " entries wait because their address or login is over its share; see `sluicectl fairness`"},
       {"DEMAND", "nobody has to wait"},
   };
   auto found = texts.find(text_in(limited_by, "code"));

@@ -5,6 +5,7 @@
 #include "base/core/hash/merkle_tree.hpp"
 #include "base/core/number_set.hpp"
 #include "base/json/document.hpp"
+#include "domain/model/definition/fair_share.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -36,6 +37,8 @@ public:
   std::uint64_t let_in() const { return let_in_; }
 
   std::uint64_t overtaken() const { return overtaken_; }
+
+  bool has_slowed() const { return present_.lower_bound(domain::first_overflow_lane) != present_.end(); }
 
   std::size_t statements() const { return statements_; }
 

@@ -53,7 +53,7 @@ void verify_order(const settings& s, const std::string& event, const std::string
     put_line(printable(event) + ": " + grouped(static_cast<std::int64_t>(check.joined())) + " joined, " +
              grouped(static_cast<std::int64_t>(check.let_in())) + " were admitted, " +
              (check.overtaken() == 0
-                  ? "nobody was overtaken"
+                  ? std::string{"nobody was overtaken"} + (check.has_slowed() ? " outside the overflow lanes" : "")
                   : grouped(static_cast<std::int64_t>(check.overtaken())) + " were admitted out of order"));
     if (check.drawn() > 0)
       put_line("  places were drawn for " + grouped(static_cast<std::int64_t>(check.drawn())) + " people");

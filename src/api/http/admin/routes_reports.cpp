@@ -32,7 +32,7 @@ void event_stats(bridge& b, const call_ptr& c) {
     w.begin_object().field("id", c->plan->definition().id).field("phase", word_of(f.phase));
     if (!f.phase_id.empty())
       w.field("currentPhase", f.phase_id);
-    w.field("waitingUsers", f.waiting).field("awayUsers", board.away());
+    w.field("waitingUsers", f.waiting).field("awayUsers", board.away()).field("slowedUsers", board.slowed());
     w.field("activeUsers", f.active).field("nowServing", f.now_serving.value);
     w.field("lastTicket", f.last_ticket.value).field("admittedTotal", f.admitted_total);
     w.field("admittedLastMinute", board.admitted_last_minute()).field("completedTotal", f.completed_total);

@@ -166,17 +166,18 @@ void add_heading(plain_page& page, const domain::event_definition& d, const std:
 
 void tell_of_wait(plain_page& page, const domain::event_definition& d, const views::ticket_view& v, wall_time now) {
   bool opens_later = v.opens_at && *v.opens_at > now;
-  if (v.is_slowed && d.has_verified_users())
-    page.paragraph(page.say(msg("You have made several holds without booking, so you wait in a slower line.")));
-  else if (v.is_slowed)
-    page.paragraph(page.say(msg(
-        "Many people have joined from your network, so you wait in a slower line. It may be faster to join on a phone with mobile data.")));
-  if (v.wait.unknown)
+  if (v.is_slowed) {
+    auto why = d.has_verified_users()
+                   ? msg("You have made several holds without booking, so you wait in a slower line.")
+                   : msg("Many people have joined from your network, so you wait in a slower line.");
+    page.paragraph(page.say(why) + ' ' + page.say(msg("Others go first, even if they join later.")));
+  }
+  if (v.wait.unknown && !(v.is_slowed && v.wait.unknown == views::unknown_wait::draw))
     page.paragraph(explain(page, v, *v.wait.unknown));
   if (opens_later && v.wait.unknown != views::unknown_wait::draw)
     page.paragraph(page.say(msg("People are let in when the sale opens.")));
   page.add("<dl class=\"facts\">");
-  if (!v.in_draw.value_or(false))
+  if (!v.in_draw.value_or(false) && !v.is_slowed)
     page.fact(page.say(msg("Your position in line")), page.number(v.users_ahead + 1));
   page.fact(page.say(msg("People in line")), page.number(v.waiting));
   if (opens_later)
@@ -210,9 +211,13 @@ std::string explain_end(const plain_page& page, domain::end_reason reason) {
     return page.say(msg("You did not enter in time."));
   case domain::end_reason::visit_over:
     return page.say(msg("The time for your visit has ended."));
-  default:
-    return page.say(msg("Staff have removed everybody at your network address from the line."));
+  case domain::end_reason::listed:
+    return page.say(msg("You are on the waiting list"));
+  case domain::end_reason::removed:
+  case domain::end_reason::none:
+    break;
   }
+  return page.say(msg("Staff have removed everybody at your network address from the line."));
 }
 
 void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
@@ -252,8 +257,10 @@ void show_place(bridge& b, const call_ptr& c, const views::ticket_view& v) {
   }
   tell_of_wait(page, d, v, b.clock().wall());
   page.add("<dl class=\"facts\">");
+  auto seconds = std::max(v.claim_window_seconds, v.kept_away_seconds);
   page.fact(page.say(msg("Time to enter at your turn")),
-            page.words().counted(plural_msg("{count} second", "{count} seconds"), v.claim_window_seconds));
+            seconds < 120 ? page.words().counted(plural_msg("{count} second", "{count} seconds"), seconds)
+                          : page.words().counted(plural_msg("{count} minute", "{count} minutes"), seconds / 60));
   page.add("</dl>");
   page.paragraph(page.say(msg("This page refreshes itself. Leave it open.")));
   constexpr std::uint32_t shortest = 3;

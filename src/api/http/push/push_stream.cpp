@@ -276,11 +276,13 @@ void ticket_stream::ask_leader(steady_time now) {
   ask_again_ = now + std::chrono::milliseconds{500};
   auto self = std::static_pointer_cast<ticket_stream>(shared_from_this());
   partitions().ask(entity_ref::of_event(event_->number()), domain::ask_ticket{who_.user, who_.ticket},
-                   [self](const domain::reply& reply, log_index version) {
+                   [self, now](const domain::reply& reply, log_index version) {
                      self->asking_ = false;
                      if (const auto* told = std::get_if<domain::ticket_reply>(&reply)) {
                        self->event_->note_current(std::exchange(self->who_.ticket, told->ticket), told->ticket);
-                       self->say(views::combine(*self->event_, *told, version), self->steady_now());
+                       auto v = views::combine(*self->event_, *told, version);
+                       self->say(v, self->steady_now());
+                       self->ask_again_ = now + views::recheck_after(v, now - self->said_);
                      } else {
                        self->seen_ = 0; // the leader did not answer: ask again
                      }
@@ -336,7 +338,8 @@ void ticket_stream::say(const views::ticket_view& v, std::chrono::steady_clock::
     json::json_writer{notice}.begin_object().field("message", v.text).end_object();
     send_later("notice", id, notice);
   }
-  bool news = v.state != state_ || v.opens_at != circumstances_.opens_at; // a postponement also concerns those admitted
+  // A postponement also concerns those admitted. So does a new slot, if the stream has not seen the wait for it.
+  bool news = v.state != state_ || v.opens_at != circumstances_.opens_at || (circumstances_.is_missed && !v.is_missed);
   state_ = v.state;
   circumstances_ = circumstances_of(v);
   switch (v.state) {

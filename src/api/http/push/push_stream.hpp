@@ -151,12 +151,13 @@ private:
     bool is_away = false;
     bool is_standby = false;
     bool is_due = false;
+    bool is_missed = false;
 
     bool operator==(const circumstances&) const = default;
   };
 
   static circumstances circumstances_of(const views::ticket_view& v) {
-    return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby, v.is_due};
+    return {v.opens_at, v.phase, v.in_draw, v.is_away, v.is_standby, v.is_due, v.is_missed};
   }
 
   void read_board(const views::serving_board& board, steady_time now, wall_time wall) override;

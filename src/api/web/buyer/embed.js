@@ -30,6 +30,7 @@ const endings = ({ t }) => ({
   AWAY: t('You were away when your turn came, and did not return in time.'),
   TURN_MISSED: t('You did not enter in time.'),
   VISIT_OVER: t('The time for your visit has ended.'),
+  LISTED: t('You no longer need to wait in this line.'),
   REMOVED: t('Staff have removed everybody at your network address from the line.'),
 });
 
@@ -243,25 +244,22 @@ class SluiceLine extends HTMLElement {
   }
 
   showEntry(entry) {
-    const { phase, position, inDraw, slowed, message, claimWindowSeconds: toEnter, keptAwaySeconds: keptAway } = entry;
+    const { phase, position, inDraw, slowed, message } = entry;
+    const toEnter = entry.keptAwaySeconds ?? entry.claimWindowSeconds;
     const waitLimit = Date.parse(this.hasAttribute('token') ? '' : kept.get(`${this.key}.limit`));
     if (!isWaiting(entry) && phase !== 'SCHEDULED' && phase !== 'PREQUEUE') return; // a turn waits while the sale is postponed
-    const hasPosition = isWaiting(entry) && !(inDraw ?? phase === 'PREQUEUE'); // places may still be drawn
+    const hasPosition = isWaiting(entry) && !slowed && !(inDraw ?? phase === 'PREQUEUE'); // places may still be drawn
     const isKept = this.hasAttribute('token') || kept.isStored(this.key);
     this.show((words) => {
       const { t } = words;
       const { language, languages } = this.catalogue;
-      const deadlines = [
-        t('When it is your turn, you have {duration} to enter.', { duration: duration(words, toEnter) }),
-        keptAway > toEnter && t('If you have been away for a while by then, your turn is kept for {duration}.', { duration: duration(words, keptAway) }),
-      ];
       const limit = () => new Date(waitLimit).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
       return [
         [hasPosition ? t('You are number {position} in line', { position }) : t('You are in line'), 'place'],
         [outlook(words, entry), ''],
-        [slowed && t('You wait in a slower line, because of many visits from your network or account. Another connection may be faster.'), 'small'],
+        [slowed && `${t('You wait in a slower line, because of many visits from your network or account. Another connection may be faster.')} ${t('Others go first, even if they join later.')}`, 'small'],
         [message && versionOf(message, languages, language), 'message'],
-        [toEnter && deadlines.filter(Boolean).join(' '), 'small'],
+        [toEnter && t('When it is your turn, you have {duration} to enter.', { duration: duration(words, toEnter) }), 'small'],
         [showsWaitLimit(entry, { now: Date.now(), waitLimit }) && t('If you have not entered by {time}, you lose your position.', { time: limit() }), 'small'],
         [isKept ? t('Keep this page open. Your position is kept if you reload it.') : t('Keep this page open and do not reload it: this browser cannot store your position.'), 'small'],
       ];

@@ -24,10 +24,9 @@
  * @property {'SCHEDULED' | 'PREQUEUE' | 'OPEN' | 'QUEUEING' | 'PAUSED' | 'DRAINING' | 'SOLD_OUT' | 'CLOSED'} phase
  * @property {boolean} [inDraw]
  * @property {boolean} [isUpperBound] `position` comes from the lot, and can be well above the true one
- * @property {boolean} [slowed] it waits in an overflow lane
- * @property {number} [claimWindowSeconds] how long the turn can be claimed
- * @property {number} [keptAwaySeconds] how long the turn is kept for somebody who is away by then
- * @property {boolean} [due] it is AWAY, and would otherwise be admitted next
+ * @property {boolean} [slowed] it waits in an overflow lane, behind everybody else; `position` counts only that lane
+ * @property {number} [claimWindowSeconds] how long the turn's slot is reserved
+ * @property {number} [keptAwaySeconds] how long the turn can be claimed
  * @property {string} [claimBefore]
  * @property {string} [expiresAt] while it waits, only in the answer to a join or a claim
  * @property {'WAIT_LIMIT' | 'AWAY' | 'TURN_MISSED' | 'VISIT_OVER' | 'REMOVED'} [endReason]

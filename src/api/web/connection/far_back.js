@@ -6,7 +6,7 @@ import { digest } from './work.js';
  * @typedef {QueueEntry['estimatedWaitSeconds']} Estimate
  * @typedef {{lane: number, refreshAfterMs: number, delayMaxMs: number, asOf: string}} Terms
  * @typedef {{ticketNumber: number, usersAhead: number, estimatedWaitSeconds: Estimate, standby?: boolean, entrants?: number}} Marker
- * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, lastEntrant?: number, lots?: {lot: number, ticketNumber: number}[], tracksPresence?: boolean, asOf: string}} Progress
+ * @typedef {Pick<QueueEntry, 'phase' | 'waitingUsers' | 'message' | 'opensAt' | 'version'> & {lanes: Marker[][], seed?: string, lastEntrant?: number, lots?: {lot: number, ticketNumber: number}[], asOf: string}} Progress
  */
 
 // The node's `reaction_time` covers `pollHiddenEvery`, `staleAfter` and the requests.
@@ -63,7 +63,6 @@ export class FarBack {
    * @param {number} now @param {boolean} isHidden
    */
   beginsRead(now, isHidden) {
-    // The schedule goes on, so that a crowd's reads are spread out if the node begins to need them.
     if (now >= this.refreshAt && isHidden && this.isRefreshOptional) {
       this.refreshAt = now + this.terms.refreshAfterMs;
       this.hasSkippedRefresh = true;
@@ -91,7 +90,7 @@ export class FarBack {
     if (version >= this.entry.version) {
       this.clockOffset = Math.max(this.clockOffset, Date.parse(asOf) - now); // a monotonic clock stands still during sleep
       this.knownAt = Math.max(this.knownAt, Date.parse(asOf) - this.clockOffset);
-      this.isRefreshOptional = !progress.tracksPresence;
+      this.isRefreshOptional = true;
       const markers = lanes[this.terms.lane] ?? [];
       const [least, most] = this.numbers(progress);
       const next = markers.findIndex((marker) => marker.ticketNumber >= most);

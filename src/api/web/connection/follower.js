@@ -28,9 +28,6 @@ const restFor = 4_000;
  * @property {() => number | undefined} [restFor] after news: the time until the next `ask`, if no stream is needed until then
  * @property {(lateMs: number) => void} [onRested] that time has passed, and the browser ran the timer so much later
  * @property {() => boolean} [isBackground] nobody attends to the page, so its stream is no sign of life
- * @property {() => boolean} [showsPresence] that matters at present, so the stream is replaced when the page is hidden
- * @property {() => number | undefined} [signOfLifeEvery] the page must show by requests that it is there. A stream cannot, since a
- *   proxy keeps it open for a quarter of an hour after a phone has lost its signal
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection
@@ -51,21 +48,18 @@ export function follow(platform, subject) {
   let isConnected;
   let failures = 0;
   let streamsFailedAt = -Infinity;
-  let signRefusedAt = -Infinity;
   const share = platform.shareStreams(() => asking());
   const allowSleep = subject.staysAwake ? platform.stayAwake() : null;
   const stopWaking = platform.onWake(() => {
     share.claim();
     asking();
   });
-  const stopHiding = platform.onHide?.(() => subject.showsPresence?.() && asking());
 
   function stop() {
     if (isStopped) return;
     isStopped = true;
     state.abort();
     stopWaking();
-    stopHiding?.();
     allowSleep?.();
     share.close();
   }
@@ -135,26 +129,6 @@ export function follow(platform, subject) {
     let isFirst = true;
     let heardAt = platform.now();
     let stopWatchdog = platform.after(firstEventWithin, () => lose(0));
-    let signDueAt = Infinity;
-    let stopSigns = () => {};
-
-    /** Returns false if the page needs none. */
-    function scheduleSignOfLife() {
-      const every = platform.now() - signRefusedAt < pollFor ? undefined : subject.signOfLifeEvery?.();
-      if (every === undefined) return false;
-      signDueAt = platform.now() + every;
-      stopSigns = platform.after(every, sendSignOfLife);
-      return true;
-    }
-
-    async function sendSignOfLife() {
-      stopSigns();
-      signDueAt = Infinity;
-      await subject.ask({ waitMs: 0, signal, tries: 1 }).catch((error) => {
-        if (error.status > 0) signRefusedAt = platform.now(); // as by a rate limit; the watchdog notices an outage
-      });
-      if (!signal.aborted && !scheduleSignOfLife()) streaming(); // the next stream is the sign of life, if any is needed
-    }
 
     /** @param {number} ms */
     function lose(ms) {
@@ -181,17 +155,15 @@ export function follow(platform, subject) {
       }
       if (!signal.aborted && subject.restFor?.() !== undefined) listen();
       else if (!share.mayHold()) lose(0);
-      else if (!signal.aborted && heardAt >= signDueAt) sendSignOfLife(); // a hidden page's timers are late, but not its events
     }
 
     // A node's streams break at once, so their clients return over some seconds, the urgent ones first. A reload breaks the
     // stream, too, and the page that goes must not ask again.
     const spread = () => Math.min(Math.max(reconnectWithin, subject.mayWaitMs?.() ?? 0), reconnectWithinMax);
     const onError = () => lose(500 + (isFirst ? 0 : platform.random() * spread()));
-    const isBackground = scheduleSignOfLife() || subject.isBackground?.();
-    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true${isBackground ? '&background=true' : ''}`;
+    const url = `${subject.stream}${subject.stream.includes('?') ? '&' : '?'}ping=true${subject.isBackground?.() ? '&background=true' : ''}`;
     const close = platform.openStream(url, [...subject.events, 'ping'], hear, onError);
-    signal.onabort = () => (stopWatchdog(), stopSigns(), close());
+    signal.onabort = () => (stopWatchdog(), close());
   }
 
   asking();

@@ -11,7 +11,6 @@ import { shareStreams } from './stream_share.js';
  *   opens server-sent events without reconnecting; returns a function that closes them
  * @property {(call: () => void) => () => void} onWake calls when the page comes into view or the network changes; returns a
  *   function that stops this
- * @property {(call: () => void) => () => void} [onHide] the same for when it goes out of view
  * @property {() => boolean} isHidden
  * @property {() => () => void} stayAwake asks the browser not to freeze the page while it is hidden; returns a function that ends this
  * @property {(onChange: () => void) => import('./stream_share.js').StreamShare} shareStreams
@@ -45,11 +44,6 @@ export const browser = {
     return () => stop.abort();
   },
 
-  onHide(call) {
-    const stop = new AbortController();
-    globalThis.document?.addEventListener('visibilitychange', () => browser.isHidden() && call(), { signal: stop.signal });
-    return () => stop.abort();
-  },
 
   // Chromium does not freeze a page that holds a Web Lock. Only a secure context has them.
   stayAwake() {

@@ -21,7 +21,7 @@ export function shownMinutes({ likely }) {
  * @param {string} token
  * @param {(url: string, options: import('./request.js').Options) => Promise<import('./request.js').Answer>} get
  * @param {{onTicket: (ticket: any) => void, onNotice?: (message: string) => void, joined?: any, isUnattended?: () => boolean}} page
- *   `joined`: the answer to a join that was just made. `isUnattended`: a turn would not be used now, so the queue may skip the entry
+ *   `joined`: the answer to a join that was just made. `isUnattended`: nobody looks at the page, so its requests renew no visit
  * @returns {import('./follower.js').Subject<import('./request.js').Answer>}
  */
 export function ticketSubject(platform, url, token, get, { onTicket, onNotice, joined, isUnattended = () => false }) {
@@ -83,8 +83,6 @@ export function ticketSubject(platform, url, token, get, { onTicket, onNotice, j
     mayWaitMs: () => mayWaitMs,
     staysAwake: true,
     isBackground: isUnattended,
-    showsPresence: () => Boolean(shown?.keptAwaySeconds) && !far && isUnattended(),
-    signOfLifeEvery: () => (shown?.keptAwaySeconds && !isUnattended() ? shown.pollAfterMs : undefined),
     restFor: () => far?.restFor(platform.now(), platform.isHidden()),
     onRested: (lateMs) => (isThrottled = lateMs > timerDelayMax),
     ask({ waitMs, ...how }) {

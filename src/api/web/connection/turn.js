@@ -10,7 +10,7 @@ import { publicError } from './transport.js';
  * @typedef {import('./documents.js').QueueEntry} QueueEntry
  * @typedef {import('./transport.js').Transport} Transport
  * @typedef {{signal?: AbortSignal, onProgress?: (entry: QueueEntry) => void, needsUser?: boolean, endsAtSellOut?: boolean}} WaitOptions
- *   `endsAtSellOut`: do not wait for returns. `needsUser`: a hidden page cannot use the turn, so it counts as away where the event keeps the turns of people who are away
+ *   `endsAtSellOut`: do not wait for returns. `needsUser`: a hidden page cannot use the turn, so it claims only once it is visible
  */
 
 const claimEvery = 4_000;
@@ -18,6 +18,7 @@ const claimEvery = 4_000;
 /** @type {(transport: Transport, queue: string, token: string, options: WaitOptions) => Promise<void>} */
 function untilAdmitted(transport, queue, token, { signal, onProgress, needsUser = false, endsAtSellOut = false }) {
   const following = new AbortController();
+  const isUnattended = () => needsUser && transport.platform.isHidden();
   /** @type {Promise<void>} */
   const admitted = new Promise((resolve, reject) => {
     const fail = (/** @type {unknown} */ error) => reject(publicError(error, { signal }));
@@ -31,15 +32,14 @@ function untilAdmitted(transport, queue, token, { signal, onProgress, needsUser 
       } catch (error) {
         return reject(error);
       }
-      if (['ADMITTED', 'ACTIVE'].includes(entry.state)) resolve();
+      if (['ADMITTED', 'ACTIVE'].includes(entry.state) && !isUnattended()) resolve();
       else if (endsAtSellOut && entry.phase === 'SOLD_OUT') reject(new Refusal({ status: 409, code: 'SOLD_OUT', detail: 'the event is sold out', entry }));
       if (['COMPLETED', 'LEFT', 'EXPIRED'].includes(entry.state))
         reject(new Refusal({ status: 410, code: 'QUEUE_ENTRY_ENDED', detail: `the queue entry has ended as ${entry.state}`, entry }));
     }
 
     const { platform, urls, settings } = transport;
-    const page = { onTicket, isUnattended: () => needsUser && platform.isHidden() };
-    const subject = ticketSubject(platform, queue, token, (path, options) => transport.request('GET', path, options), page);
+    const subject = ticketSubject(platform, queue, token, (path, options) => transport.request('GET', path, options), { onTicket, isUnattended });
     whileShown(following.signal, () =>
       follow(
         { ...platform, openStream: (path, ...rest) => platform.openStream(urls[transport.current] + path, ...rest) },

@@ -47,7 +47,7 @@ clients_reply one_client(const event_queue& queue, const client_id& client) {
   auto last_holder =
       queue.clients().state().held.empty() ? ticket_number{} : queue.clients().state().held.rbegin()->first;
   queue.book().each_client({}, queue.book().last(), [&](ticket_number t, const client_row& row) {
-    if (row.has(client_row::has_held) && client.covers(row.client()) &&
+    if (row.has(client_row::has_held) && client.covers(row.address()) &&
         (row.has(client_row::has_bought) || queue.clients().holds_any(t))) {
       buyers -= row.has(client_row::has_bought) ? 1 : 0;
       users.insert(queue.book().user_of(t));
@@ -70,7 +70,7 @@ clients_reply describe_clients(const event_queue& queue, const ask_clients& q, c
   auto told = q.client ? one_client(queue, q.client) : clients_reply{largest_clients(queue)};
   told.total = {.waiting = queue.room().count().waiting,
                 .slowed = queue.room().apart().waiting_in_overflow(),
-                .visits = queue.room().active(),
+                .visits = static_cast<std::uint32_t>(queue.room().visits().size()),
                 .held = stock.held,
                 .buyers = queue.clients().buyers(),
                 .listed = queue.clients().listed()};
@@ -87,7 +87,7 @@ void remove_entries(event_context& ctx, const remove_client& c, event_queue& que
   std::vector<ticket_number> entries;
   queue.book().each_client(c.after, until, [&](ticket_number t, const client_row& row) {
     bool has_any = row.has(client_row::live) || row.has(client_row::listed);
-    if (c.client.covers(row.client()) && (has_any || queue.clients().holds_any(t))) {
+    if (c.client.covers(row.address()) && (has_any || queue.clients().holds_any(t))) {
       add_entry(ended, queue, t, row);
       entries.push_back(t);
     }

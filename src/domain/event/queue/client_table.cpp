@@ -141,10 +141,13 @@ std::uint64_t client_table::excess_on_lists(const ticket_book& book, ticket_numb
 
 // ---- entries --------------------------------------------------------------------------------------------------------
 
-void client_table::add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane) {
+void client_table::add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane,
+                       const client_id& address) {
   if (!client)
     return;
   client_row row{client.network, static_cast<std::uint16_t>(client.host.value_or(0)), client_row::live};
+  row.login_network = address.network;
+  row.login_host = static_cast<std::uint16_t>(address.host.value_or(0));
   row.set(client_row::user, client.is_user);
   row.set(client_row::slowed, is_overflow_lane(lane));
   set_row(book, t, row);
@@ -169,7 +172,8 @@ void client_table::move(ticket_book& book, ticket_number from, ticket_number to,
     return;
   // Waiting lists and their offers go on naming the former number.
   constexpr auto moving = client_row::user | client_row::live | client_row::slowed | client_row::proxy;
-  client_row moved{row.network, row.host, static_cast<std::uint8_t>(row.flags & moving)};
+  client_row moved{row.network, row.host,       static_cast<std::uint8_t>(row.flags & moving),
+                   0,           row.login_host, row.login_network};
   store(book, to, moved); // `forgotten` stays, since lower numbers of this draw may be filled later
   if (row.has(client_row::slowed)) {
     add_slowed(to, row);
@@ -243,6 +247,10 @@ void client_table::recount(const client_row& before, const client_row& after) {
       seats_.add(client);
     for (; seats > counted_seats(after); --seats)
       seats_.remove(client);
+  }
+  if (client = (before ? before : after).address(); client) {
+    auto is_live_login = [](const client_row& row) { return row.has(client_row::user) && row.has(client_row::live); };
+    follow(logins_, is_live_login(before), is_live_login(after));
     follow(listed_, before.has(client_row::listed), after.has(client_row::listed));
     follow(slowed_entries_, before.has(client_row::slowed), after.has(client_row::slowed));
     follow(bought_, before.has(client_row::has_bought), after.has(client_row::has_bought));
@@ -324,7 +332,7 @@ std::vector<client_id> client_table::largest_clients(std::size_t networks_max) c
     for (const auto& [count, network] : std::exchange(largest, {}))
       networks.insert(network);
   };
-  for (const auto* counts : {&counted_, &listed_}) {
+  for (const auto* counts : {&counted_, &logins_, &listed_, &bought_}) {
     counts->each_network(consider);
     keep();
   }
@@ -334,7 +342,7 @@ std::vector<client_id> client_table::largest_clients(std::size_t networks_max) c
   std::set<client_id> clients;
   for (auto network : networks) {
     clients.insert({network});
-    for (const auto* counts : {&counted_, &listed_, &slowed_entries_, &bought_})
+    for (const auto* counts : {&counted_, &logins_, &listed_, &slowed_entries_, &bought_})
       clients.insert(counts->largest_address(network));
   }
   return {clients.begin(), clients.end()};
@@ -348,11 +356,12 @@ std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& c
       return static_cast<std::uint32_t>(counts.count(client, std::numeric_limits<std::uint32_t>::max()));
     };
     auto slowed = in(slowed_entries_);
-    auto counted = in(counted_);
-    all.push_back({client, counted - in(not_live_) + slowed, slowed, 0, 0, in(bought_), in(listed_)});
+    auto logins = in(logins_);
+    auto live = in(counted_)-in(not_live_) + (logins > 0 ? logins : slowed);
+    all.push_back({client, live, slowed, 0, 0, in(bought_), in(listed_)});
   }
   auto each_with = [&](ticket_number t, const auto& change) {
-    auto client = room.book().client_of(t).client();
+    auto client = room.book().client_of(t).address();
     for (auto at = std::ranges::lower_bound(all, client_id{client.network}, {}, &client_usage::client);
          at != all.end() && at->client.network == client.network; ++at)
       if (at->client.covers(client))
@@ -369,7 +378,7 @@ std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& c
 }
 
 std::size_t client_table::bytes() const {
-  return counted_.bytes() + not_live_.bytes() + sized_.bytes() + seats_.bytes() + listed_.bytes() +
+  return counted_.bytes() + not_live_.bytes() + sized_.bytes() + seats_.bytes() + logins_.bytes() + listed_.bytes() +
          slowed_entries_.bytes() + bought_.bytes();
 }
 

@@ -73,7 +73,9 @@ public:
 
   // What happens to entries
 
-  void add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane);
+  /// `address`: of a client that is a login.
+  void add(ticket_book& book, ticket_number t, const client_id& client, std::uint32_t lane,
+           const client_id& address = {});
   void set_flag(ticket_book& book, ticket_number t, client_row::flag flag, bool is_on);
   void end(ticket_book& book, ticket_number t);
   /// A raffle has given it a new number. `row` is what it had before.
@@ -136,6 +138,7 @@ private:
   client_counts not_live_; // of those: the ended entries, and all of logins
   client_counts sized_;    // of those: the entries that count with their seats; from here on without logins
   client_counts seats_;    // of those entries
+  client_counts logins_;   // their live entries; from here on by address, also for logins
   client_counts listed_;
   client_counts slowed_entries_;
   client_counts bought_;

@@ -108,7 +108,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
   if (!c.claims.empty() || !d.provider.report_claims.empty())
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
-    clients_.add(room_.book(), joined.ticket, c.client, joined.passed_at_once ? 0 : lane.value_or(0));
+    clients_.add(room_.book(), joined.ticket, c.client, joined.passed_at_once ? 0 : lane.value_or(0), c.address);
     clients_.set_flag(room_.book(), joined.ticket, client_row::proxy, c.is_through_proxy);
     user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
     if (checked != nullptr && ctx.is_active(access_record_level))
@@ -117,7 +117,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     ctx.record(std::move(record));
     if (joined.passed_at_once) {
       ctx.record(users_admitted{{joined.ticket}});
-      by_stock_.note_admitted(ctx, joined.ticket);
+      begin_turn(ctx, joined.ticket);
     }
     ctx.mark_board_changed();
   }
@@ -216,6 +216,10 @@ ticket_reply event_queue::reply_for(ticket_number t, const entry_time& now, cons
   if (auto lane = room_.apart().lane_of(t); is_overflow_lane(lane))
     result.overflow_lane = lane;
   result.reason = book().reason_of(t);
+  if (const auto* v = room_.visit_of(t); v != nullptr && v->is_missed) {
+    result.is_missed = true;
+    result.state = v->back_since ? ticket_state::waiting : ticket_state::admitted;
+  }
   return result;
 }
 
@@ -282,17 +286,37 @@ void event_queue::admit(event_context& ctx, const queue_conditions& sale, event_
       if (v.claimed)
         open_session(ctx, sale, t, v);
   if (is_admitting(sale.phase) && !by_stock_.defers_admission(ctx)) {
+    readmit(ctx, sale);
     auto admitted = promote(ctx, sale, waitlists);
     if (!admitted.empty()) {
       ctx.record(users_admitted{admitted});
       ctx.mark_board_changed();
     }
     for (auto t : admitted) {
+      begin_turn(ctx, t);
       call_user(ctx, sale, t);
-      by_stock_.note_admitted(ctx, t);
     }
   }
   by_stock_.ask_admitted(ctx, room_, sale.has_owners);
+}
+
+void event_queue::begin_turn(const event_context& ctx, ticket_number t) {
+  if (ctx.is_active(missed_turn_level))
+    room_.keep_turn(t, ctx.now().log);
+  by_stock_.note_admitted(ctx, t);
+}
+
+bool event_queue::readmit(event_context& ctx, const queue_conditions& sale, std::optional<ticket_number> only) {
+  turns_kept record;
+  while (auto t = has_vacancy(ctx.now(), sale) ? room_.readmit(ctx.now().log, only) : std::nullopt) {
+    record.readmitted.push_back(*t);
+    by_stock_.note_admitted(ctx, *t);
+  }
+  if (record.readmitted.empty())
+    return false;
+  ctx.record(std::move(record));
+  ctx.mark_board_changed();
+  return true;
 }
 
 void event_queue::call_user(event_context& ctx, const queue_conditions& sale, ticket_number t) const {
@@ -360,6 +384,14 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const cla
   bool is_at_closed_gate = ctx.definition().gate != gate_mode::off && ctx.is_active(kept_turn_level);
   if (room_.count().suspended.visits && (first || is_at_closed_gate || room_.visit_of(*t)->deadline <= ctx.now().log))
     return ctx.refuse(errc::event_not_open, "the sale was postponed; the turn is kept, claim it when the sale opens");
+  if (room_.visit_of(*t)->is_missed) {
+    if (room_.return_to_turn(*t, ctx.now().log)) {
+      ctx.record(turns_kept{.back = {*t}});
+      ctx.mark_board_changed();
+    }
+    if (!readmit(ctx, sale, t))
+      return ctx.respond(reply_for(*t, ctx.now(), sale));
+  }
   const auto& v = room_.claim(*t, ctx.now(), c.id, c.is_background);
   if (first) {
     auto members = v.frees_party ? room_.together().members_of(*t) : std::vector<std::string>{};
@@ -415,6 +447,10 @@ void event_queue::on(event_context& ctx, const queue_conditions& sale, const end
 // ---- timeouts -------------------------------------------------------------------------------------------------------
 
 void event_queue::expire(event_context& ctx, event_waitlists& waitlists) {
+  if (auto missed = room_.miss_turns(ctx.now().log); !missed.empty()) {
+    ctx.record(turns_kept{.missed = std::move(missed)});
+    ctx.mark_board_changed();
+  }
   for (const auto& ended : room_.expire(ctx.now().log))
     report_end(ctx, ended, waitlists);
   clients_.forget(room_.book(), ctx.now().log);
@@ -554,6 +590,8 @@ void event_queue::describe(board_update& board, const entry_time& now, const que
     board.overflow_waits_ms = room_.overflow_waits(now.log);
   else if (allowance_)
     board.spare = spare_.outlook(now.log, supply_of(sale), sale.seats_per_buyer);
+  board.keeps_turns = now.level >= missed_turn_level;
+  board.missed_turns = room_.missed();
   board.blocks_digest = clients_.state().blocks_digest;
 }
 

@@ -171,6 +171,11 @@ private:
   void end_blocked_visits(event_context& ctx, event_waitlists& waitlists);
   std::vector<ticket_number> promote(event_context& ctx, const queue_conditions& sale, event_waitlists& waitlists);
 
+  /// Call it for each turn that has just begun.
+  void begin_turn(const event_context& ctx, ticket_number t);
+  /// Gives slots to those who have returned to a missed turn, or to `only`. False: to nobody.
+  bool readmit(event_context& ctx, const queue_conditions& sale, std::optional<ticket_number> only = std::nullopt);
+
   void mark_present(event_context& ctx, ticket_number t);
   /// Frees the user from a party whose visit began below `queue_rules_level` and has ended.
   void dissolve_former_party(event_context& ctx, const std::string& user);

@@ -28,7 +28,7 @@ spare_stock::supply event_queue::supply_of(const queue_conditions& sale) const {
 log_time event_queue::spare_at(log_time now, const queue_conditions& sale, std::uint32_t network) const {
   if (!allowance_)
     return now;
-  if (room_.spare_visits() >= std::max(room_.cap() / 10, 1U))
+  if (room_.spare_slots() >= std::max(room_.cap() / 10, 1U))
     return log_time::max();
   // Each of them can still hold a full order. Other visitors are not counted, since most only look.
   auto visitors = std::max<std::uint64_t>(room_.spare_visits(), clients_.live_in(network));
@@ -61,11 +61,17 @@ void event_queue::enrol(event_context& ctx, const list_user& t, event_phase phas
                              !clients_.is_within_share(row.client(), allowance_, allowance_.order, row)
                        : excess > 0;
   auto delay = ctx.is_active(share_level) ? milliseconds{} : allowance_.interval * static_cast<std::int64_t>(excess);
-  if (!waitlists.enrol(ctx, t, phase, book(), stock, is_slowed ? ctx.now().wall + delay : wall_time{}) || !is_own)
+  if (!waitlists.enrol(ctx, t, phase, book(), stock, is_slowed ? ctx.now().wall + delay : wall_time{}))
     return;
-  clients_.set_flag(room_.book(), entry, client_row::listed, true);
+  if (is_own)
+    clients_.set_flag(room_.book(), entry, client_row::listed, true);
   if (has_share && !is_slowed)
     clients_.set_flag(room_.book(), entry, client_row::listed_in_share, true);
+  if (!ctx.is_active(list_ends_wait_level) || phase != event_phase::sold_out)
+    return;
+  auto latest = latest_to_change(ctx, t.user);
+  if (const auto* v = room_.visit_of(latest); v != nullptr ? v->is_missed : !is_terminal(book().state_of(latest)))
+    report_end(ctx, room_.end(latest, ticket_state::left, end_reason::listed), waitlists);
 }
 
 void event_queue::follow_lists(event_context& ctx, event_waitlists& waitlists) {

@@ -134,11 +134,16 @@ void ticket_book::set_client(ticket_number t, const client_row& client) {
     rows.resize(rows.size() - client_row::bytes);
   if (rows.empty())
     rows.shrink_to_fit();
-  if (auto& seats = chunk.seats; client.seats > 0 || row_of(t) < seats.size()) {
-    seats.resize(std::max<std::size_t>(seats.size(), row_of(t) + 1));
-    seats[row_of(t)] = static_cast<char>(client.seats);
-    seats.resize(seats.find_last_not_of('\0') + 1);
-  }
+  auto set_cell = [row = std::size_t{row_of(t)}](std::string& column, std::size_t width, std::uint64_t value) {
+    if (value == ticket_chunk::cell_at(column, row, width))
+      return;
+    column.resize(std::max(column.size(), (row + 1) * width));
+    for (std::size_t i = 0; i < width; ++i)
+      column[row * width + i] = static_cast<char>(value >> (8 * i));
+    column.resize(column.find_last_not_of('\0') + 1);
+  };
+  set_cell(chunk.seats, 1, client.seats);
+  set_cell(chunk.addresses, client_row::address_bytes, client.login_network | std::uint64_t{client.login_host} << 32U);
 }
 
 std::vector<std::pair<std::uint32_t, std::shared_ptr<const ticket_chunk>>> ticket_book::take_changed() {
@@ -181,7 +186,8 @@ std::size_t ticket_book::bytes() const {
   for (const auto& chunk : chunks_)
     total += sizeof(ticket_chunk) + chunk->states.capacity() + 4 * chunk->joined_ms.capacity() +
              2 * chunk->joined_high.capacity() + 4 * chunk->user_ends.capacity() + chunk->users.capacity() +
-             chunk->clients.capacity() + chunk->seats.capacity() + 4 * chunk->formers.capacity();
+             chunk->clients.capacity() + chunk->seats.capacity() + chunk->addresses.capacity() +
+             4 * chunk->formers.capacity();
   return total;
 }
 

@@ -31,15 +31,28 @@ struct ticket_chunk {
   std::string reasons = {};                // an `end_reason` each, up to the last one that has one
   std::vector<std::uint32_t> formers = {}; // of rows that a stepped draw has filled: the row that has their user
   std::string seats = {};                  // `client_row::seats`, up to the last one that has any
+  std::string addresses = {};              // of logins, without zeros at the end
+
+  /// A little-endian number from a column that leaves out the zeros at its end.
+  static std::uint64_t cell_at(std::string_view column, std::size_t row, std::size_t width) {
+    std::uint64_t value = 0;
+    for (std::size_t i = 0; i < width && row * width + i < column.size(); ++i)
+      value |= std::uint64_t{static_cast<std::uint8_t>(column[row * width + i])} << (8 * i);
+    return value;
+  }
 
   client_row client_at(std::uint32_t row) const {
     auto at = std::size_t{row} * client_row::bytes;
     if (at + client_row::bytes > clients.size())
       return {};
     auto byte = [&](std::size_t i) { return std::uint32_t{static_cast<std::uint8_t>(clients[at + i])}; };
+    auto address = cell_at(addresses, row, client_row::address_bytes);
     return {byte(0) | byte(1) << 8U | byte(2) << 16U | byte(3) << 24U,
-            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U), static_cast<std::uint8_t>(byte(6)),
-            static_cast<std::uint8_t>(row < seats.size() ? seats[row] : 0)};
+            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U),
+            static_cast<std::uint8_t>(byte(6)),
+            static_cast<std::uint8_t>(cell_at(seats, row, 1)),
+            static_cast<std::uint16_t>(address >> 32U),
+            static_cast<std::uint32_t>(address)};
   }
 
   /// Empty if the row is reserved, or has a former one.
@@ -54,7 +67,7 @@ struct ticket_chunk {
 
   static void fields(auto& m, auto& f) {
     f(1, m.first_joined).bytes(2, m.states)(3, m.joined_ms)(4, m.user_ends).bytes(5, m.users)(6, m.joined_high);
-    f.bytes(7, m.clients).bytes(8, m.reasons)(9, m.formers).bytes(10, m.seats);
+    f.bytes(7, m.clients).bytes(8, m.reasons)(9, m.formers).bytes(10, m.seats).bytes(11, m.addresses);
   }
 
   friend bool operator==(const ticket_chunk&, const ticket_chunk&) = default;

@@ -19,6 +19,10 @@ waiting_room::waiting_room(ticket_book book, std::map<ticket_number, visit> visi
     deadlines_.emplace(v.deadline, ticket);
     holders_ += v.holds ? 1 : 0;
     spare_visits_ += v.takes_spare ? 1 : 0;
+    missed_ += v.is_missed ? 1 : 0;
+    spare_missed_ += v.is_missed && v.takes_spare ? 1 : 0;
+    if (v.back_since)
+      returning_.insert(ticket);
     seekers_ += seekers_of(ticket, v);
   }
   for (const auto& [ticket, party] : parties_.all())
@@ -96,7 +100,7 @@ waiting_room::joined waiting_room::join(std::string_view user, log_time now, boo
   // Whoever waits goes first: only an empty line lets a newcomer through at once.
   bool is_next = is_overflow_lane(lane) ? pace && present() == 0 && lanes_.slowed() == 1
                                         : present() == 1 && !lanes_.has_released();
-  bool passes = may_pass && is_next && room(now) > 0 && ripe(ticket, pace) <= now;
+  bool passes = may_pass && is_next && returning_.empty() && room(now) > 0 && ripe(ticket, pace) <= now;
   if (passes)
     admit(ticket, now, pace);
   return {ticket, true, passes};
@@ -125,13 +129,23 @@ void waiting_room::dissolve_party(ticket_number t) {
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
 
+void waiting_room::restart_waiting(log_time now) {
+  count_.restarted = now;
+  for (auto t : returning_)
+    if (auto& v = visits_.at(t); v.deadline < now + full_time_of(v))
+      set_deadline(t, v, now + full_time_of(v));
+}
+
 std::vector<ended_ticket> waiting_room::expire(log_time now) {
   std::vector<ended_ticket> ended;
   while (!count_.suspended.visits && !deadlines_.empty() && deadlines_.begin()->first <= now) {
     auto t = deadlines_.begin()->second;
-    const auto& v = visits_.at(t);
-    auto reason = v.claimed ? end_reason::visit_over : end_reason::turn_missed;
-    ended.push_back(v.is_ending ? end(t, ticket_state::completed) : end(t, ticket_state::expired, reason));
+    auto& v = visits_.at(t);
+    auto reason = v.claimed ? end_reason::visit_over : v.back_since ? end_reason::wait_limit : end_reason::turn_missed;
+    if (v.back_since && count_.suspended.waiting)
+      set_deadline(t, v, now + full_time_of(v));
+    else
+      ended.push_back(v.is_ending ? end(t, ticket_state::completed) : end(t, ticket_state::expired, reason));
   }
   if (!count_.suspended.waiting)
     expire_waiting(now, ended);
@@ -352,7 +366,9 @@ std::vector<ticket_number> waiting_room::restart_visits(entry_time now) {
   for (auto& [ticket, v] : visits_) {
     if (std::exchange(v.limit, std::nullopt))
       changed_visits_.insert(ticket_book::chunk_of(ticket));
-    if (restart(ticket, v, now))
+    if (v.kept_until)
+      keep_turn(ticket, v.back_since.value_or(now.log));
+    if (restart(ticket, v, now) && !v.back_since)
       moved.push_back(ticket);
   }
   return moved;
@@ -376,10 +392,14 @@ bool waiting_room::restart(ticket_number t, visit& v, entry_time now) {
 }
 
 void waiting_room::move_deadline(ticket_number t, visit& v, entry_time now, log_time deadline) {
-  deadlines_.erase({v.deadline, t});
-  v.deadline = deadline;
   if (v.claimed)
     v.expires_at = now.wall + (deadline - now.log);
+  set_deadline(t, v, deadline);
+}
+
+void waiting_room::set_deadline(ticket_number t, visit& v, log_time deadline) {
+  deadlines_.erase({v.deadline, t});
+  v.deadline = deadline;
   deadlines_.emplace(v.deadline, t);
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
@@ -451,7 +471,7 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass,
         keep_earliest(next, waiting_deadline(*first));
   }
   auto passes = may_pass ? next_in_line(pace) : std::nullopt;
-  auto from = passes ? ripe(*passes, pace) : log_time::max();
+  auto from = may_pass && !returning_.empty() ? now : passes ? ripe(*passes, pace) : log_time::max();
   if (from != log_time::max() && (active() < cap() || is_free_for_all())) {
     // One pulse a batch, however fast the credit trickles in.
     auto spaced = last_batch_ ? *last_batch_ + milliseconds{settings_.batch_ms} : now;
@@ -461,8 +481,12 @@ std::optional<log_time> waiting_room::next_deadline(log_time now, bool may_pass,
 }
 
 std::optional<log_time> waiting_room::deadline_of(ticket_number t, log_time resumption) const {
-  if (const auto* v = visit_of(t))
-    return count_.suspended.visits ? std::max(v->deadline, resumption + full_time_of(*v)) : v->deadline;
+  if (const auto* v = visit_of(t)) {
+    bool is_kept = v->kept_until && !v->back_since;
+    auto deadline = is_kept ? std::max(v->deadline, *v->kept_until) : v->deadline;
+    auto length = is_kept ? milliseconds{std::chrono::seconds{settings_.kept_away_seconds()}} : full_time_of(*v);
+    return count_.suspended.visits ? std::max(deadline, resumption + length) : deadline;
+  }
   if (book_.state_of(t) != ticket_state::waiting)
     return std::nullopt;
   milliseconds ttl = std::chrono::seconds{settings_.waiting_ttl_seconds};
@@ -492,6 +516,8 @@ log_time waiting_room::away_deadline(log_time until) const {
 }
 
 milliseconds waiting_room::full_time_of(const visit& v) const {
+  if (v.is_missed)
+    return std::chrono::seconds{v.back_since ? settings_.waiting_ttl_seconds : settings_.kept_away_seconds()};
   return std::chrono::seconds{v.claimed ? settings_.visit_seconds() : settings_.claim_window_seconds};
 }
 
@@ -500,7 +526,7 @@ std::uint32_t waiting_room::people_of(ticket_number t) const {
 }
 
 std::uint32_t waiting_room::seekers_of(ticket_number t, const visit& v) const {
-  auto people = people_of(t);
+  auto people = v.is_missed ? 0 : people_of(t);
   return people - std::min(people, v.served);
 }
 
@@ -601,11 +627,15 @@ std::optional<ticket_number> waiting_room::next_in_line(const overflow_pace& pac
   return lanes_.first_in(*std::ranges::min_element(awaited, {}, rank));
 }
 
+void waiting_room::take_credit(log_time now) {
+  if (is_free_for_all())
+    return;
+  flow_.take(now, 1);
+  count_.flow = flow_.saved();
+}
+
 void waiting_room::admit(ticket_number t, log_time now, const overflow_pace& pace) {
-  if (!is_free_for_all()) {
-    flow_.take(now, 1);
-    count_.flow = flow_.saved();
-  }
+  take_credit(now);
   --count_.waiting;
   members_waiting_ -= parties_.others_with(t);
   seekers_ += people_of(t);
@@ -647,8 +677,12 @@ void waiting_room::drop_visit(ticket_number t) {
   holders_ -= found->second.holds ? 1 : 0;
   spare_visits_ -= found->second.takes_spare ? 1 : 0;
   seekers_ -= seekers_of(t, found->second);
+  if (found->second.is_missed)
+    set_missed(found->second, false);
+  else
+    turnover_.vacated.push_back(t);
+  returning_.erase(t);
   visits_.erase(found);
-  turnover_.vacated.push_back(t);
   changed_visits_.insert(ticket_book::chunk_of(t));
 }
 

@@ -39,11 +39,17 @@ struct visit {
   // The rest since feature level 6.
   std::optional<log_time> limit = std::nullopt; // no renewal moves the deadline beyond it
   bool is_ending = false;                       // it is not renewed, and completes at its deadline
-  bool takes_spare = false;                     // it was admitted beyond its client's share; since feature level 9
+  // The rest since feature level 9.
+  bool takes_spare = false;                          // it was admitted beyond its client's share
+  std::optional<log_time> kept_until = std::nullopt; // it can still be claimed after the claim window
+  bool is_missed = false;                            // the claim window has passed, so it has no slot
+  std::optional<log_time> back_since = std::nullopt; // it was claimed since, and waits for one
+  std::uint32_t readmissions = 0;
 
   static void fields(auto& m, auto& f) {
     f(2, m.claimed)(3, m.deadline).unless(admission_id{}, 4, m.id)(5, m.claimed_at)(6, m.expires_at)(7, m.holds);
     f(8, m.served)(9, m.frees_party)(10, m.limit)(11, m.is_ending)(12, m.takes_spare);
+    f(13, m.kept_until)(14, m.is_missed)(15, m.back_since)(16, m.readmissions);
   }
 
   friend bool operator==(const visit&, const visit&) = default;
@@ -62,7 +68,7 @@ struct ended_ticket {
 
 /// FIFO: tickets are let through in number order, past those that ended or are away. Whoever comes back goes first. Lanes are lines of
 /// their own, which take turns with the rest.
-/// Invariants: a ticket has a visit if and only if it is ADMITTED or ACTIVE; visits <= the cap in force when the last one
+/// Invariants: a ticket has a visit if and only if it is ADMITTED or ACTIVE; visits with a slot <= the cap in force when the last one
 /// was let through; of the tickets before `head` only those in `absent` and `apart` wait.
 /// Owned by one event machine. Deterministic.
 class waiting_room {
@@ -152,7 +158,7 @@ public:
   suspension suspend(suspension wanted) { return std::exchange(count_.suspended, wanted); }
 
   /// The timeouts of all waiting tickets begin afresh.
-  void restart_waiting(log_time now) { count_.restarted = now; }
+  void restart_waiting(log_time now);
 
   /// So do those of all ADMITTED and ACTIVE tickets. Returns those whose deadline moved.
   std::vector<ticket_number> restart_visits(entry_time now);
@@ -187,7 +193,18 @@ public:
   /// The ticket's owner was heard of. True: it was away.
   bool come_back(ticket_number t);
 
-  /// An ADMITTED ticket becomes ACTIVE. A repeated claim changes nothing.
+  // Missed turns; see missed_turns.cpp. They stay ADMITTED, and count in nobody's position.
+
+  /// The turn, which has just begun, outlasts its claim window.
+  void keep_turn(ticket_number t, log_time now);
+  /// Frees the slots of kept turns whose claim window has passed. Call it before `expire`.
+  std::vector<ticket_number> miss_turns(log_time now);
+  /// The owner of a missed turn waits for a slot, ahead of the queue. False: they do already.
+  bool return_to_turn(ticket_number t, log_time now);
+  /// Gives the first of those a slot, if rate and cap allow it. With `only`, no other ticket gets one.
+  std::optional<ticket_number> readmit(log_time now, std::optional<ticket_number> only = std::nullopt);
+
+  /// An ADMITTED ticket with a slot becomes ACTIVE. A repeated claim changes nothing.
   /// With `is_background`, the visit ends as if it was claimed at the last moment.
   const visit& claim(ticket_number t, entry_time now, const admission_id& id, bool is_background = false);
   /// A visit that began lasts as long as one that begins now, up to its limit. False: there is none, or it lasts no longer.
@@ -238,10 +255,17 @@ public:
   /// `maxActiveUsers`.
   std::uint32_t cap() const;
 
-  std::uint32_t active() const { return static_cast<std::uint32_t>(visits_.size()); }
+  /// The visits that have a slot.
+  std::uint32_t active() const { return static_cast<std::uint32_t>(visits_.size()) - missed_; }
 
-  /// Those inside who were admitted beyond their clients' shares.
+  /// The visits that have none.
+  std::uint32_t missed() const { return missed_; }
+
+  /// Those who were admitted beyond their clients' shares. A missed turn can still take its order.
   std::uint32_t spare_visits() const { return spare_visits_; }
+
+  /// Of those, the ones that have a slot.
+  std::uint32_t spare_slots() const { return spare_visits_ - spare_missed_; }
 
   /// Those inside who hold seats or pay for some.
   std::uint32_t holders() const { return holders_; }
@@ -315,6 +339,9 @@ private:
   /// Moves the absence, the party and the place in a lane.
   void move_entry(ticket_number from, ticket_number to);
   void drop_visit(ticket_number t);
+  void set_deadline(ticket_number t, visit& v, log_time deadline);
+  void set_missed(visit& v, bool is_missed);
+  void take_credit(log_time now);
 
   ticket_book book_;
   std::map<ticket_number, visit> visits_;
@@ -322,6 +349,9 @@ private:
   std::uint32_t holders_ = 0;                              // among them
   std::uint32_t seekers_ = 0;
   std::uint32_t spare_visits_ = 0;
+  std::uint32_t missed_ = 0;
+  std::uint32_t spare_missed_ = 0;    // of those
+  std::set<ticket_number> returning_; // likewise
   std::uint32_t members_waiting_ = 0; // of parties, without their leaders
   counters count_;
   outflow flow_;

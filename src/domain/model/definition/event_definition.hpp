@@ -50,7 +50,7 @@ struct admission_settings {
   std::uint32_t waiting_ttl_seconds = 86400;
   std::uint32_t batch_ms = 100;
   std::uint32_t max_waiting_users = 0;
-  std::uint32_t away_after_seconds = 0; // a bridge gives everybody three poll hints at least
+  std::uint32_t away_after_seconds = 0; // only for the replay of `mark_away`
   std::uint32_t away_ttl_seconds = 0;
   bool admit_by_stock = false;
   admission_mode mode = admission_mode::automatic;
@@ -66,7 +66,7 @@ struct admission_settings {
 
   std::uint32_t away_seconds() const { return away_ttl_seconds == 0 ? 1'800 : away_ttl_seconds; }
 
-  /// How long the turn of somebody who is away is kept.
+  /// How long a turn is kept.
   std::uint32_t kept_away_seconds() const { return std::max(away_seconds(), claim_window_seconds); }
 
   /// As far as `adaptive` may go.
@@ -87,20 +87,18 @@ inline constexpr setting<admission_settings> admission_table[] = {
                                                   "maximum number of users who are admitted at the same time"),
     number<&admission_settings::active_ttl_seconds>(3, "activeTtlSeconds", 5, 86'400, "how long a user's visit lasts"),
     number<&admission_settings::claim_window_seconds>(
-        4, "claimWindowSeconds", 1, 86'400, "how long an admitted user has to claim the turn before it expires"),
+        4, "claimWindowSeconds", 1, 86'400,
+        "how long an admitted user's slot stays reserved; after that, a claim waits for the next free one"),
     number<&admission_settings::waiting_ttl_seconds>(5, "waitingTtlSeconds", 10, 604'800,
                                                      "how long a user can wait in the queue before the entry expires"),
     number<&admission_settings::batch_ms>(6, "batchMs", 10, 10'000, "interval between two admission batches"),
     number<&admission_settings::max_waiting_users>(7, "maxWaitingUsers", 0, 1'000'000'000,
                                                    "maximum length of the queue; 0 means no limit"),
-    number<&admission_settings::away_after_seconds>(
-        8, "awayAfterSeconds", 0, 3'600,
-        "time without a poll or heartbeat after which a waiting user counts as away; the queue skips such "
-        "users and admits them first when they return; 0 disables this")
+    number<&admission_settings::away_after_seconds>(8, "awayAfterSeconds", 0, 3'600,
+                                                    "has no effect, since every turn is kept")
         .since(admission_control_level),
     number<&admission_settings::away_ttl_seconds>(
-        9, "awayTtlSeconds", 0, 604'800,
-        "how long a user who is away keeps the turn, at least `claimWindowSeconds`; 0 means 30 minutes")
+        9, "awayTtlSeconds", 0, 604'800, "how long a turn is kept, at least `claimWindowSeconds`; 0 means 30 minutes")
         .since(admission_control_level),
     flag<&admission_settings::admit_by_stock>(10, "admitByStock",
                                               "whether to admit only as many users as the remaining seats can serve")

@@ -11,10 +11,10 @@ concept record_among = (std::same_as<Record, Listed> || ...);
 
 struct personal_field_table {
   /// Audit entries are in audit_fields.cpp, and `users_erased` loses its names when it has been applied.
-  record_fields
-  operator()(record_among<event_changed, cluster_changed, sale_checked, users_erased, users_admitted, turn_claimed,
-                          ticket_ended, stock_defined, stock_moved, seats_named, presence_changed, places_drawn,
-                          order_stated, visits_renewed, payment_stepped, rules_defined, off_sale_changed> auto&) const {
+  record_fields operator()(
+      record_among<event_changed, cluster_changed, sale_checked, users_erased, users_admitted, turn_claimed,
+                   ticket_ended, stock_defined, stock_moved, seats_named, presence_changed, turns_kept, places_drawn,
+                   order_stated, visits_renewed, payment_stepped, rules_defined, off_sale_changed> auto&) const {
     return {};
   }
 

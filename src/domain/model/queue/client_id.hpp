@@ -24,9 +24,10 @@ struct client_id {
   friend auto operator<=>(const client_id&, const client_id&) = default;
 };
 
-/// What the queue table keeps of an entry's client, in `bytes` bytes and one for `seats`.
+/// What the queue table keeps of an entry's client, in `bytes` bytes, one for `seats`, and `address_bytes` for a login.
 struct client_row {
   static constexpr std::uint32_t bytes = 7;
+  static constexpr std::uint32_t address_bytes = 6;
   static constexpr std::uint8_t seats_max = 255; // or more
 
   enum flag : std::uint8_t {
@@ -43,18 +44,28 @@ struct client_row {
   std::uint32_t network = 0;
   std::uint16_t host = 0;
   std::uint8_t flags = 0;
-  std::uint8_t seats = 0; // the most that it has had at once, held and bought; 0: none, or unknown
+  std::uint8_t seats = 0;       // the most that it has had at once, held and bought; 0: none, or unknown
+  std::uint16_t login_host = 0; // where a login has joined from, for staff; no share applies to it
+  std::uint32_t login_network = 0;
 
   explicit operator bool() const { return network != 0; }
 
   client_id client() const { return {network, host, has(user)}; }
+
+  /// It may be unknown for a login.
+  client_id address() const { return has(user) ? client_id{login_network, login_host} : client(); }
 
   bool has(flag f) const { return (flags & f) != 0; }
 
   void set(flag f, bool is_on = true) { flags = static_cast<std::uint8_t>(is_on ? flags | f : flags & ~f); }
 
   /// Once its queue entry is no longer live.
-  client_row ended() const { return {network, host, static_cast<std::uint8_t>(flags & ~(live | slowed)), seats}; }
+  client_row ended() const {
+    auto row = *this;
+    row.set(live, false);
+    row.set(slowed, false);
+    return row;
+  }
 
   friend bool operator==(const client_row&, const client_row&) = default;
 };

@@ -118,7 +118,7 @@ std::string_view limiting_setting(const sale_state& sale, limiting_factor factor
     return "maxActiveUsers";
   if (*sale.idle >= sale.unclaimed)
     return "activeTtlSeconds";
-  return sale.admission.away_after_seconds == 0 ? "awayAfterSeconds" : "claimWindowSeconds";
+  return "claimWindowSeconds";
 }
 
 void write_limiting_factor(json::json_writer& w, const sale_state& sale, limiting_factor factor) {

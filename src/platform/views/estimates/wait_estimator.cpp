@@ -160,8 +160,9 @@ void wait_estimator::observe(const domain::board_update& u, std::vector<std::uin
   if (observed_ && !u.full && u.raffle.given == raffle_.given && (!u.raffle.given || u.raffle.at == raffle_.at) &&
       !is_closed)
     count_crowd(u, present);
-  if (u.admitted_total != admitted_total_ + u.admitted.size() ||
-      u.admitted_total - u.active != admitted_total_ - active_ + u.vacated.size())
+  // `admitted` also has missed turns that got a slot again.
+  if (u.admitted_total > admitted_total_ + u.admitted.size() || u.admitted_total < admitted_total_ ||
+      u.active + u.vacated.size() != active_ + u.admitted.size())
     visits_.forget_open(); // some began or ended unseen
   for (auto t : u.admitted)
     visits_.begin(t, time);

@@ -82,7 +82,7 @@ result<tried_definition> try_definition(const event_view& event, const plan_view
   const auto& placed = plan.placed();
   auto phase_conflict = event.with_board([&](const serving_board& board) {
     const auto& f = board.figures();
-    bool has_people = f.waiting + f.active > 0 && f.phase != domain::event_phase::closed;
+    bool has_people = f.has_people() && f.phase != domain::event_phase::closed;
     return has_people ? domain::phase_conflict(placed.definition, next, f.phase_id, event.clock().wall())
                       : std::string{};
   });
@@ -186,8 +186,7 @@ std::vector<domain::definition_error> doubts_about_sale(const event_view& event,
                                       " to " + json::local_text(next.starts_at, next.time_zone) + ", and with it " +
                                       std::to_string(sold) + (sold == 1 ? " booked place" : " booked places") +
                                       ". Another performance needs an id of its own"));
-  bool has_queue =
-      event.with_board([](const serving_board& board) { return board.figures().waiting + board.figures().active > 0; });
+  bool has_queue = event.with_board([](const serving_board& board) { return board.figures().has_people(); });
   bool tells_buyers = sold > 0 && next.starts_at != current.starts_at;
   bool tells_queue = has_queue && (next.starts_at != current.starts_at ||
                                    (moves_opening && due->id == domain::phase_at(current, now)->id));

@@ -29,6 +29,7 @@ constexpr std::string_view fact_types[] = {"event.changed",
                                            "ticket.claimed",
                                            "ticket.ended",
                                            "ticket.presence",
+                                           "ticket.kept",
                                            "ticket.renewed",
                                            "order.drawn",
                                            "order.stated",
@@ -232,6 +233,12 @@ struct data_writer {
   void operator()(const domain::presence_changed& f) const {
     tickets("away", f.away);
     tickets("back", f.back);
+  }
+
+  void operator()(const domain::turns_kept& f) const {
+    tickets("missed", f.missed);
+    tickets("back", f.back);
+    tickets("readmitted", f.readmitted);
   }
 
   void operator()(const domain::places_drawn& f) const {
@@ -443,6 +450,7 @@ std::string type_of(const domain::fact& f) {
           [](const domain::turn_claimed&) { return "ticket.claimed"; },
           [](const domain::ticket_ended&) { return "ticket.ended"; },
           [](const domain::presence_changed&) { return "ticket.presence"; },
+          [](const domain::turns_kept&) { return "ticket.kept"; },
           [](const domain::visits_renewed&) { return "ticket.renewed"; },
           [](const domain::places_drawn&) { return "order.drawn"; },
           [](const domain::order_stated&) { return "order.stated"; },

@@ -57,8 +57,6 @@ std::string progress_json(const event_view& event) {
     w.field("message", figures.text);
     if (auto opens = board.opens_at())
       w.field("opensAt", json::to_text(*opens));
-    if (figures.admission.away_after_seconds > 0)
-      w.field("tracksPresence", true);
     if (!figures.raffle.seed.empty() && !board.is_renumbering())
       write_draw(w, figures);
     w.key("lanes").begin_array();

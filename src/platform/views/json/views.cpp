@@ -90,7 +90,7 @@ ticket_view view_of(const serving_board& board, ticket_number ticket, const queu
   v.is_slowed = standing.is_slowed;
   v.is_due = standing.is_due;
   v.claim_window_seconds = f.admission.claim_window_seconds;
-  v.kept_away_seconds = f.admission.away_after_seconds > 0 ? f.admission.kept_away_seconds() : 0;
+  v.kept_away_seconds = f.keeps_turns ? f.admission.kept_away_seconds() : 0;
   v.in_draw = standing.in_draw;
   v.opens_at = board.opens_at();
   return v;
@@ -140,6 +140,8 @@ ticket_view combine(const event_view& event, const domain::ticket_reply& reply, 
     auto wall = event.clock().wall();
     auto standing = board.standing_of(reply.ticket, now, wall);
     board_agrees = standing.has_value();
+    if (reply.is_missed)
+      standing = board.standing_of_next(now, wall);
     if (!standing && reply.ticket > board.figures().last_ticket) // the answer overtook the board
       standing = board.standing_of_newcomer(now, wall, reply.overflow_lane);
     return view_of(board, reply.ticket, standing.value_or(queue_standing{}));
@@ -147,6 +149,7 @@ ticket_view combine(const event_view& event, const domain::ticket_reply& reply, 
   v.state = reply.state;
   v.ends = reply.ends;
   v.reason = reply.reason;
+  v.is_missed = reply.is_missed;
   if (v.state == domain::ticket_state::waiting && v.phase == domain::event_phase::closed)
     v.state = domain::ticket_state::expired;
   // The board can overtake the reply, whose state may have ended by the board's version.
@@ -166,6 +169,13 @@ std::uint32_t poll_after_ms(const ticket_view& v) {
   return base + static_cast<std::uint32_t>(mix(v.ticket.value) % (base / 4));
 }
 
+milliseconds recheck_after(const ticket_view& v, std::chrono::steady_clock::duration unchanged_for) {
+  bool is_dormant = v.is_missed && (v.state == domain::ticket_state::admitted || v.wait.unknown);
+  // No slot may come and go between two questions.
+  milliseconds most{is_dormant ? std::clamp(v.claim_window_seconds, 1U, 20U) * 500 : 500};
+  return std::clamp(std::chrono::duration_cast<milliseconds>(unchanged_for / 2), milliseconds{500}, most);
+}
+
 std::string etag_of(const ticket_view& v) {
   std::string tag;
   tag.reserve(48);
@@ -176,6 +186,8 @@ std::string etag_of(const ticket_view& v) {
   }
   if (v.is_away || v.is_standby)
     tag += v.is_due ? 'd' : v.is_away ? 'a' : 's';
+  if (v.is_missed)
+    tag += 'm';
   if (v.wait.unknown)
     tag += 'u' + std::to_string(static_cast<unsigned>(*v.wait.unknown));
   if (v.opens_at)
@@ -247,6 +259,8 @@ std::string status_json(const event_view& event, const plan_view& plan) {
         .field("activeUsers", f.active);
     w.field("usersPerMinute", f.admission.users_per_minute).field("maxActiveUsers", f.admission.max_active_users);
     write_wait(w, board.standing_of_newcomer(event.clock().steady(), event.clock().wall()).wait);
+    if (board.slowed() > 0)
+      w.field("slowedUsers", board.slowed());
     if (board.is_suspended())
       w.field("suspended", true);
     if (auto opens = board.opens_at())

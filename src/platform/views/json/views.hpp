@@ -27,11 +27,12 @@ struct ticket_view {
   std::optional<wall_time> opens_at; // while the sale has not opened
   log_index joined_in = 0;           // beside a receipt: the log entry of the join that is answered
   std::optional<std::vector<std::string>> groups = std::nullopt; // that a join gave, where the event has buyer groups
-  bool is_slowed = false;                                        // its client is over the allowance
+  bool is_slowed = false;                                        // its client is over its share
   bool is_due = false;
   domain::end_reason reason{};
   std::uint32_t claim_window_seconds = 0;
-  std::uint32_t kept_away_seconds = 0; // from its turn; 0: nobody counts as away
+  std::uint32_t kept_away_seconds = 0; // from its turn; 0: only for the claim window
+  bool is_missed = false;              // see `ticket_reply`
 };
 
 /// For callers that look up many places within one `event_view::with_board`.
@@ -40,6 +41,9 @@ std::optional<ticket_view> look_up(const serving_board& board, ticket_number tic
 std::optional<ticket_view> look_up(const event_view& event, ticket_number ticket);
 /// The place according to the leader's answer, with the position from the serving board.
 ticket_view combine(const event_view& event, const domain::ticket_reply& reply, log_index version);
+
+/// How long a stream or long poll leaves the leader alone after this answer. Missed turns are many, and rarely change.
+milliseconds recheck_after(const ticket_view& v, std::chrono::steady_clock::duration unchanged_for);
 
 /// The member `estimatedWaitSeconds`.
 void write_wait(json::json_writer& w, const wait_estimate& wait);

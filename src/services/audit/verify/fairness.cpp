@@ -42,6 +42,11 @@ std::string fairness_of(const indexing::event_feed& feed, const std::string& eve
   w.begin_object().field("event", event).field("index", last).field("unreadable", unreadable);
   w.field("joined", line.joined).field("people", people).field("cameAgain", came_again);
   w.field("admitted", line.admitted).field("overtaken", line.overtaken);
+  if (line.slowed > 0) {
+    auto slowed = line.slowed_now();
+    w.key("slowed").begin_object().field("joined", line.slowed).field("overtaken", slowed.overtaken);
+    w.field("waiting", slowed.waiting).end_object();
+  }
   w.key("waitMs").begin_object().field("p50", share(50)).field("p90", share(90)).field("p99", share(99));
   w.field("max", waits.empty() ? std::int64_t{0} : waits.back()).end_object();
   w.key("notServed").begin_object().field("left", line.left).field("expired", line.expired);

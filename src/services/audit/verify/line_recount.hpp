@@ -23,6 +23,7 @@ public:
   std::uint64_t left = 0;
   std::uint64_t expired = 0;
   std::uint64_t missed = 0; // let in, and did not come
+  std::uint64_t slowed = 0; // joined an overflow lane
   std::uint64_t went_away = 0;
   std::uint64_t came_back = 0;
   std::vector<std::int64_t> waits; // in milliseconds
@@ -32,6 +33,13 @@ public:
   /// Still in line, or there when the sale closed.
   std::uint64_t waiting() const { return joined - admitted - left - expired; }
 
+  struct slowed_entries {
+    std::uint64_t overtaken = 0; // somebody who joined later was admitted while they waited
+    std::uint64_t waiting = 0;
+  };
+
+  slowed_entries slowed_now() const;
+
 private:
   struct ticket {
     std::int64_t joined_ms : 48 = 0;
@@ -40,6 +48,7 @@ private:
     bool is_claimed : 1 = false;
   };
 
+  void end_wait(ticket_number t);
   void let_in(wall_time at, ticket_number t);
   void draw(std::vector<ticket_number> drawn);
 
@@ -47,6 +56,8 @@ private:
 
   entry_table<ticket> tickets_;
   std::map<std::uint8_t, number_set> present_; // who wait and are not away, by lane
+  ticket_number highest_admitted_;
+  std::uint64_t slowed_overtaken_ = 0; // of those who wait no longer
 };
 
 } // namespace sluice::audit

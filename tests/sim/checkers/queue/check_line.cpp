@@ -95,7 +95,8 @@ std::vector<ticket_number> line_checker::inside(event_number event) const {
   std::vector<ticket_number> all;
   const auto& tickets = lines_.at(event).tickets;
   for (std::uint32_t i = 0; i < tickets.size(); ++i)
-    if (tickets[i].state == ticket_state::admitted || tickets[i].state == ticket_state::active)
+    if ((tickets[i].state == ticket_state::admitted && !tickets[i].is_missed) ||
+        tickets[i].state == ticket_state::active)
       all.push_back({i + 1});
   return all;
 }

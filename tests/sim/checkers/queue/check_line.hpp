@@ -61,6 +61,8 @@ public:
   void on(const entry_stamp& at, event_number event, const domain::turn_claimed& f);
   void on(const entry_stamp& at, event_number event, const domain::ticket_ended& f);
   void on(const entry_stamp& at, event_number event, const domain::presence_changed& f);
+  void on(const entry_stamp& at, event_number event, const domain::turns_kept& f);
+  void on(const entry_stamp& at, event_number event, const domain::waiting_entry_moved& f);
   void on(const entry_stamp& at, event_number event, const domain::places_drawn& f);
   void on(const entry_stamp& at, event_number event, const domain::visits_renewed& f);
   void on(const entry_stamp& at, event_number event, const domain::sale_checked& f);
@@ -96,13 +98,18 @@ public:
     log_index claimed_at = 0;
     std::optional<log_index> ended_at{}; // the entry in which the site ended its visit
     log_index joined_at = 0, admitted_at = 0;
-    std::uint32_t found_waiting = 0; // tickets that waited, and were not away, when it joined
-    std::uint32_t claim_level = 0;   // the feature level of its claim
-    log_time left_at{};              // when it last went away
-    bool awaits_turn = false;        // it is away, and nobody behind it has been admitted yet
-    milliseconds background_time{};  // that a claim in the background may have added to its visit
-    log_time set_aside_until{};      // `admitByStock` keeps stock for its visit at least so long
-    log_time chooses_until{};        // or so long, if a hold was refused as sold out
+    std::uint32_t found_waiting = 0;      // tickets that waited, and were not away, when it joined
+    std::uint32_t claim_level = 0;        // the feature level of its claim
+    log_time left_at{};                   // when it last went away
+    bool awaits_turn = false;             // it is away, and nobody behind it has been admitted yet
+    milliseconds background_time{};       // that a claim in the background may have added to its visit
+    log_time set_aside_until{};           // `admitByStock` keeps stock for its visit at least so long
+    log_time chooses_until{};             // or so long, if a hold was refused as sold out
+    log_time kept_until{};                // its turn can be claimed at least so long
+    bool is_missed = false;               // it is admitted, but has no slot
+    std::optional<log_time> back_since{}; // and has claimed
+    milliseconds waited_again{};          // for slots
+    std::uint32_t slots_again = 0;
 
     /// The user, then the party.
     std::vector<std::string> people() const;
@@ -116,7 +123,7 @@ public:
 
   const std::vector<ticket>& tickets(event_number event) const { return lines_.at(event).tickets; }
 
-  /// The tickets that are admitted or active.
+  /// The tickets that have a slot.
   std::vector<ticket_number> inside(event_number event) const;
   /// Whether the user had a live ticket, or was in the party of one, at some time in this entry.
   bool had_place(event_number event, const std::string& user, log_index index) const;
@@ -197,6 +204,8 @@ private:
     std::map<std::string, ticket_number> shares;  // who came in somebody's party
     std::map<std::string, log_index> party_ended; // of its members
     std::map<std::string, ticket_number> last_visit;
+    std::map<std::string, log_index> listed_at;
+    std::set<ticket_number> returning; // to missed turns
     std::set<std::string> party_leaders;
     std::map<std::string, log_index> visit_changed;
     std::map<std::string, std::uint32_t> limits; // granted with the visit
@@ -230,7 +239,7 @@ private:
     std::map<log_index, entry_stamp> addressed; // after `begun_at`
     log_index begun_at = 0;
     suspension waits, visits;
-    log_time claim_grace{}, visit_grace{}; // the latest deadlines that a restart may have set
+    log_time claim_grace{}, visit_grace{}, kept_grace{}; // the latest deadlines that a restart may have set
     raffle_stage raffle{};
     bool was_drawing = false;                     // when the last entry ended
     std::optional<ticket_number> unfinished_draw; // until `draw_finished`: now-serving from then on
@@ -284,6 +293,11 @@ private:
   /// Starts the timeout of a ticket that is away.
   static void pass(const entry_stamp& at, const line& l, ticket& k);
   void check_order(const entry_stamp& at, event_number event, line& l, ticket_number t);
+
+  void take_slot(const entry_stamp& at, event_number event, line& l, ticket& k);
+
+  // check_line_kept_turns.cpp
+  static std::chrono::seconds kept_time(const domain::admission_settings& a);
 
   // check_line_phases.cpp
   /// The first that has not closed, or the last.

@@ -89,21 +89,31 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::u
     const auto& a = l->definition->admission;
     if (a.admit_by_stock && !l->is_free && at.level < queue_rules_level)
       check_stock_at_level_4(at, event, *l, t);
-    if (++l->active > a.max_active_users && !l->is_free)
-      return fail(at, event, std::to_string(l->active) + " inside, the cap is " + std::to_string(a.max_active_users));
+    if (!l->returning.empty())
+      return fail(at, event,
+                  "ticket " + std::to_string(t.value) + " has passed somebody who is back for a missed turn");
     --l->waiting;
     l->in_lanes -= k->lane > 0 ? 1 : 0;
     ++l->admitted_total;
     ++run_.counts[deed::admitted];
     k->state = ticket_state::admitted;
-    k->since = at.log;
-    k->deadline = at.log + std::chrono::seconds{a.claim_window_seconds};
-    k->admitted_at = at.index;
-    if (l->is_free)
-      continue;
-    l->admissions.push_back(at.log);
-    check_rate(at, event, *l);
+    if (at.level >= domain::missed_turn_level)
+      k->kept_until = at.log + kept_time(a);
+    take_slot(at, event, *l, *k);
   }
+}
+
+void line_checker::take_slot(const entry_stamp& at, event_number event, line& l, ticket& k) {
+  const auto& a = l.definition->admission;
+  if (++l.active > a.max_active_users && !l.is_free)
+    return fail(at, event, std::to_string(l.active) + " inside, the cap is " + std::to_string(a.max_active_users));
+  k.since = at.log;
+  k.deadline = at.log + std::chrono::seconds{a.claim_window_seconds};
+  k.admitted_at = at.index;
+  if (l.is_free)
+    return;
+  l.admissions.push_back(at.log);
+  check_rate(at, event, l);
 }
 
 void line_checker::on(const entry_stamp& at, event_number event, const domain::presence_changed& f) {

@@ -36,7 +36,8 @@ void line_checker::phase_began(const entry_stamp& at, event_number event, line& 
 }
 
 void line_checker::follow_clearing(const entry_stamp& at, line& l) {
-  if (!l.is_clearing || l.waiting + l.active > 0 || l.unfinished_draw)
+  if (!l.is_clearing || l.waiting + l.active > 0 || std::ranges::any_of(l.tickets, &ticket::is_missed) ||
+      l.unfinished_draw)
     return;
   l.is_clearing = false;
   l.could_pass_since.reset();

@@ -115,8 +115,9 @@ void line_checker::check_progress(const entry_stamp& at, event_number event, lin
                     " ms, though there is room");
   auto has_stock = [&] { return !a.admit_by_stock || (at.level >= queue_rules_level && has_spare_stock(event)); };
   bool is_paced = l.definition->fair_share && !l.is_free; // overflow lanes take minutes
-  bool can_pass = (is_paced ? present(l) > 0 : l.waiting > l.away) && l.active < a.max_active_users &&
-                  may_pass(l, at.wall) && !l.removed && !may_be_sold_out(event) && !l.may_be_cold && has_stock();
+  bool is_awaited = !l.returning.empty() || (is_paced ? present(l) > 0 : l.waiting > l.away);
+  bool can_pass = is_awaited && l.active < a.max_active_users && may_pass(l, at.wall) && !l.removed &&
+                  !may_be_sold_out(event) && !l.may_be_cold && has_stock();
   if (!can_pass)
     l.could_pass_since.reset();
   else if (!l.could_pass_since)

@@ -44,6 +44,7 @@ void line_checker::allow_for_suspension(const entry_stamp& at, event_number even
     l.visits.last_possible = at.log;
     allow(l.claim_grace, a.claim_window_seconds);
     allow(l.visit_grace, a.active_ttl_seconds);
+    l.kept_grace = std::max(l.kept_grace, at.log + kept_time(a));
   }
 }
 
@@ -56,8 +57,11 @@ void line_checker::restart_timeouts(const entry_stamp& at, event_number event, l
     if (domain::is_terminal(k.state) || !(is_waiting ? waits : visits))
       continue;
     ++run_.counts[is_waiting ? deed::wait_restarted : deed::visit_restarted];
-    if (is_waiting)
+    if (is_waiting || k.back_since)
       continue;
+    auto kept_for = [](const auto* d) { return kept_time(d->admission); };
+    if (k.state == ticket_state::admitted && k.kept_until != log_time{})
+      k.kept_until = std::max(k.kept_until, at.log + kept_for(std::ranges::min(definitions, {}, kept_for)));
     auto shortest = std::numeric_limits<std::uint32_t>::max();
     for (const auto* d : definitions)
       shortest = std::min(shortest, k.state == ticket_state::admitted ? d->admission.claim_window_seconds
@@ -92,6 +96,8 @@ log_time line_checker::waiting_deadline(const line& l, const ticket& k, std::opt
 }
 
 log_time line_checker::earliest_expiry(const line& l, const ticket& k) {
+  if (k.state == ticket_state::admitted && !k.back_since)
+    return std::max(k.deadline, k.kept_until);
   bool left_after_restart = k.is_away && !k.awaits_turn && l.waits.restarted < k.left_at;
   return k.state == ticket_state::waiting && !left_after_restart ? waiting_deadline(l, k, l.waits.restarted)
                                                                  : k.deadline;
@@ -100,6 +106,11 @@ log_time line_checker::earliest_expiry(const line& l, const ticket& k) {
 log_time line_checker::latest_expiry(const line& l, const ticket& k) {
   if (k.state == ticket_state::waiting)
     return waiting_deadline(l, k, l.waits.last_possible);
+  if (k.back_since) // a restart may have used the longest `waitingTtlSeconds` that a run has
+    return std::max(k.deadline, std::max(l.waits.last_possible, l.visits.last_possible).value_or(log_time{}) +
+                                    std::chrono::seconds{std::max(l.definition->admission.waiting_ttl_seconds, 30U)});
+  if (k.is_missed)
+    return std::max({k.deadline, k.kept_until, l.kept_grace + k.waited_again});
   if (k.state == ticket_state::admitted)
     return std::max(k.deadline, l.claim_grace);
   bool may_have_restarted = l.visits.last_possible >= k.since;
@@ -116,7 +127,7 @@ void line_checker::extend(ticket& k, const domain::admission_settings& a, log_ti
 }
 
 bool line_checker::is_suspended(const line& l, const ticket& k) {
-  return k.state == ticket_state::waiting ? l.waits.is_on : l.visits.is_on;
+  return k.state == ticket_state::waiting || k.back_since ? l.waits.is_on : l.visits.is_on;
 }
 
 void line_checker::on(const entry_stamp& at, event_number event, const domain::user_called& f) {
@@ -132,7 +143,7 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   ++run_.counts[deed::claimed];
   auto* k = l->at(f.ticket);
   bool was_asked = k != nullptr && asked_with(*l, f.ticket, [&](auto t) { return asked_.claimed(event, t, k->user); });
-  if (k == nullptr || k->state != ticket_state::admitted || !was_asked)
+  if (k == nullptr || k->state != ticket_state::admitted || k->is_missed || !was_asked)
     return fail(at, event,
                 "ticket " + std::to_string(f.ticket.value) + " was claimed, but not admitted or not asked for");
   if (l->visits.is_on && is_postponed(event, *l, at.wall))
@@ -194,7 +205,9 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   auto* k = l->at(f.ticket);
   if (k == nullptr || domain::is_terminal(k->state) || !domain::is_terminal(f.state))
     return fail(at, event, name + " ended, but does not live");
-  if (f.state == ticket_state::left &&
+  bool is_listed = (k->state == ticket_state::waiting || k->is_missed) && l->listed_at[k->user] == at.index &&
+                   may_be_sold_out(event);
+  if (f.state == ticket_state::left && !is_listed &&
       !asked_with(*l, f.ticket, [&](auto t) { return asked_.left(event, t, k->user); }))
     return fail(at, event, name + " left without asking");
   if (f.state == ticket_state::expired && l->is_clearing)
@@ -209,7 +222,10 @@ void line_checker::on(const entry_stamp& at, event_number event, const domain::t
   }
   if (f.state == ticket_state::left)
     ++run_.counts[deed::left];
-  --(k->state == ticket_state::waiting ? l->waiting : l->active);
+  if (!std::exchange(k->is_missed, false))
+    --(k->state == ticket_state::waiting ? l->waiting : l->active);
+  k->back_since.reset();
+  l->returning.erase(f.ticket);
   l->in_lanes -= k->state == ticket_state::waiting && k->lane > 0 ? 1 : 0;
   l->away -= k->is_away ? 1 : 0;
   l->first.erase(f.ticket);

@@ -98,8 +98,7 @@ export const status = (id, o) => bodyOf('GET', `${at(id)}/status`, 'phase', o);
 
 export const join = (id, body, o) => bodyOf('POST', `${at(id)}/queue`, 'token', { ...o, body, login: store.person()?.id });
 export const entry = (id, token, o) => bodyOf('GET', `${at(id)}/queue`, 'state', { ...o, token });
-export const claim = (id, token, { isBackground = false, ...o } = {}) =>
-  call('POST', `${at(id)}/queue/admission${isBackground ? '?background=true' : ''}`, { ...o, token, expect: 'state', hedge: true });
+export const claim = (id, token, o) => call('POST', `${at(id)}/queue/admission`, { ...o, token, expect: 'state', hedge: true });
 export const complete = (id, token, o) => call('POST', `${at(id)}/queue/complete`, { ...o, token });
 export const leave = (id, token, o) => call('DELETE', `${at(id)}/queue`, { ...o, token });
 export const ticketPath = (id) => `${at(id)}/queue`;

@@ -9,10 +9,9 @@ import { moment, spokenTime, t } from '../ui/format.js';
  * @param {{now: number, waitLimit: number}} page
  */
 export function deadlinesText(entry, page) {
-  const { claimWindowSeconds: toEnter, keptAwaySeconds: kept } = entry;
+  const toEnter = entry.keptAwaySeconds ?? entry.claimWindowSeconds;
   return [
     toEnter && t('When it is your turn, you have {duration} to enter.', { duration: spokenTime(toEnter * 1000) }),
-    kept > toEnter && t('If you have been away for a while by then, your turn is kept for {duration}.', { duration: spokenTime(kept * 1000) }),
     showsWaitLimit(entry, page) && t('If you have not entered by {time}, you lose your position.', { time: moment(page.waitLimit) }),
   ]
     .filter(Boolean)
@@ -32,6 +31,7 @@ export function endWords({ state, endReason }) {
     TURN_MISSED: [t('Your turn has passed'), t('You did not enter in time. You can join again at the end of the line.')],
     VISIT_OVER: [t('Your turn has passed'), `${t('You were let in, and the time for your visit has ended.')} ${again}`],
     REMOVED: [t('You have lost your position'), t('Staff have removed everybody at your network address from the line. Contact them if that is a mistake.')],
+    LISTED: [t('You are on the waiting list'), t('You no longer need to wait in this line.')],
     EXPIRED: [t('You have lost your position'), again],
     LEFT: [t('You left the line'), again],
     COMPLETED: [t('Your visit is complete'), t('Your bookings are kept. To book more, join the line again.')],

@@ -83,7 +83,7 @@ export async function mount(root, { id, rest, signal, go, title, step, known }) 
   const state = el('p', { class: 'state' });
   const opens = timer(t('The sale opens in'), signal);
   opens.node.hidden = true;
-  const draw = el('p', { class: 'muted small', hidden: true, text: t('Whoever joins before the sale opens has the same chance: positions are drawn by lot.') });
+  const draw = el('p', { class: 'muted small', hidden: true, text: t('Positions are drawn by lot among those who join before the sale opens.') });
   const who = joiner(event);
   const takesCodes = Boolean(event.accessCodes || event.buyerGroups?.some((group) => group.byCode));
   const prepare = sells && !event.gate ? preparation(event, signal) : null;

@@ -1,5 +1,5 @@
 // The position in line, until it is one's turn.
-import { claimDue, isWaiting } from '../../connection/deadlines.js';
+import { isClaimDue, isWaiting } from '../../connection/deadlines.js';
 import { shownMinutes } from '../../connection/ticket.js';
 import { syncEvent } from '../client/account.js';
 import * as api from '../client/api.js';
@@ -61,10 +61,13 @@ const special = () => ({
   STANDBY: t('You are on stand-by: everything may be sold when your turn comes. Whatever is given back goes to this line.'),
 });
 
-const whySlowed = (event) =>
-  ['keyed', 'signed'].includes(event.identity)
-    ? t('You have made several holds without booking, so you wait in a slower line. Keep this page open: your position is kept.')
-    : t('Many people have joined from your network, so you wait in a slower line. It may be faster to leave the line and join again from another connection, such as mobile data.');
+function whySlowed(event, isInDraw) {
+  const passed = [t('Others go first, even if they join later.'), isInDraw && t('The draw does not change that.')];
+  const sentences = ['keyed', 'signed'].includes(event.identity)
+    ? [t('You have made several holds without booking, so you wait in a slower line.'), ...passed]
+    : [t('Many people have joined from your network, so you wait in a slower line.'), ...passed, t('If you can switch between Wi-Fi and mobile data, it may be faster to leave the line and join again there.')];
+  return sentences.filter(Boolean).join(' ');
+}
 
 export async function mount(root, context) {
   const { id, signal, go, known } = context;
@@ -110,7 +113,7 @@ export async function mount(root, context) {
   const sells = event.categories.length > 0 && !event.gate;
   const prepare = sells ? preparation(event, signal) : null;
   const saved = savedCourses(event, prepare, signal);
-  const lists = el('a', { class: 'button', href: `#/waiting/${encodeURIComponent(id)}`, text: t('Go to the waiting list'), hidden: true });
+  const lists = el('a', { class: 'button main', href: `#/waiting/${encodeURIComponent(id)}`, text: t('Go to the waiting list'), hidden: true });
   // A gate that fails open lets everybody in while the queue cannot be reached.
   const toSite = el('div', { class: 'to-site', hidden: true }, event.gateFailsOpen !== false && el('p', { text: t('The site may be open meanwhile.') }), wayOn(id)); // or the queue has been removed
   const waiting = el(
@@ -140,8 +143,8 @@ export async function mount(root, context) {
     el('div', { class: 'actions' }, calls.node, handOver(event), leave),
   );
 
-  const enter = button(t('Enter now'), () => claim({ isPressed: true }), { class: 'main' });
-  const left = timer(t('Time left to enter'), signal, () => claim());
+  const enter = button(t('Enter now'), () => claim(), { class: 'main' });
+  const left = timer(t('Time left to enter'), signal, () => claimIfDue());
   const reopens = timer(t('The sale opens in'), signal);
   const postponed = el('div', { hidden: true }, el('p', { text: t('Your turn is kept until the sale opens.') }), reopens.node);
   const turn = el(
@@ -161,7 +164,6 @@ export async function mount(root, context) {
   let spoke = 0;
   let welcomed = 0; // back after an absence
   let claiming = false;
-  let claimed = null; // the answer to a claim in the background
   let isStale = false;
   let preloading = 0;
   const following = new AbortController();
@@ -185,7 +187,7 @@ export async function mount(root, context) {
     waiting.hidden = turn.hidden = true;
     prepare?.remove();
     saved.remove();
-    over.hidden = false;
+    over.hidden = lists.hidden = false;
     setText(heading, what);
     title(what);
     over.replaceChildren(
@@ -193,7 +195,8 @@ export async function mount(root, context) {
       el(
         'p',
         { class: 'actions' },
-        closed ? null : button(withPhase ? t('See the next phases') : t('Join again'), () => ((withPhase ? store.endVisit : store.restart)(id), go()), { class: 'main' }),
+        endReason === 'LISTED' && !closed ? lists : null,
+        closed ? null : button(withPhase ? t('See the next phases') : t('Join again'), () => ((withPhase ? store.endVisit : store.restart)(id), go()), { class: endReason === 'LISTED' ? '' : 'main' }),
         wayOn(id, () => store.restart(id)),
       ),
     );
@@ -247,23 +250,22 @@ export async function mount(root, context) {
     if (waitsForSale) opens.until(event.saleWindow.opensAt);
     const isUnknown = unknown || stopped || isLate || lots || isStandby;
     setText(estimate, isUnknown ? t('unknown for now') : turnAt(v.estimatedWaitSeconds));
-    bar.hidden = lots;
+    bar.hidden = lots || Boolean(v.slowed);
+    place.parentNode.hidden = ahead.parentNode.hidden = Boolean(v.slowed); // its position leaves out all who go first
     bar.value = most ? (most - v.usersAhead) / most : 1;
     if (v.state === 'AWAY') welcomed = api.now();
     const isBack = api.now() - welcomed < welcomeFor;
-    const personal = [isBack && special().AWAY, v.slowed && whySlowed(event), isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
+    const personal = [isBack && special().AWAY, v.slowed && whySlowed(event, lots), isStandby ? special().STANDBY : !lots && special()[unknown]].filter(Boolean).join(' ');
     const delay = lots ? t('Waiting for the draw. You stay in line.') : t('The opening is delayed. You stay in line.');
     const reason = isLate && !isLatecomer ? delay : stopped ? `${phase(v.phase).name}. ${phase(v.phase).text}` : personal;
     if (reason !== why.textContent) spoke = 0;
     why.hidden = !reason;
     setText(why, reason);
     setText(deadlines, deadlinesText(v, { now: api.now(), waitLimit: waitLimit() }));
-    title(v.due ? t('It is your turn') : lots ? t('In line') : t('{position} in line', { position: count(v.position) }));
-    if (v.due && !isInView()) calls.call();
-    if (v.due && submitsAtTurn(id)) syncEvent(event).then(() => goesOn() && claim()); // another device may have saved a selection
+    title(lots || v.slowed ? t('In line') : t('{position} in line', { position: count(v.position) }));
     if (!isPassing && api.now() - spoke > speakEvery) {
       spoke = api.now();
-      if (lots) say(t('You take part in the draw for positions.'));
+      if (lots && !v.slowed) say(t('You take part in the draw for positions.'));
       else say(reason || t('You are number {position} in line. Estimated wait: {wait}.', { position: v.position, wait: estimate.textContent }));
     }
   }
@@ -292,9 +294,7 @@ export async function mount(root, context) {
       setText(heading, t('The sale is postponed'));
       return title(t('The sale is postponed'));
     }
-    const turnEnds = v.claimBefore ?? v.expiresAt ?? claimed?.expiresAt;
-    const holdEnds = Date.parse(claimed?.hold?.expiresAt); // the claim has started the hold of an `intent`
-    const deadline = api.now() < holdEnds && holdEnds < Date.parse(turnEnds) ? holdEnds : turnEnds;
+    const deadline = v.claimBefore ?? v.expiresAt;
     if (deadline) left.until(deadline);
     left.node.hidden = !deadline;
     title(t('It is your turn'));
@@ -307,20 +307,15 @@ export async function mount(root, context) {
   const goesOn = () => isInView() || hasSelectionToSubmit(id);
 
   function claimIfDue() {
-    if (!following.signal.aborted && claimDue(seen, { isAttended: goesOn(), now: api.now(), waitLimit: waitLimit() })) claim();
+    if (!following.signal.aborted && isClaimDue(seen, { isAttended: goesOn(), now: api.now(), waitLimit: waitLimit() })) claim();
   }
 
-  async function claim({ isPressed = false } = {}) {
+  async function claim() {
     if (claiming || signal.aborted) return;
     claiming = true;
     busy(enter, true);
     try {
-      const { status, body } = await api.claim(id, own.token, { signal, isBackground: !isPressed && !goesOn() });
-      if (status === 200 && !isPressed && !goesOn()) {
-        // The turn is safe. The page stays, with its title, sound and notice, and claims again when it comes into view.
-        claimed = body;
-        return show({ ...seen, state: 'ACTIVE', claimBefore: undefined, expiresAt: body.expiresAt });
-      }
+      const { status, body } = await api.claim(id, own.token, { signal });
       if (status === 200) {
         if (submitsAtTurn(id) && !store.journey(id).admission && !body.hold) store.update(id, { submission: 'due' });
         store.update(id, { admission: { token: body.admissionToken, expiresAt: body.expiresAt }, gate: event.gate });
@@ -330,7 +325,8 @@ export async function mount(root, context) {
         if (!event.gate) say(isHeld ? t('Your order is held.') : isPassing ? t('Make your selection') : t('It is your turn. Make your selection.'), true);
         return go();
       }
-      show(body);
+      if (!isWaiting(seen)) welcomed = api.now(); // a missed turn waits for the next free slot
+      if (body.version >= seen.version) show(body); // or the stream has brought that meanwhile
     } catch (problem) {
       if (signal.aborted) return;
       if (endsVisit(problem)) return end(await endedEntry());

@@ -19,6 +19,7 @@ function reportOf({ report, tickets, at }) {
       fact(t('Let in past somebody earlier'), report.overtaken === 0 ? t('nobody') : count(report.overtaken)),
       fact(t('Half waited less than'), spokenTime(Math.max(half, 1) * 1000)),
     );
+    if (report.slowed) facts.push(fact(t('Passed by others in a slower line'), count(report.slowed.overtaken)));
   }
   return el('dl', { class: 'facts' }, facts);
 }

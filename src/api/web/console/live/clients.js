@@ -1,5 +1,5 @@
 // The addresses and networks that have most of the sale, and the action that removes one.
-import { actionButton, api, badge, can, card, confirmAction, count, el, facts, field, href, inform, isLimited, money, note, path, percent, poll, table, update } from '../frame/index.js';
+import { actionButton, api, badge, can, card, confirmAction, count, el, facts, field, href, inform, isLimited, moment, money, note, path, percent, poll, table, update } from '../frame/index.js';
 import { load, pause } from './requests.js';
 import { t, tc } from '../frame/words.js';
 
@@ -7,10 +7,12 @@ import { t, tc } from '../frame/words.js';
  * @typedef {{waiting: number, slowed: number, visits: number, held: number, buyers: number, onWaitingLists: number}} Usage
  * @typedef {Usage & {client: string, kind: 'ADDRESS' | 'NETWORK', dominates: boolean}} Client
  * @typedef {{reservationId: string, bookingNumber: string, quantity: number, amount: number, currency: string}} Booking
+ * @typedef {{client: string, until: string, reason: string}} Block
  * @typedef {Usage & {client: string, bookings: Booking[], bookingsComplete: boolean}} Removal
  */
 
 const blockSeconds = 86_400;
+const blocksShown = 100;
 
 const removalFacts = (/** @type {Removal} */ r) =>
   facts([
@@ -33,7 +35,7 @@ function bookingsTable(/** @type {Removal} */ { bookings, bookingsComplete }) {
     'div',
     { class: 'stack' },
     bookings.length ? el('p', { text: t('Its bookings stay. Open one to cancel it.') }) : null,
-    table(t('Its bookings'), columns, bookings, t('It has no bookings.')),
+    table(t('Its bookings'), columns, bookings, t('No booking from it is known.')),
     bookingsComplete ? null : note(t('It may have more bookings than these.'), 'warn'),
   );
 }
@@ -60,6 +62,23 @@ async function remove(eventId, client) {
 }
 
 /**
+ * Users are blocked and unblocked under Support.
+ * @param {Block[]} all
+ * @param {() => void} refresh
+ */
+function blockTable(all, refresh) {
+  const blocks = all.filter((b) => !b.client.startsWith('user:'));
+  const lift = (/** @type {Block} */ b) => actionButton(t('Unblock'), () => api('DELETE', path`/blocklist/${b.client}`).then(refresh));
+  const columns = [
+    { title: t('Blocked at all events'), cell: (/** @type {Block} */ b) => el('code', { text: b.client }) },
+    { title: t('Reason'), cell: (/** @type {Block} */ b) => b.reason },
+    { title: t('Until'), cell: (/** @type {Block} */ b) => moment(b.until) },
+    { title: tc('live', 'Action'), cell: lift },
+  ];
+  return blocks.length > 0 && table(t('Blocked at all events'), columns, blocks.slice(0, blocksShown), '');
+}
+
+/**
  * @param {{id: string}} event
  * @param {boolean} sells
  * @param {AbortSignal} signal
@@ -67,7 +86,8 @@ async function remove(eventId, client) {
 export function clients(event, sells, signal) {
   const warning = el('div', { class: 'stack', hidden: true });
   const list = el('div');
-  const node = card(t('Largest clients'), el('p', { class: 'muted small', text: t('Addresses and networks of the last day, shown as hashes.') }), list);
+  const blocks = el('div');
+  const node = card(t('Largest clients'), el('p', { class: 'muted small', text: t('Addresses and networks of the last day, shown as hashes.') }), list, blocks);
   const removeButton = (/** @type {Client} */ c) => can('operator') && actionButton(tc('live', 'Remove…'), () => remove(event.id, c.client).then(refresh));
 
   function show(/** @type {{total: Usage, clients: Client[], behindUntrustedProxy: boolean}} */ { total, clients: largest, behindUntrustedProxy }) {
@@ -98,6 +118,7 @@ export function clients(event, sells, signal) {
   async function loadClients() {
     show(await load('clients', event.id, signal));
     node.hidden = false;
+    if (can('operator') && !isLimited()) update(blocks, blockTable((await api('GET', '/blocklist', { signal })).blocked, refresh));
   }
   const refresh = poll(loadClients, pause('clients'), signal);
   return { node, warning };

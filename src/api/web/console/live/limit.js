@@ -33,7 +33,7 @@ export function limitSentence(limit, timeZone) {
     case 'CAP':
       if (limit.setting === 'activeTtlSeconds')
         return { text: t('The timeout of visits limits admission: {count} places are held by visitors who do not use the site.', { count: count(limit.idleUsers) }), tone: 'warn' };
-      if (['claimWindowSeconds', 'awayAfterSeconds'].includes(limit.setting))
+      if (limit.setting === 'claimWindowSeconds')
         return { text: t('Unused turns limit admission: {count} places wait for people who have not entered.', { count: count(limit.unclaimedUsers) }), tone: 'warn' };
       return { text: t('The cap of {count} admitted at once limits the sale, with {waiting} in the queue.', { count: count(limit.maxActiveUsers), waiting }) };
     case 'PROVIDER':
@@ -43,7 +43,7 @@ export function limitSentence(limit, timeZone) {
     case 'RATE':
       return { text: t('The rate of {rate} a minute limits the sale, with {waiting} in the queue.', { rate, waiting }) };
     case 'FAIR_SHARE':
-      return { text: t('Only the slow lanes wait ({count}): their address or login is over its allowance.', { count: count(limit.slowedUsers) }), tone: 'warn' };
+      return { text: t('Only the slow lanes wait ({count}): their address or login is over its share.', { count: count(limit.slowedUsers) }), tone: 'warn' };
     case 'DEMAND':
       return { text: t('Nothing limits the sale: nobody has to wait.') };
     default:

@@ -29,7 +29,7 @@ export function sentenceOf(entry, timeZone) {
       entry.partySize ? t('Joined the queue as number {number}, in a party of {partySize}', { number, partySize: entry.partySize }) : t('Joined the queue as number {number}', { number }),
     ],
     'queue.drawn': () => [t('Got number {number} in the draw', { number })],
-    'queue.away': () => [t('Was marked as away, because their page had gone silent'), 'warn'],
+    'queue.away': () => [t('Was away, and kept their position'), 'warn'],
     'queue.back': () => [t('Came back to the queue')],
     'queue.admitted': () => [t('Was admitted')],
     'queue.called': () => [t('Was told to claim their turn before {until}', { until })],
