@@ -28,8 +28,9 @@ class Repair(ClusterCase):
         for zone in ZONES[1:]:
             self.programs.append(cluster.add("--zone", zone))
         cluster.replicate(3)
-        before = self.await_placement(lambda names: zones(names) == [1, 1, 1])
+        self.await_placement(lambda names: zones(names) == [1, 1, 1])
         self.assertRegex(cluster[2].ctl("cluster", "status", "--wait", "60").stdout, r"(?s)repair +after 5 min.*n5 [^\n]* c\n.*all is well")
+        before = self.placement()  # a partition can span three zones while it still moves
         cluster.put_event(definition("show"))
         Customer(cluster[2], "show").enter().buy("A-1-1")
 
