@@ -146,7 +146,7 @@ private:
     operators_.settle();
     if (run_.level() >= domain::share_level && run_.options.seed % 4 == 0) {
       last.open_quiet_sale();
-      until(run_.time.now() + 125 * second);
+      until(run_.time.now() + 150 * second); // its calls may need several tries
       last.nobody_waits_beside_spare_stock();
       until(run_.time.now() + 10 * second);
     } else {

@@ -125,21 +125,32 @@ void reckoning::open_quiet_sale() {
   d.admission = {.users_per_minute = 60'000, .claim_window_seconds = 1, .away_ttl_seconds = 3};
   d.limit_per_user = 6;
   d.fair_share = true;
-  auto define = [this, d](const domain::registered_reply& r) {
-    auto opened = [this, number = r.number](const domain::event_reply&) { quiet_sale_ = number; };
-    next<domain::event_reply>("a definition", entity_ref::of_event(r.number), domain::define_event{d, 7, "operator"},
-                              opened);
+  auto define = [this, d](const outcome& registered) { // a call gets no answer if all its tries go to a dead node
+    if (const auto* r = registered.as<domain::registered_reply>())
+      net_.call(
+          entity_ref::of_event(r->number),
+          [d] {
+            return domain::define_event{d, 7, "operator"};
+          },
+          [this, number = r->number](const outcome& o) {
+            if (o.as<domain::event_reply>() != nullptr)
+              quiet_sale_ = number;
+          });
   };
-  next<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{d.id}, define);
+  net_.call(
+      entity_ref::of_catalogue(), [id = d.id] { return domain::register_event{id}; }, define);
 }
 
 void reckoning::nobody_waits_beside_spare_stock() {
+  auto check = [this](const outcome& o) {
+    if (const auto* told = o.as<domain::ticket_reply>();
+        told != nullptr && told->state == domain::ticket_state::waiting)
+      run_.fail("clients", "one of four people at an address waits in a quiet sale, beside 300 free places");
+  };
   for (int n = 0; quiet_sale_ && n < 4; ++n) {
     domain::join wish{.user = "colleague" + std::to_string(n), .proven = true, .client = {77, 1}};
-    next<domain::ticket_reply>("a join", entity_ref::of_event(quiet_sale_), wish, [this](const auto& told) {
-      if (told.state == domain::ticket_state::waiting)
-        run_.fail("clients", "one of four people at an address waits in a quiet sale, beside 300 free places");
-    });
+    net_.call(
+        entity_ref::of_event(quiet_sale_), [wish] { return wish; }, check);
   }
 }
 
