@@ -42,7 +42,7 @@ class Live(ConsoleTest):
         self.look("live")
         asked = {urllib.parse.urlsplit(url).path for url in self.browser.run(
             "return performance.getEntriesByType('resource').filter((e) => e.initiatorType === 'fetch').map((e) => e.name)")}
-        once = {"/readyz", "/admin/v1/session", "/admin/v1/logins", "/admin/v1/events/live", "/api/v1/events/live/plan"}
+        once = {"/readyz", "/admin/v1/session", "/admin/v1/logins", "/admin/v1/events/live", "/api/v1/events/live/plan", "/admin/v1/blocklist"}
         self.assertEqual(asked - once, set(console_bench.polls("live")), "the benchmark replays the view's requests")
 
         self.browser.press("summary", "Try other settings")

@@ -42,7 +42,7 @@ class Order(PageTest):
 
     def test_places_by_lot_are_explained(self):
         self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, preQueueSeconds=600, raffle=True)
-        self.browser.wait_text("positions are drawn by lot")
+        self.browser.wait_text("Positions are drawn by lot")
         self.join()
         self.browser.wait_text("taking part in the draw")
         self.look("44-lots")
@@ -52,11 +52,11 @@ class Order(PageTest):
     def test_no_equal_chance_is_promised_once_entry_has_closed(self):
         raffle = {"preQueueSeconds": 600, "raffle": True, "raffleValue": "the lottery numbers of Saturday"}
         self.sell(SMALL, sale={"opensAt": from_now(300).isoformat()}, **raffle)
-        self.browser.wait_text("positions are drawn by lot")
+        self.browser.wait_text("Positions are drawn by lot")
         self.stack.join(self.event, "ann@example.org")
         self.change(sale={"opensAt": from_now(-60).isoformat()})
         self.browser.wait_text("The opening is delayed")
-        self.assertNotIn("positions are drawn by lot", self.browser.text())
+        self.assertNotIn("Positions are drawn by lot", self.browser.text())
 
     def test_an_access_code_is_asked_for(self):
         self.sell(SMALL, lanes=[{"name": "Members", "codes": ["SPRING"]}])

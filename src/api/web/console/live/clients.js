@@ -88,7 +88,7 @@ export function clients(event, sells, signal) {
   const list = el('div');
   const blocks = el('div');
   const node = card(t('Largest clients'), el('p', { class: 'muted small', text: t('Addresses and networks of the last day, shown as hashes.') }), list, blocks);
-  const removeButton = (/** @type {Client} */ c) => can('operator') && actionButton(tc('live', 'Remove…'), () => remove(event.id, c.client).then(refresh));
+  const removeButton = (/** @type {Client} */ c) => can('operator') && actionButton(tc('live', 'Remove…'), () => remove(event.id, c.client).then(refresh).then(loadBlocks));
 
   function show(/** @type {{total: Usage, clients: Client[], behindUntrustedProxy: boolean}} */ { total, clients: largest, behindUntrustedProxy }) {
     /** @type {(title: string, name: keyof Usage) => {title: string, numeric: boolean, cell: (c: Client) => string}} */
@@ -118,8 +118,11 @@ export function clients(event, sells, signal) {
   async function loadClients() {
     show(await load('clients', event.id, signal));
     node.hidden = false;
-    if (can('operator') && !isLimited()) update(blocks, blockTable((await api('GET', '/blocklist', { signal })).blocked, refresh));
+  }
+  async function loadBlocks() {
+    if (can('operator') && !isLimited()) update(blocks, blockTable((await api('GET', '/blocklist', { signal })).blocked, loadBlocks));
   }
   const refresh = poll(loadClients, pause('clients'), signal);
+  loadBlocks().catch(() => {}); // the polls report an outage
   return { node, warning };
 }
