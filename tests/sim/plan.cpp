@@ -265,7 +265,7 @@ plan plan::of(const run_options& options) {
   p.provider_late = rate(fault::provider_late, 20, 300);
   p.outage_every = if_on(fault::provider_outage, 4'000, 15'000) * ms;
   p.declined = rate(fault::declined, 60, 400);
-  p.capture_refused = rate(fault::capture_refused, 60, 400);
+  p.capture_refused = rate(fault::capture_refused, 120, 500);
   p.refund_refused = rate(fault::refund_refused, 100, 600);
   p.outcome_repeated = rate(fault::repeated_outcome, 50, 400);
   draw_habits(p, options.seed);
