@@ -182,15 +182,15 @@ void abuse_filter::identify(const call& c, domain::join& join) {
     if (is_own && services_.models.catalogue()->feature_level >= domain::login_address_level)
       join.address = clients_->of_address(*address);
     join.client = d.fair_share || join.address ? clients_->of_user(join.user) : domain::client_id{};
-    join.is_through_proxy = is_local_test(c);
+    join.is_exempt = is_local_test(c);
     return;
   }
   if (is_shared(d, address))
     return;
   join.client = address ? clients_->of_address(*address) : domain::client_id{};
-  join.is_through_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req, c.began);
-  c.event->clients().note_join(join.is_through_proxy);
-  join.is_through_proxy = join.is_through_proxy || is_local_test(c);
+  bool is_proxy = !address || services_.abuse.proxies.is_proxy(*address, c.req, c.began);
+  c.event->clients().note_join(is_proxy);
+  join.is_exempt = is_proxy || is_local_test(c);
 }
 
 std::vector<domain::client_id> abuse_filter::clients_named(std::string_view client) {
@@ -203,7 +203,7 @@ bool abuse_filter::may_try_code(const call& c, const domain::join& join) {
   static constexpr domain::call_limit by_address[] = {{what, address, 60, 600}, {what, network, 180, 600}};
   static constexpr domain::call_limit by_user[] = {{what, identity, 10, 600}};
   const auto& d = c.plan->definition();
-  if (join.access_code.empty() || !d.fair_share || !join.client || join.is_through_proxy)
+  if (join.access_code.empty() || !d.fair_share || !join.client || join.is_exempt)
     return true;
   auto limits = join.client.is_user ? std::span<const domain::call_limit>{by_user} : by_address;
   auto who = caller_of(c, join.user);

@@ -199,15 +199,19 @@ event_phase event::phase(const entry_time& now) const {
   return schedule_.phase(definition(), now.wall, factors(now.level));
 }
 
+shared_stock event::stock_for_shares() const {
+  auto stock = stock_.admissions();
+  return {definition().sells() ? stock.available : definition().admission.max_active_users, stock.held};
+}
+
 queue_conditions event::conditions(const entry_time& now) const {
   const auto& d = definition();
+  auto per_buyer = sales_.seats_per_buyer(d.limit_per_user);
   std::optional<seat_supply> supply;
   if (admits_by_stock(d)) // new blocks report within this entry; until then, nobody enters
     supply = stock_.is_complete(*placement_.current())
-                 ? seat_supply{waitlists_.public_stock(stock_.admissions(), now.level).available,
-                               sales_.seats_per_buyer(d.limit_per_user)}
+                 ? seat_supply{waitlists_.public_stock(stock_.admissions(), now.level).available, per_buyer}
                  : seat_supply{};
-  auto stock = stock_.admissions();
   return {.phase = phase(now),
           .is_draining = schedule_.is_draining(),
           .awaits_draw = awaits_draw(),
@@ -218,9 +222,8 @@ queue_conditions event::conditions(const entry_time& now) const {
           .last_before_phase = raffle_.state().last_before_phase,
           .earliest_resumption = schedule_.earliest_resumption(d, now),
           .supply = supply,
-          .free_seats = d.sells() ? stock.available : d.admission.max_active_users,
-          .held_seats = stock.held,
-          .seats_per_buyer = d.sells() ? sales_.seats_per_buyer(d.limit_per_user) : 1};
+          .stock = stock_for_shares(),
+          .seats_per_buyer = d.sells() ? per_buyer : 1};
 }
 
 /// The board is not replicated state, so it shows the correct phase at every feature level.
@@ -256,8 +259,7 @@ waiting_lists::screen event::offer_screen(const event_context& ctx) {
                       const buyer_standing& buyer) -> std::optional<refusal> {
     if (ctx.now().wall < entry.paused_until || queue_.is_blocked(entry.hold.queue_entry(), ctx.now().wall))
       return refusal{errc::client_blocked, {}, {}};
-    if (entry.is_slowed() &&
-        !queue_.may_offer(ctx, conditions(ctx.now()), entry, waitlists_.lists().has_unslowed(pool)))
+    if (entry.is_slowed() && !queue_.may_offer(ctx, stock_for_shares(), entry, waitlists_.lists().has_unslowed(pool)))
       return refusal{errc::too_many_requests, {}, {}};
     return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };

@@ -1,6 +1,7 @@
 // What a node knows of an event's clients, for its findings.
 #pragma once
 
+#include "domain/model/definition/event_definition.hpp"
 #include "domain/model/queue/client_messages.hpp"
 
 #include <atomic>
@@ -8,14 +9,14 @@
 
 namespace sluice::views {
 
-/// The largest share that the client has of the queue, the visits, the held stock, the buyers or the waiting lists, in percent.
-/// Small numbers do not count: a family can be most of a quiet sale.
-std::uint32_t largest_share(const domain::client_usage& client, const domain::client_usage& total);
-
-/// Whether that share is worth an operator's attention.
-inline bool is_dominant(const domain::client_usage& client, const domain::client_usage& total) {
-  return largest_share(client, total) >= 20;
+/// Whether staff are warned of an event's large clients. Behind a login, a large address is a campus and not a script.
+inline bool can_be_dominated(const domain::event_definition& d) {
+  return !d.has_verified_users();
 }
+
+/// The client's largest share of the queue, the visits, the held stock, the buyers or the waiting lists, in percent;
+/// 0 unless it is worth an operator's attention. Small numbers do not count: a family can be most of a quiet sale.
+std::uint32_t dominant_share(const domain::client_usage& client, const domain::client_usage& total);
 
 /// Thread-safe.
 class client_activity {

@@ -6,7 +6,12 @@
 
 namespace sluice::views {
 
-constexpr milliseconds longest_slowed_wait = std::chrono::hours{7 * 24};
+/// Extends an estimate for a slowed entry, which waits for the others and for its lane's `first` turn at the same time.
+static void add_slowed_wait(std::uint32_t& seconds, milliseconds first, milliseconds further_turns) {
+  constexpr milliseconds longest = std::chrono::days{7};
+  auto wait = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + further_turns;
+  seconds = static_cast<std::uint32_t>(std::min(wait, longest).count() / 1'000);
+}
 
 // ---- ticket_set ----------------------------------------------------------------------------------------------------
 
@@ -330,8 +335,7 @@ void serving_board::add_wait_for_spare(wait_estimate& wait, const queue_place& p
     for (auto lane = domain::first_overflow_lane; lane < lane_count(); ++lane) // the lanes take turns
       ahead += lane == place.lane ? 0 : std::min(waiting_in(lane), place.present_ahead);
     auto periods = more_periods + (ahead < spare.buyers ? 0 : 1 + (ahead - spare.buyers) / spare.buyers_per_period);
-    auto time = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + period * periods;
-    seconds = static_cast<std::uint32_t>(std::min(time, longest_slowed_wait).count() / 1'000);
+    add_slowed_wait(seconds, first, period * periods);
   };
   add(wait.likely_seconds, place.present_ahead, 0);
   add(wait.max_seconds, place.present_ahead + place.away_ahead, 1);
@@ -353,16 +357,11 @@ queue_standing serving_board::slowed_standing_at(const queue_place& place, stead
   if (auto i = place.lane - domain::first_overflow_lane;
       i < figures_.overflow_waits_ms.size() && waiting_in(place.lane) > 0)
     first = milliseconds{figures_.overflow_waits_ms[i]} - std::chrono::duration_cast<milliseconds>(now - applied_at_);
-  // The lane's first entry waits for the others and for its pace at the same time.
-  auto add_turns = [&](std::uint32_t& seconds, std::uint32_t turns) {
-    auto wait = std::max<milliseconds>(std::chrono::seconds{seconds}, first) + interval * turns;
-    seconds = static_cast<std::uint32_t>(std::min(wait, longest_slowed_wait).count() / 1'000);
-  };
   auto& wait = standing.wait;
-  add_turns(wait.min_seconds, place.present_ahead);
-  add_turns(wait.soonest_seconds, place.present_ahead);
-  add_turns(wait.likely_seconds, place.present_ahead);
-  add_turns(wait.max_seconds, standing.users_ahead);
+  add_slowed_wait(wait.min_seconds, first, interval * place.present_ahead);
+  add_slowed_wait(wait.soonest_seconds, first, interval * place.present_ahead);
+  add_slowed_wait(wait.likely_seconds, first, interval * place.present_ahead);
+  add_slowed_wait(wait.max_seconds, first, interval * standing.users_ahead);
   return standing;
 }
 

@@ -43,7 +43,7 @@ void client_watch::step(std::chrono::steady_clock::time_point now,
     if (needs_blocks)
       commands_.post(entity_ref::of_event(event->number()), blocked_, [](const domain::reply&) {});
     auto plan = event->summary();
-    if (!has_joins || event->is_idle() || !plan || plan->definition().has_verified_users()) // a campus is no script
+    if (!has_joins || event->is_idle() || !plan || !views::can_be_dominated(plan->definition()))
       event->clients().set_dominant_share(0);
     else if (measured_.try_emplace(event->number(), now).second)
       measure(event);
@@ -57,8 +57,7 @@ void client_watch::measure(const std::shared_ptr<views::event_view>& event) {
       return;
     std::uint32_t share = 0;
     for (const auto& client : told->clients)
-      if (views::is_dominant(client, told->total))
-        share = std::max(share, views::largest_share(client, told->total));
+      share = std::max(share, views::dominant_share(client, told->total));
     event->clients().set_dominant_share(share);
   });
 }

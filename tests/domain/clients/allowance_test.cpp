@@ -270,8 +270,8 @@ TEST_CASE_METHOD(full_sale, "allowance: a waiting list keeps its clients, and ta
 
 TEST_CASE_METHOD(full_sale, "allowance: a waiting list slows nobody behind a proxy", "[domain][clients]") {
   for (int n = 0; n < 5; ++n) {
-    auto t = get<ticket_reply>(queue, join{.user = "p" + std::to_string(n), .client = campus, .is_through_proxy = true})
-                 .ticket;
+    auto t =
+        get<ticket_reply>(queue, join{.user = "p" + std::to_string(n), .client = campus, .is_exempt = true}).ticket;
     CHECK_FALSE(get<waiting_list_reply>(session_of(t), listing(t)).entries.at(0).entry.is_slowed());
   }
 }

@@ -39,7 +39,8 @@ void list_largest_clients(bridge& b, const call_ptr& c) {
     for (const auto& usage : told->clients) {
       w.begin_object().field("client", views::hashed_client_text(usage.client));
       w.field("kind", usage.client.host ? "ADDRESS" : "NETWORK");
-      w.field("dominates", !c->plan->definition().has_verified_users() && views::is_dominant(usage, told->total));
+      w.field("dominates",
+              views::can_be_dominated(c->plan->definition()) && views::dominant_share(usage, told->total) > 0);
       write_client_usage(w, usage);
       w.end_object();
     }

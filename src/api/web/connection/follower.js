@@ -27,7 +27,7 @@ const restFor = 4_000;
  * @property {() => number} [mayWaitMs] how long the page can do without news at present
  * @property {() => number | undefined} [restFor] after news: the time until the next `ask`, if no stream is needed until then
  * @property {(lateMs: number) => void} [onRested] that time has passed, and the browser ran the timer so much later
- * @property {() => boolean} [isBackground] nobody attends to the page, so its stream is no sign of life
+ * @property {() => boolean} [isBackground] nobody looks at the page, so its stream renews no visit
  * @property {boolean} [staysAwake] the page must hear of changes while it is hidden
  * @property {(answer: T) => void} onAnswer
  * @property {(name: string, data: any, isFirst: boolean) => void} onEvent `isFirst`: of its connection

@@ -357,7 +357,8 @@ std::vector<client_usage> client_table::usage_of(const std::vector<client_id>& c
     };
     auto slowed = in(slowed_entries_);
     auto logins = in(logins_);
-    auto live = in(counted_)-in(not_live_) + (logins > 0 ? logins : slowed);
+    auto counted = in(counted_);
+    auto live = counted - in(not_live_) + (logins > 0 ? logins : slowed);
     all.push_back({client, live, slowed, 0, 0, in(bought_), in(listed_)});
   }
   auto each_with = [&](ticket_number t, const auto& change) {

@@ -84,7 +84,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
                                                     : std::nullopt)
     return ctx.respond(std::move(*why));
   release_slowed(ctx); // they go before a newcomer from their address
-  auto overflow = live || c.is_through_proxy ? 0 : clients_.overflow_lane(c.client, allowance_, room_, ctx.now().level);
+  auto overflow = live || c.is_exempt ? 0 : clients_.overflow_lane(c.client, allowance_, room_, ctx.now().level);
   if (!overflow || (*overflow > 0 && room_.is_full(true)))
     return ctx.refuse(errc::line_full, "too many people wait from this address or network; try another connection");
   overflow_pace own_pace;
@@ -109,7 +109,7 @@ void event_queue::join_user(event_context& ctx, const queue_conditions& sale, co
     ctx.send_to_session(c.user, claims_given{c.claims});
   if (joined.created) {
     clients_.add(room_.book(), joined.ticket, c.client, joined.passed_at_once ? 0 : lane.value_or(0), c.address);
-    clients_.set_flag(room_.book(), joined.ticket, client_row::proxy, c.is_through_proxy);
+    clients_.set_flag(room_.book(), joined.ticket, client_row::proxy, c.is_exempt);
     user_joined record{joined.ticket, c.user, c.party, lane.value_or(0), groups};
     if (checked != nullptr && ctx.is_active(access_record_level))
       for (const auto* earlier : {&checked->granted, &checked->joined})
@@ -589,7 +589,7 @@ void event_queue::describe(board_update& board, const entry_time& now, const que
   if (now.level < share_level)
     board.overflow_waits_ms = room_.overflow_waits(now.log);
   else if (allowance_)
-    board.spare = spare_.outlook(now.log, supply_of(sale), sale.seats_per_buyer);
+    board.spare = spare_.outlook(now.log, supply_of(sale.stock), sale.seats_per_buyer);
   board.keeps_turns = now.level >= missed_turn_level;
   board.missed_turns = room_.missed();
   board.blocks_digest = clients_.state().blocks_digest;

@@ -128,7 +128,7 @@ public:
   /// Call at the end of a superstep: entries of waiting lists that have ended no longer count.
   void follow_lists(event_context& ctx, event_waitlists& waitlists);
   /// Whether a slowed entry of a waiting list can get an offer. If not, it gets another turn later.
-  bool may_offer(const event_context& ctx, const queue_conditions& sale, const waiting_entry& entry, bool others_wait);
+  bool may_offer(const event_context& ctx, const shared_stock& stock, const waiting_entry& entry, bool others_wait);
 
   bool is_blocked(ticket_number t, wall_time now) const {
     return book().contains(t) && clients_.is_blocked(book().client_of(t), now);
@@ -161,7 +161,7 @@ private:
   void set_allowance(const event_definition& d);
   /// Lets slowed entries move up whose clients are within their shares again.
   void release_slowed(const event_context& ctx);
-  spare_stock::supply supply_of(const queue_conditions& sale) const;
+  spare_stock::supply supply_of(const shared_stock& stock) const;
   /// When there is spare stock for one more visit from this network.
   log_time spare_at(log_time now, const queue_conditions& sale, std::uint32_t network) const;
   /// For those who wait. It refers to `sale`.

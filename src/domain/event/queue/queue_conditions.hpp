@@ -16,6 +16,12 @@ struct seat_supply {
   std::uint32_t per_buyer = 1;
 };
 
+/// The stock that shares and spare stock refer to, without extras. In front of another site, a visit counts as a seat.
+struct shared_stock {
+  std::uint32_t free = 0;
+  std::uint32_t held = 0;
+};
+
 /// A snapshot, which the event takes for each call of its queue.
 struct queue_conditions {
   event_phase phase{};
@@ -28,8 +34,7 @@ struct queue_conditions {
   ticket_number last_before_phase;   // the last one of earlier sale phases
   log_time earliest_resumption{};    // of suspended timeouts
   std::optional<seat_supply> supply; // empty: the event does not admit by stock
-  std::uint32_t free_seats = 0;      // these two without extras
-  std::uint32_t held_seats = 0;
+  shared_stock stock = {};
   std::uint32_t seats_per_buyer = 1;
 };
 

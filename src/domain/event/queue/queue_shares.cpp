@@ -1,6 +1,7 @@
 // The part of `event_queue` that applies `fairShare`: beyond its share, a client gets only stock that nobody else asks for.
 #include "domain/event/queue/event_queue.hpp"
 
+#include "domain/event/replay/paced_lists.hpp"
 #include "domain/model/feature_level.hpp"
 
 #include <algorithm>
@@ -21,8 +22,8 @@ void event_queue::release_slowed(const event_context& ctx) {
     room_.release(t);
 }
 
-spare_stock::supply event_queue::supply_of(const queue_conditions& sale) const {
-  return {sale.free_seats, sale.held_seats, allowance_.order};
+spare_stock::supply event_queue::supply_of(const shared_stock& stock) const {
+  return {stock.free, stock.held, allowance_.order};
 }
 
 log_time event_queue::spare_at(log_time now, const queue_conditions& sale, std::uint32_t network) const {
@@ -32,7 +33,7 @@ log_time event_queue::spare_at(log_time now, const queue_conditions& sale, std::
     return log_time::max();
   // Each of them can still hold a full order. Other visitors are not counted, since most only look.
   auto visitors = std::max<std::uint64_t>(room_.spare_visits(), clients_.live_in(network));
-  return spare_.available_at(now, supply_of(sale), (visitors + 1) * allowance_.order);
+  return spare_.available_at(now, supply_of(sale.stock), (visitors + 1) * allowance_.order);
 }
 
 overflow_pace event_queue::pace(const entry_time& now, const queue_conditions& sale) const {
@@ -56,12 +57,12 @@ void event_queue::enrol(event_context& ctx, const list_user& t, event_phase phas
       is_terminal(book().state_of(entry)))
     return ctx.refuse(errc::ticket_unknown, "the queue entry is too old; join the queue again");
   bool has_share = ctx.is_active(share_level) && row && !row.has(client_row::user) && !row.has(client_row::proxy);
-  bool is_slowed = ctx.is_active(share_level)
-                       ? has_share && allowance_ && !row.has(client_row::listed_in_share) &&
-                             !clients_.is_within_share(row.client(), allowance_, allowance_.order, row)
-                       : excess > 0;
-  auto delay = ctx.is_active(share_level) ? milliseconds{} : allowance_.interval * static_cast<std::int64_t>(excess);
-  if (!waitlists.enrol(ctx, t, phase, book(), stock, is_slowed ? ctx.now().wall + delay : wall_time{}))
+  bool is_slowed = has_share && allowance_ && !row.has(client_row::listed_in_share) &&
+                   !clients_.is_within_share(row.client(), allowance_, allowance_.order, row);
+  auto slowed_until = is_slowed ? ctx.now().wall : wall_time{};
+  if (!ctx.is_active(share_level))
+    slowed_until = paced_lists::slowed_until(ctx.now().wall, allowance_, excess);
+  if (!waitlists.enrol(ctx, t, phase, book(), stock, slowed_until))
     return;
   if (is_own)
     clients_.set_flag(room_.book(), entry, client_row::listed, true);
@@ -82,19 +83,19 @@ void event_queue::follow_lists(event_context& ctx, event_waitlists& waitlists) {
   release_slowed(ctx);
 }
 
-bool event_queue::may_offer(const event_context& ctx, const queue_conditions& sale, const waiting_entry& entry,
+bool event_queue::may_offer(const event_context& ctx, const shared_stock& stock, const waiting_entry& entry,
                             bool others_wait) {
   if (!allowance_)
     return true;
   if (!ctx.is_active(share_level))
-    return ctx.now().wall >= entry.slowed_until && !others_wait;
+    return paced_lists::may_offer(ctx.now().wall, entry, others_wait);
   auto row = book().client_of(entry.hold.queue_entry());
   auto seats = std::min<std::uint64_t>(allowance_.order, std::uint64_t{row.seats} + entry.wish.quantity);
   bool is_remembered = entry.hold.queue_entry() > clients_.state().forgotten; // or its seats would not count
   if (is_remembered && clients_.is_within_share(row.client(), allowance_, seats, row))
     return true;
   auto now = ctx.now().log;
-  auto at = spare_.available_at(now, supply_of(sale), entry.wish.quantity + room_.spare_visits() * allowance_.order);
+  auto at = spare_.available_at(now, supply_of(stock), entry.wish.quantity + room_.spare_visits() * allowance_.order);
   if (at <= now && !others_wait && room_.present() == 0)
     return true;
   spare_.recall_lists(now, at);

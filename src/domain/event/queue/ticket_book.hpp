@@ -42,17 +42,13 @@ struct ticket_chunk {
   }
 
   client_row client_at(std::uint32_t row) const {
-    auto at = std::size_t{row} * client_row::bytes;
-    if (at + client_row::bytes > clients.size())
+    if (row >= clients.size() / client_row::bytes)
       return {};
-    auto byte = [&](std::size_t i) { return std::uint32_t{static_cast<std::uint8_t>(clients[at + i])}; };
+    auto client = cell_at(clients, row, client_row::bytes);
     auto address = cell_at(addresses, row, client_row::address_bytes);
-    return {byte(0) | byte(1) << 8U | byte(2) << 16U | byte(3) << 24U,
-            static_cast<std::uint16_t>(byte(4) | byte(5) << 8U),
-            static_cast<std::uint8_t>(byte(6)),
-            static_cast<std::uint8_t>(cell_at(seats, row, 1)),
-            static_cast<std::uint16_t>(address >> 32U),
-            static_cast<std::uint32_t>(address)};
+    return {static_cast<std::uint32_t>(client),         static_cast<std::uint16_t>(client >> 32U),
+            static_cast<std::uint8_t>(client >> 48U),   static_cast<std::uint8_t>(cell_at(seats, row, 1)),
+            static_cast<std::uint16_t>(address >> 32U), static_cast<std::uint32_t>(address)};
   }
 
   /// Empty if the row is reserved, or has a former one.

@@ -20,20 +20,20 @@ struct join {
   std::vector<std::string> groups = {}; // buyer groups by the claims of the signed identity; since feature level 5
   std::vector<claim_value> claims = {}; // see `report_claims`
   client_id client = {};
-  bool is_through_proxy = false; // `client` is probably a proxy, or is a local test, so no share applies
-  client_id address = {};        // if `client` is a login
+  bool is_exempt = false; // from shares: `client` is probably a proxy, or is a local test
+  client_id address = {}; // if `client` is a login
 
   static constexpr std::uint32_t wire_number = 5;
 
   static void fields(auto& m, auto& f) {
     f(1, m.user)(2, m.proven)(3, m.party)(4, m.access_code)(100, m.groups)(240, m.claims);
-    f.unless(client_id{}, 241, m.client)(242, m.is_through_proxy).unless(client_id{}, 243, m.address);
+    f.unless(client_id{}, 241, m.client)(242, m.is_exempt).unless(client_id{}, 243, m.address);
   }
 
   std::uint32_t level() const {
     if (address != client_id{})
       return login_address_level;
-    if (client != client_id{} || is_through_proxy)
+    if (client != client_id{} || is_exempt)
       return clients_level;
     if (!claims.empty())
       return registration_level;

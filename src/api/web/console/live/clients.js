@@ -62,7 +62,7 @@ async function remove(eventId, client) {
 }
 
 /**
- * Users are blocked and unblocked under Support.
+ * The blocks of addresses and devices. Those of users are lifted with `sluicectl`.
  * @param {Block[]} all
  * @param {() => void} refresh
  */
