@@ -71,6 +71,7 @@ void line_checker::restart_timeouts(const entry_stamp& at, event_number event, l
 }
 
 void line_checker::check_expiry(const entry_stamp& at, event_number event, line& l, ticket_number t) {
+  time_raffle(at, l);               // whoever waited when this entry opened the sale has entered the raffle
   follow_suspensions(at, event, l); // tickets expire at the beginning of a superstep
   const auto& k = *l.at(t);
   auto complain = [&](const std::string& how) {
