@@ -213,6 +213,7 @@ export async function mount(root, context) {
 
   function show(v) {
     if (signal.aborted || following.signal.aborted) return;
+    if (seen.state === 'ADMITTED' && isWaiting(v)) welcomed = api.now(); // a missed turn waits for the next free slot
     seen = v;
     isStale = false;
     toSite.hidden = true;
@@ -325,7 +326,6 @@ export async function mount(root, context) {
         if (!event.gate) say(isHeld ? t('Your order is held.') : isPassing ? t('Make your selection') : t('It is your turn. Make your selection.'), true);
         return go();
       }
-      if (!isWaiting(seen)) welcomed = api.now(); // a missed turn waits for the next free slot
       if (body.version >= seen.version) show(body); // or the stream has brought that meanwhile
     } catch (problem) {
       if (signal.aborted) return;
