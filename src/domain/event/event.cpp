@@ -186,6 +186,8 @@ bool event::awaits_warm_up() const {
 phase_factors event::factors(std::uint32_t level) const {
   auto stock = stock_.admissions();
   stock.held -= stock_.surplus_held();
+  if (level >= retired_stock_level)
+    stock.available -= std::min(stock.available, stock_.retired_available());
   auto left = waitlists_.public_stock(stock, level);
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),

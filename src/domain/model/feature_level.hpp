@@ -223,6 +223,8 @@ constexpr std::uint32_t missed_turn_level = 9;
 constexpr std::uint32_t login_address_level = 9;
 /// Joining a waiting list of a sold-out event ends the wait in its queue.
 constexpr std::uint32_t list_ends_wait_level = 9;
+/// Removing an extra does not end a sell-out for a moment. Before, its free places counted as admissions until its area had reported.
+constexpr std::uint32_t retired_stock_level = 9;
 
 /// The level that a program needs to execute this command. Those below `checked_commands_level` need not be told apart.
 template <class Command>

@@ -77,6 +77,21 @@ TEST_CASE_METHOD(hall, "shared capacity: a sold-out event calls nobody for a cha
   CHECK(the_event().room().book().state_of(waiting) == ticket_state::waiting);
 }
 
+TEST_CASE_METHOD(hall, "extras: removing one from a sold-out event calls nobody", "[domain][rules]") {
+  auto level = GENERATE(retired_stock_level - 1, retired_stock_level);
+  now.level = level;
+  enter("cat");
+  file.admission.max_active_users = 3;
+  apply();
+  auto waiting = get<ticket_reply>(queue, join{"dan"}).ticket;
+  book("cat", holds("cat", {one(lab)}));
+  leave("cat");
+  std::erase_if(file.areas, [id = area_at(art).id](const auto& area) { return area.id == id; });
+  file.groups.pop_back();
+  apply();
+  CHECK((the_event().room().book().state_of(waiting) == ticket_state::waiting) == (level == retired_stock_level));
+}
+
 TEST_CASE_METHOD(hall, "extras: a buyer cannot replace her admissions with them", "[domain][rules]") {
   auto second = book("ann", holds("ann", {one(maths)}));
   CHECK(refused(session_of("ann"), replacing(anns, {one(art)})) == errc::cancellation_closed);

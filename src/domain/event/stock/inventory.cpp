@@ -28,6 +28,10 @@ void inventory::update(block_number block, const stock_counts& counts, const are
 
 void inventory::follow(const placed_event& placed) {
   layout_ = stock_layout{placed};
+  retired_.clear();
+  for (const auto& block : placed.blocks)
+    if (block.retired)
+      retired_.push_back(block.number);
   rooms_.reset();
   admissions_.reset();
   surplus_held_.reset();
@@ -47,6 +51,13 @@ const stock_counts& inventory::admissions() const {
 
 std::uint32_t inventory::surplus_held() const {
   return surplus_held_ ? *surplus_held_ : surplus_held_.emplace(layout_.surplus_held(lookup()));
+}
+
+std::uint32_t inventory::retired_available() const {
+  std::uint32_t places = 0;
+  for (auto block : retired_)
+    places += find(block) != nullptr ? find(block)->available : 0;
+  return places;
 }
 
 std::uint32_t inventory::available_in(block_number area) const {
