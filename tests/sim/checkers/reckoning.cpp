@@ -24,6 +24,20 @@ void reckoning::next(const char* what, entity_ref to, test::any_message m, std::
       });
 }
 
+template <class Reply>
+void reckoning::if_answered(const char* what, entity_ref to, test::any_message m,
+                            std::function<void(const Reply&)> then) {
+  net_.call(
+      std::move(to), [m = std::move(m)] { return m; },
+      [this, what, then = std::move(then)](const outcome& o) {
+        if (const auto* reply = o.as<Reply>())
+          then(*reply);
+        else if (!o.is_unknown)
+          run_.fail("clients",
+                    std::string{"in a quiet sale, "} + what + " is refused: " + std::string{code_of(o.why())});
+      });
+}
+
 void reckoning::engine_still_works() {
   buy({}, std::bind_front(&reckoning::pay_by_card, this));
 }
@@ -125,33 +139,24 @@ void reckoning::open_quiet_sale() {
   d.admission = {.users_per_minute = 60'000, .claim_window_seconds = 1, .away_ttl_seconds = 3};
   d.limit_per_user = 6;
   d.fair_share = true;
-  auto define = [this, d](const outcome& registered) { // a call gets no answer if all its tries go to a dead node
-    if (const auto* r = registered.as<domain::registered_reply>())
-      net_.call(
-          entity_ref::of_event(r->number),
-          [d] {
-            return domain::define_event{d, 7, "operator"};
-          },
-          [this, number = r->number](const outcome& o) {
-            if (o.as<domain::event_reply>() != nullptr)
-              quiet_sale_ = number;
-          });
+  auto define = [this, d](const domain::registered_reply& r) {
+    if_answered<domain::event_reply>("a definition", entity_ref::of_event(r.number),
+                                     domain::define_event{d, 7, "operator"},
+                                     [this, number = r.number](const auto&) { quiet_sale_ = number; });
   };
-  net_.call(
-      entity_ref::of_catalogue(), [id = d.id] { return domain::register_event{id}; }, define);
+  if_answered<domain::registered_reply>("a registration", entity_ref::of_catalogue(), domain::register_event{d.id},
+                                        define);
 }
 
 void reckoning::nobody_waits_beside_spare_stock() {
-  auto check = [this](const outcome& o) {
-    if (const auto* told = o.as<domain::ticket_reply>();
-        told != nullptr && told->state == domain::ticket_state::waiting)
+  auto check = [this](const domain::ticket_reply& told) {
+    if (told.state == domain::ticket_state::waiting)
       run_.fail("clients", "one of four people at an address waits in a quiet sale, beside 300 free places");
   };
-  for (int n = 0; quiet_sale_ && n < 4; ++n) {
-    domain::join wish{.user = "colleague" + std::to_string(n), .proven = true, .client = {77, 1}};
-    net_.call(
-        entity_ref::of_event(quiet_sale_), [wish] { return wish; }, check);
-  }
+  for (int n = 0; quiet_sale_ && n < 4; ++n)
+    if_answered<domain::ticket_reply>(
+        "a join", entity_ref::of_event(quiet_sale_),
+        domain::join{.user = "colleague" + std::to_string(n), .proven = true, .client = {77, 1}}, check);
 }
 
 void reckoning::everything_ended() {

@@ -62,6 +62,9 @@ private:
 
   template <class Reply>
   void next(const char* what, entity_ref to, test::any_message m, std::function<void(const Reply&)> then);
+  /// Like `next`, but a call without an answer is no failure: during a storm, all its tries can go to a dead node.
+  template <class Reply>
+  void if_answered(const char* what, entity_ref to, test::any_message m, std::function<void(const Reply&)> then);
   void buy(const std::string& account, std::function<void(const canary&, const domain::hold_reply&)> pay,
            bool has_sale_settings = false);
   void pay_by_card(const canary& bird, const domain::hold_reply& h);
