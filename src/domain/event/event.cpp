@@ -184,10 +184,8 @@ bool event::awaits_warm_up() const {
 }
 
 phase_factors event::factors(std::uint32_t level) const {
-  auto stock = stock_.admissions();
+  auto stock = stock_.admissions_on_sale(level);
   stock.held -= stock_.surplus_held();
-  if (level >= retired_stock_level)
-    stock.available -= std::min(stock.available, stock_.retired_available());
   auto left = waitlists_.public_stock(stock, level);
   return {.is_cancelled = cancellation_.is_cancelled(),
           .awaits_warm_up = awaits_warm_up(),
@@ -201,8 +199,8 @@ event_phase event::phase(const entry_time& now) const {
   return schedule_.phase(definition(), now.wall, factors(now.level));
 }
 
-shared_stock event::stock_for_shares() const {
-  auto stock = stock_.admissions();
+shared_stock event::stock_for_shares(std::uint32_t level) const {
+  auto stock = stock_.admissions_on_sale(level);
   return {definition().sells() ? stock.available : definition().admission.max_active_users, stock.held};
 }
 
@@ -211,9 +209,10 @@ queue_conditions event::conditions(const entry_time& now) const {
   auto per_buyer = sales_.seats_per_buyer(d.limit_per_user);
   std::optional<seat_supply> supply;
   if (admits_by_stock(d)) // new blocks report within this entry; until then, nobody enters
-    supply = stock_.is_complete(*placement_.current())
-                 ? seat_supply{waitlists_.public_stock(stock_.admissions(), now.level).available, per_buyer}
-                 : seat_supply{};
+    supply =
+        stock_.is_complete(*placement_.current())
+            ? seat_supply{waitlists_.public_stock(stock_.admissions_on_sale(now.level), now.level).available, per_buyer}
+            : seat_supply{};
   return {.phase = phase(now),
           .is_draining = schedule_.is_draining(),
           .awaits_draw = awaits_draw(),
@@ -224,7 +223,7 @@ queue_conditions event::conditions(const entry_time& now) const {
           .last_before_phase = raffle_.state().last_before_phase,
           .earliest_resumption = schedule_.earliest_resumption(d, now),
           .supply = supply,
-          .stock = stock_for_shares(),
+          .stock = stock_for_shares(now.level),
           .seats_per_buyer = d.sells() ? per_buyer : 1};
 }
 
@@ -261,7 +260,8 @@ waiting_lists::screen event::offer_screen(const event_context& ctx) {
                       const buyer_standing& buyer) -> std::optional<refusal> {
     if (ctx.now().wall < entry.paused_until || queue_.is_blocked(entry.hold.queue_entry(), ctx.now().wall))
       return refusal{errc::client_blocked, {}, {}};
-    if (entry.is_slowed() && !queue_.may_offer(ctx, stock_for_shares(), entry, waitlists_.lists().has_unslowed(pool)))
+    if (entry.is_slowed() &&
+        !queue_.may_offer(ctx, stock_for_shares(ctx.now().level), entry, waitlists_.lists().has_unslowed(pool)))
       return refusal{errc::too_many_requests, {}, {}};
     return routing_.screen_offer(ctx, for_routing(ctx.now()), entry, pool, buyer);
   };

@@ -158,7 +158,7 @@ private:
   bool awaits_warm_up() const;
   phase_factors factors(std::uint32_t level) const;
   event_phase phase(const entry_time& now) const;
-  shared_stock stock_for_shares() const;
+  shared_stock stock_for_shares(std::uint32_t level) const;
   queue_conditions conditions(const entry_time& now) const;
   queue_conditions published_conditions(const entry_time& now) const;
   block_sync::sale_flags sale_flags() const;

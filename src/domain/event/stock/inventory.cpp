@@ -1,5 +1,7 @@
 #include "domain/event/stock/inventory.hpp"
 
+#include "domain/model/feature_level.hpp"
+
 #include <algorithm>
 
 namespace sluice::domain {
@@ -9,6 +11,8 @@ void inventory::update(block_number block, const stock_counts& counts, const are
   auto before = known;
   total_ -= before;
   total_ += known = counts;
+  if (std::ranges::binary_search(retired_, block))
+    retired_available_ = retired_available_ - before.available + counts.available;
   auto shared = layout_.capacities_of(block);
   if (rooms_)
     for (auto index : shared)
@@ -29,9 +33,13 @@ void inventory::update(block_number block, const stock_counts& counts, const are
 void inventory::follow(const placed_event& placed) {
   layout_ = stock_layout{placed};
   retired_.clear();
+  retired_available_ = 0;
   for (const auto& block : placed.blocks)
-    if (block.retired)
+    if (block.retired) {
       retired_.push_back(block.number);
+      retired_available_ += lookup()(block.number).available;
+    }
+  std::ranges::sort(retired_);
   rooms_.reset();
   admissions_.reset();
   surplus_held_.reset();
@@ -53,11 +61,11 @@ std::uint32_t inventory::surplus_held() const {
   return surplus_held_ ? *surplus_held_ : surplus_held_.emplace(layout_.surplus_held(lookup()));
 }
 
-std::uint32_t inventory::retired_available() const {
-  std::uint32_t places = 0;
-  for (auto block : retired_)
-    places += find(block) != nullptr ? find(block)->available : 0;
-  return places;
+stock_counts inventory::admissions_on_sale(std::uint32_t level) const {
+  auto stock = admissions();
+  if (level >= retired_stock_level)
+    stock.available -= std::min(stock.available, retired_available_);
+  return stock;
 }
 
 std::uint32_t inventory::available_in(block_number area) const {

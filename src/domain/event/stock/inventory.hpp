@@ -63,8 +63,8 @@ public:
   const stock_counts& admissions() const;
   /// Those of its held places that are in a shared capacity which is booked up, such as a rebooking's. They cannot come on sale.
   std::uint32_t surplus_held() const;
-  /// Those of its available places that a definition has just removed. Their blocks report that a superstep later.
-  std::uint32_t retired_available() const;
+  /// `admissions` without the free places that a definition has just removed. Their blocks report that a superstep later.
+  stock_counts admissions_on_sale(std::uint32_t level) const;
   /// What the area can give out, within its shared capacities.
   std::uint32_t available_in(block_number area) const;
 
@@ -81,7 +81,8 @@ private:
   stored state_;
   stock_counts total_;
   stock_layout layout_;
-  std::vector<block_number> retired_;
+  std::vector<block_number> retired_;   // ascending
+  std::uint32_t retired_available_ = 0; // their free places
   // Derived on first use.
   mutable std::optional<stock_layout::rooms> rooms_;
   mutable std::optional<stock_counts> admissions_;
