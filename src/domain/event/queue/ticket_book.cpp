@@ -125,23 +125,27 @@ void ticket_book::set_client(ticket_number t, const client_row& client) {
   auto& rows = chunk.clients;
   auto set_cell = [row = std::size_t{row_of(t)}](std::string& column, std::size_t width, std::uint64_t value) {
     if (value == ticket_chunk::cell_at(column, row, width))
-      return;
+      return false;
     column.resize(std::max(column.size(), (row + 1) * width));
     for (std::size_t i = 0; i < width; ++i)
       column[row * width + i] = static_cast<char>(value >> (8 * i));
+    return true;
+  };
+  auto set_trimmed = [&](std::string& column, std::size_t width, std::uint64_t value) {
+    if (set_cell(column, width, value))
+      column.resize(column.find_last_not_of('\0') + 1);
   };
   if (rows.empty() && chunk_of(t) > 0)
     rows.reserve(std::size_t{ticket_chunk::capacity} * client_row::bytes);
   set_cell(rows, client_row::bytes,
            client.network | std::uint64_t{client.host} << 32U | std::uint64_t{client.flags} << 48U);
-  set_cell(chunk.seats, 1, client.seats);
-  set_cell(chunk.addresses, client_row::address_bytes, client.login_network | std::uint64_t{client.login_host} << 32U);
+  set_trimmed(chunk.seats, 1, client.seats);
+  set_trimmed(chunk.addresses, client_row::address_bytes,
+              client.login_network | std::uint64_t{client.login_host} << 32U);
   while (!rows.empty() && !chunk.client_at(static_cast<std::uint32_t>(rows.size() / client_row::bytes - 1)))
     rows.resize(rows.size() - client_row::bytes);
   if (rows.empty())
     rows.shrink_to_fit();
-  for (auto* column : {&chunk.seats, &chunk.addresses})
-    column->resize(column->find_last_not_of('\0') + 1);
 }
 
 std::vector<std::pair<std::uint32_t, std::shared_ptr<const ticket_chunk>>> ticket_book::take_changed() {
