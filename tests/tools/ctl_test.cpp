@@ -150,7 +150,8 @@ TEST_CASE("ctl: YAML that is ambiguous, hostile or broken is refused at its line
       bomb += std::string{i ? "," : ""} + "*" + static_cast<char>(c - 1);
     bomb += "]\n";
   }
-  CHECK(yaml_mistake(bomb).detail == "there are too many values");
+  CHECK_THAT(yaml_mistake(bomb).detail, Catch::StartsWith("there are too many values"));
+  CHECK(yaml_mistake(bomb).line <= 5); // before it is a million
 }
 
 TEST_CASE("ctl: JSON gets its lines too", "[tools][ctl]") {

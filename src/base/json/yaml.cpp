@@ -202,7 +202,7 @@ private:
     size_.values += more.values;
     size_.text_bytes += more.text_bytes;
     if (size_.values > limits_.values_max)
-      stop(mark, "there are too many values");
+      stop(mark, "there are too many values, counting what aliases repeat: shorten it, or use fewer aliases");
     if (size_.text_bytes > limits_.text_bytes_max)
       stop(mark, "there is too much text, counting what aliases repeat: shorten it, or use fewer aliases");
   }
@@ -359,7 +359,10 @@ bool is_tabbed(std::string_view text, int line) {
 } // namespace
 
 std::optional<text_error> parse_yaml(std::string_view text, document& to, const text_limits& limits) {
-  yaml_tree_builder builder{limits};
+  // Aliases of aliases multiply: 600 bytes can stand for a billion values.
+  auto bounded = limits;
+  bounded.values_max = std::min(limits.values_max, 100'000 + 16 * text.size());
+  yaml_tree_builder builder{bounded};
   try {
     std::istringstream in{std::string{text}};
     YAML::Parser parser{in};
