@@ -28,8 +28,10 @@ TEST_CASE("pages: a gzip body is the fixed part and the rest, whatever its lengt
   auto page = std::find_if(files.begin(), files.end(), [](const auto& f) { return f.name == "index.html"; });
   REQUIRE(page != files.end());
   std::string rest(GENERATE(0, 1, 65'535, 65'536, 140'000), 'x');
-  bool is_equal = gunzip(encoded_body(*page, rest, content_coding::gzip)) ==
-                  std::string{page->bytes.substr(0, page->fixed_size)} + rest;
+  net::response r;
+  set_content(r, *page, rest, content_coding::gzip);
+  bool is_equal =
+      gunzip(std::string{r.shared.bytes} + r.body) == std::string{page->bytes.substr(0, page->fixed_size)} + rest;
   CHECK(is_equal);
 }
 

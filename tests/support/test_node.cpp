@@ -186,6 +186,8 @@ public:
 
   const net::server_limits& limits() const override { return bridge.limits(); }
 
+  net::buffer_budget& buffers() override { return bridge.services().shared.buffers; }
+
   steady_time now() const override { return bridge.clock().steady(); }
 
   bool is_draining() const override { return false; }

@@ -7,7 +7,7 @@ namespace sluice::http {
 void asset_loader::load(const std::string& digest, bool is_picture, on_loaded then) {
   response_cache::resource wanted{(is_picture ? "/picture/" : "/description/") + digest, {}, no_revision, {}};
   if (auto body = cache_.find(wanted, {}))
-    return then(body.get(), {});
+    return then(body, {});
   auto& callers = waiting_[wanted.key];
   callers.push_back(std::move(then));
   if (callers.size() > 1)
@@ -18,7 +18,7 @@ void asset_loader::load(const std::string& digest, bool is_picture, on_loaded th
     auto body = found != nullptr ? cache_.get(wanted) : nullptr;
     auto answered = waiting_.extract(wanted.key);
     for (const auto& caller : answered.mapped())
-      caller(body.get(), body ? domain::refusal{} : std::get<domain::refusal>(reply));
+      caller(body, body ? domain::refusal{} : std::get<domain::refusal>(reply));
   };
   partitions_.ask(entity_ref::of_catalogue(), domain::ask_asset{digest}, std::move(on_reply));
 }

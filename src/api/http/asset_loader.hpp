@@ -13,7 +13,7 @@ namespace sluice::http {
 class asset_loader {
 public:
   /// Gets the body, or null and the reason.
-  using on_loaded = std::function<void(const shared_body*, const domain::refusal&)>;
+  using on_loaded = std::function<void(const std::shared_ptr<const shared_body>&, const domain::refusal&)>;
 
   asset_loader(rpc::requester& partitions, response_cache& cache) : partitions_{partitions}, cache_{cache} {}
 

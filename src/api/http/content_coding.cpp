@@ -19,7 +19,7 @@ void append_little_endian(std::string& out, std::size_t value, int bytes) {
 
 /// RFC 1951, 3.2.4, and RFC 1952, 2.2.
 std::string finish_gzip(const embedded_file& file, std::string_view rest) {
-  std::string out{file.fixed_gzip};
+  std::string out;
   std::size_t at = 0;
   do {
     auto block = rest.substr(at, stored_block_max);
@@ -36,10 +36,10 @@ std::string finish_gzip(const embedded_file& file, std::string_view rest) {
 }
 
 /// RFC 7932, 9.2.
-std::string finish_brotli(const embedded_file& file, std::string_view rest) {
+std::string finish_brotli(std::string_view rest) {
   constexpr std::size_t is_uncompressed = std::size_t{1} << 19;
   constexpr char last_and_empty = 3;
-  std::string out{file.fixed_brotli};
+  std::string out;
   for (std::size_t at = 0; at < rest.size(); at += stored_block_max) {
     auto block = rest.substr(at, stored_block_max);
     append_little_endian(out, (block.size() - 1) << 3 | is_uncompressed, 3);
@@ -76,12 +76,16 @@ std::string_view coding_name(content_coding coding) {
   return coding == content_coding::brotli ? "br" : coding == content_coding::gzip ? "gzip" : "";
 }
 
-std::string encoded_body(const embedded_file& file, std::string_view rest, content_coding coding) {
-  if (coding == content_coding::brotli)
-    return finish_brotli(file, rest);
-  if (coding == content_coding::gzip)
-    return finish_gzip(file, rest);
-  return std::string{file.bytes.substr(0, file.fixed_size)}.append(rest);
+void set_content(net::response& r, const embedded_file& file, std::string_view rest, content_coding coding) {
+  if (coding == content_coding::identity) {
+    r.shared = {file.bytes.substr(0, file.fixed_size)};
+    r.body = rest;
+    return;
+  }
+  bool is_brotli = coding == content_coding::brotli;
+  r.shared = {is_brotli ? file.fixed_brotli : file.fixed_gzip};
+  r.body = is_brotli ? finish_brotli(rest) : finish_gzip(file, rest);
+  r.field("Content-Encoding", coding_name(coding));
 }
 
 } // namespace sluice::http

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/http/pages.hpp"
+#include "base/net/response.hpp"
 
 #include <cstdint>
 #include <string>
@@ -17,7 +18,7 @@ content_coding best_coding(std::string_view accept_encoding, content_coding most
 /// The value of Content-Encoding; empty for `identity`.
 std::string_view coding_name(content_coding coding);
 
-/// The fixed part of the file followed by `rest`, in that coding. `rest` is stored without compression.
-std::string encoded_body(const embedded_file& file, std::string_view rest, content_coding coding);
+/// Makes the fixed part of the file and `rest` the content of `r`, in that coding. `rest` is stored without compression.
+void set_content(net::response& r, const embedded_file& file, std::string_view rest, content_coding coding);
 
 } // namespace sluice::http

@@ -124,6 +124,12 @@ void client_socket::shutdown_send() {
   socket_.shutdown(tcp_socket::shutdown_send, ignored);
 }
 
+void client_socket::abort() {
+  boost::system::error_code ignored;
+  socket_.set_option(asio::socket_base::linger{true, 0}, ignored);
+  close();
+}
+
 void client_socket::close() {
   boost::system::error_code ignored;
   socket_.close(ignored);

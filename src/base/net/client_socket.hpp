@@ -83,6 +83,11 @@ public:
   /// Tells the client that nothing more will be written.
   void shutdown_send();
   void close();
+  /// Closes with a reset, which also frees what the kernel has not sent.
+  void abort();
+
+  /// What TLS keeps while a record is incomplete.
+  std::size_t buffered_bytes() const { return ssl_ ? std::size_t{17} << 10 : 0; }
 
   tcp_socket& next_layer() { return socket_; }
 

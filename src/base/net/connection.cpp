@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t read_size = 4096;
 constexpr std::size_t kept_output_max = 2048; // most connections are idle, and many have served a page
+constexpr std::size_t copied_max = 16 * 1024; // smaller shared bodies are copied, to leave in one write
 constexpr std::size_t drained_max = 1024 * 1024;
 constexpr std::chrono::seconds drain_timeout{2};
 constexpr std::size_t slowest_upload = 1024; // bytes a second, behind a first `body_timeout`
@@ -43,7 +44,7 @@ std::optional<client_socket> exchange::take_over() const {
 
 connection::connection(client_socket socket, connection_owner& owner, std::string peer, bool counted)
     : socket_{std::move(socket)}, owner_{owner}, peer_{std::move(peer)},
-      address_{client_address::from(peer_).value_or(client_address{})}, counted_{counted} {}
+      address_{client_address::from(peer_).value_or(client_address{})}, counted_{counted}, lease_{owner.buffers()} {}
 
 connection::~connection() = default;
 
@@ -114,6 +115,7 @@ void connection::parse() {
   if (parser_->is_header_done() && !header_checked_ && !header_complete())
     return;
   if (used > 0) {
+    parsed_ += used;
     in_size_ -= used;
     std::memmove(in_.data(), in_.data() + used, in_size_);
   }
@@ -130,6 +132,21 @@ void connection::parse() {
   if (in_size_ > owner_.limits().header_bytes_max)
     return refuse(errc::bad_request);
   read_more();
+  hold_buffers(parsed_);
+}
+
+void connection::hold_buffers(std::uint64_t transferred) {
+  // The parser has copied the request. A large upload has a permit, which limits how many there are.
+  auto request_bytes = terms_ || !parser_ ? 0 : parsed_ - parser_->get().body.size() + parser_->get().body.capacity();
+  auto own = sizeof(*this) + in_.capacity() + out_.capacity() + request_bytes + socket_.buffered_bytes();
+  lease_.hold({own, shared_, transferred}, [weak = weak_from_this(), executor = socket_.get_executor()] {
+    asio::post(executor, [weak] {
+      if (auto self = weak.lock(); self && self->lease_.is_held()) {
+        self->socket_.abort();
+        self->close();
+      }
+    });
+  });
 }
 
 /// Asks for the route's own limit only if the body exceeds the usual one.
@@ -176,6 +193,7 @@ void connection::refuse(errc why) {
 }
 
 void connection::dispatch() {
+  lease_.release();
   keep_alive_ = parser_->keep_alive() && !spare;
   ++turn_;
   enter(phase::answering);
@@ -190,7 +208,15 @@ void connection::answer(std::uint32_t turn, const response& r) {
   keep_alive_ = keep_alive_ && !r.close && !owner_.is_draining();
   out_.clear();
   out_done_ = 0;
-  append_response(out_, r, http_date(), keep_alive_, http11, head);
+  append_head(out_, r, http_date(), keep_alive_, http11);
+  head_size_ = out_.size();
+  if (r.has_content() && !head) {
+    if (r.shared.bytes.size() > copied_max)
+      shared_ = r.shared;
+    else
+      out_ += r.shared.bytes;
+    out_ += r.body;
+  }
   owner_.answered(r.status);
   enter(phase::writing);
   // After the other requests of this turn of the event loop. Responses that leave in a burst wake a proxy once, not
@@ -198,14 +224,29 @@ void connection::answer(std::uint32_t turn, const response& r) {
   asio::post(socket_.get_executor(), [self = shared_from_this()] { self->on_writable({}); });
 }
 
+std::string_view connection::unsent_part() const {
+  std::string_view own = out_;
+  if (shared_.bytes.empty())
+    return own.substr(out_done_);
+  if (out_done_ < head_size_)
+    return own.substr(out_done_, head_size_ - out_done_);
+  if (out_done_ < head_size_ + shared_.bytes.size())
+    return shared_.bytes.substr(out_done_ - head_size_);
+  return own.substr(out_done_ - shared_.bytes.size());
+}
+
 void connection::write() {
   // Most answers fit into the socket's buffer: write directly, and wait for the socket only if it is full.
-  while (out_done_ < out_.size()) {
+  for (auto part = unsent_part(); !part.empty(); part = unsent_part()) {
     boost::system::error_code ec;
-    auto size = socket_.write_some(asio::buffer(out_.data() + out_done_, out_.size() - out_done_), ec);
-    if (ec == asio::error::would_block || ec == asio::error::try_again)
+    auto size = socket_.write_some(asio::buffer(part), ec);
+    if (ec == asio::error::would_block || ec == asio::error::try_again) {
+      if (in_size_ == 0 && !reading_)
+        std::vector<char>{}.swap(in_);
+      hold_buffers(out_done_);
       return socket_.async_wait_writable(
           [self = shared_from_this()](const boost::system::error_code& failed) { self->on_writable(failed); });
+    }
     if (ec)
       return close();
     out_done_ += size; // TLS writes one record at a time
@@ -222,15 +263,18 @@ void connection::on_writable(const boost::system::error_code& ec) {
 }
 
 void connection::written() {
+  lease_.release();
+  shared_ = {};
+  if (out_.capacity() > kept_output_max)
+    std::string{}.swap(out_); // an assignment would keep the buffer
+  parser_.reset();
+  terms_.reset();
+  parsed_ = 0;
   if (!keep_alive_) {
     socket_.shutdown_send();
     enter(phase::draining);
     return drain();
   }
-  if (out_.capacity() > kept_output_max)
-    std::string{}.swap(out_); // an assignment would keep the buffer
-  parser_.reset();
-  terms_.reset();
   header_checked_ = false;
   enter(phase::idle);
   if (in_size_ == 0) {
@@ -277,6 +321,7 @@ void connection::close() {
   if (phase_ == phase::closed)
     return;
   phase_ = phase::closed;
+  lease_.release();
   socket_.close();
   auto self = shared_from_this();
   owner_.closed(*this);

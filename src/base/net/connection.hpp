@@ -2,6 +2,7 @@
 // Handles one request at a time; pipelined requests wait in the buffer or the socket.
 #pragma once
 
+#include "base/net/buffer_budget.hpp"
 #include "base/net/client_socket.hpp"
 #include "base/net/limits.hpp"
 #include "base/net/request_parser.hpp"
@@ -51,6 +52,7 @@ class connection_owner {
 public:
   virtual ~connection_owner() = default;
   virtual const server_limits& limits() const = 0;
+  virtual buffer_budget& buffers() = 0;
   virtual std::chrono::steady_clock::time_point now() const = 0;
   /// True while the node is stopping: each connection closes after its answer.
   virtual bool is_draining() const = 0;
@@ -104,7 +106,10 @@ private:
   bool header_complete();
   void refuse(errc why);
   void dispatch();
+  std::string_view unsent_part() const;
   void write();
+  /// Counts the buffers towards the budget while the connection waits for its client.
+  void hold_buffers(std::uint64_t transferred);
   void on_writable(const boost::system::error_code& ec);
   void written();
   void drain();
@@ -120,8 +125,12 @@ private:
   std::size_t in_size_ = 0;
   std::optional<request_parser> parser_;
   std::optional<body_terms> terms_; // set only for bodies larger than `body_bytes_max`
+  std::size_t parsed_ = 0;          // bytes of this request
   std::string out_;
-  std::size_t out_done_ = 0;
+  shared_bytes shared_; // sent between the head and the rest of `out_`
+  std::size_t head_size_ = 0;
+  std::size_t out_done_ = 0; // of both
+  buffer_budget::lease lease_;
   std::size_t drained_ = 0;
   std::uint32_t turn_ = 0;
   phase phase_ = phase::idle;

@@ -1,6 +1,7 @@
 // What the I/O threads share: settings, flags and counters.
 #pragma once
 
+#include "base/net/buffer_budget.hpp"
 #include "base/net/client_socket.hpp"
 #include "base/net/limits.hpp"
 #include "base/net/preferred_addresses.hpp"
@@ -68,11 +69,18 @@ struct edge {
   bool insecure_admin = false; // accept admin keys over plain HTTP from other machines
   edge_figures figures;
   address_counts addresses;
+  buffer_budget buffers;
   std::unique_ptr<preferred_addresses> preferred; // only with TLS
 
   void use_tls(std::shared_ptr<edge_tls> certificate) {
     tls = std::move(certificate);
     preferred = std::make_unique<preferred_addresses>();
+  }
+
+  /// An estimate of what all clients' connections use, in bytes.
+  std::uint64_t connection_memory() const {
+    std::uint64_t each = tls ? 24 << 10 : 6 << 10;
+    return buffers.used() + (figures.connections + figures.streams) * each;
   }
 
   /// It lacks the CPU time to keep up with the cluster.

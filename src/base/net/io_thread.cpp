@@ -167,7 +167,9 @@ void io_thread::turn_away(tcp_socket socket) {
   }
   request none;
   std::string bytes;
-  append_response(bytes, refuse(errc::too_many_connections, none), http_date(), false, true, false);
+  auto refusal = refuse(errc::too_many_connections, none);
+  append_head(bytes, refusal, http_date(), false, true);
+  bytes += refusal.body;
   boost::system::error_code ignored;
   socket.non_blocking(true, ignored);
   socket.write_some(asio::buffer(bytes), ignored);

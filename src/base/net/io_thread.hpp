@@ -61,6 +61,8 @@ public:
 
   const server_limits& limits() const override { return shared_.limits; }
 
+  buffer_budget& buffers() override { return shared_.buffers; }
+
   std::chrono::steady_clock::time_point now() const override {
     return tick_.is_running() ? now_ : std::chrono::steady_clock::now();
   }

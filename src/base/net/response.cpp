@@ -25,8 +25,7 @@ void append_number(std::string& out, std::uint64_t value) {
 
 } // namespace
 
-void append_response(std::string& out, const response& r, std::string_view date, bool keep_alive, bool http11,
-                     bool head_only) {
+void append_head(std::string& out, const response& r, std::string_view date, bool keep_alive, bool http11) {
   out += http11 ? "HTTP/1.1 " : "HTTP/1.0 ";
   append_number(out, r.status);
   out += ' ';
@@ -34,12 +33,11 @@ void append_response(std::string& out, const response& r, std::string_view date,
   out.append(reason.data(), reason.size());
   out += "\r\nDate: ";
   out += date;
-  bool bodiless = r.status == 204 || r.status == 304;
-  if (!bodiless) {
+  if (r.has_content()) {
     out += "\r\nContent-Type: ";
     out += r.content_type;
     out += "\r\nContent-Length: ";
-    append_number(out, r.body.size());
+    append_number(out, r.shared.bytes.size() + r.body.size());
   }
   if (!r.cacheable)
     out += "\r\nCache-Control: no-store";
@@ -50,8 +48,6 @@ void append_response(std::string& out, const response& r, std::string_view date,
   out += "\r\n";
   out += r.fields;
   out += "\r\n";
-  if (!bodiless && !head_only)
-    out += r.body;
 }
 
 std::string_view http_date() {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/core/errc.hpp"
+#include "base/net/shared_bytes.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -15,9 +16,12 @@ struct response {
   unsigned status = 200;
   std::string_view content_type = "application/json"; // must outlive the response: use a literal
   std::string body;
-  std::string fields;     // more header lines, each ending in \r\n
-  bool close = false;     // close the connection after it
-  bool cacheable = false; // false adds Cache-Control: no-store
+  std::string fields;       // more header lines, each ending in \r\n
+  bool close = false;       // close the connection after it
+  bool cacheable = false;   // false adds Cache-Control: no-store
+  shared_bytes shared = {}; // the start of the content; `body` follows it
+
+  bool has_content() const { return status != 204 && status != 304; }
 
   response& field(std::string_view name, std::string_view value) {
     if (fields.empty())
@@ -30,9 +34,8 @@ struct response {
   }
 };
 
-/// Appends status line, header and (unless `head_only`) body. `date` is the value of the Date field.
-void append_response(std::string& out, const response& r, std::string_view date, bool keep_alive, bool http11,
-                     bool head_only);
+/// Appends the status line and the header. `date` is the value of the Date field.
+void append_head(std::string& out, const response& r, std::string_view date, bool keep_alive, bool http11);
 
 /// The current time as a Date value. The text is valid until the thread's next call.
 std::string_view http_date();

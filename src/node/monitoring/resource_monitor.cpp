@@ -96,7 +96,10 @@ void resource_monitor::measure_cpu() {
 void resource_monitor::measure_memory() {
   auto limit_mib = parts_.settings.memory_limit_mib;
   auto used = memory_in_use();
-  auto pressure = memory_pressure_of(used, limit_mib * 1024 * 1024, parts_.edge.crowded);
+  // Refusing joins frees nothing of what connections use. The allocator keeps their memory for a while after they close.
+  connection_memory_ = std::max(parts_.edge.connection_memory(), connection_memory_ - connection_memory_ / 256);
+  auto pressure =
+      memory_pressure_of(used - std::min(used, connection_memory_), limit_mib * 1024 * 1024, parts_.edge.crowded);
   {
     std::lock_guard lock{lock_};
     usage_.memory = used;

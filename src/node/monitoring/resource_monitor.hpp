@@ -64,8 +64,9 @@ private:
   void write_metrics(metrics::scrape& out) const;
 
   parts parts_;
-  cpu_share cpu_;       // used by `measure_cpu` only
-  cpu_sample last_cpu_; // likewise
+  cpu_share cpu_;                       // used by `measure_cpu` only
+  cpu_sample last_cpu_;                 // likewise
+  std::uint64_t connection_memory_ = 0; // used by `measure_memory` only
   certificate_watch certificates_;
   mutable std::mutex lock_;
   resource_usage usage_;

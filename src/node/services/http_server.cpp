@@ -155,6 +155,9 @@ void http_server::write_metrics(metrics::scrape& out) const {
             std::chrono::duration<double>{position_interval}.count());
   out.counter("sluice_http_connections_total", "connections accepted", edge_.figures.connections_total);
   out.counter("sluice_http_connections_refused_total", "connections refused", edge_.figures.connections_refused);
+  out.gauge("sluice_http_buffered_bytes", "unsent responses and unfinished requests", edge_.buffers.used());
+  out.counter("sluice_http_slow_clients_closed_total", "connections closed to keep those within their budget",
+              edge_.buffers.evictions());
   out.counter("sluice_http_accept_errors_total", "failed accepts, most likely for lack of file descriptors",
               edge_.figures.accept_errors);
   out.gauge("sluice_http_requests_in_flight", "requests waiting for a partition", services_->in_flight);

@@ -34,9 +34,7 @@ void answer_admin_page(bridge& b, const call_ptr& c, std::string_view name) {
   r.content_type = file.content_type;
   r.field("Content-Security-Policy", console_policy(file)).field("Cross-Origin-Opener-Policy", "same-origin");
   r.field("X-Content-Type-Options", "nosniff").field("Referrer-Policy", "same-origin");
-  r.body = encoded_body(file, variable_part(file, b.services().node.is_test && name == "admin-console.html"), coding);
-  if (coding != content_coding::identity)
-    r.field("Content-Encoding", coding_name(coding));
+  set_content(r, file, variable_part(file, b.services().node.is_test && name == "admin-console.html"), coding);
   b.answer(c, std::move(r));
 }
 

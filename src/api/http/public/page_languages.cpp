@@ -88,7 +88,7 @@ void answer_messages(bridge& b, const call_ptr& c, std::string_view name) {
   };
   auto key = event.id + "/messages/" + fields[1] + '/' + language + (is_gzip ? "/gzip" : "");
   auto body = b.services().responses.get({key, plan, no_revision, build});
-  auto r = conditional_response(c->req, body->tag(), is_gzip, [&] { return body->bytes(); });
+  auto r = conditional_response(c->req, body->tag(), is_gzip, [&] { return net::shared_bytes{body->bytes(), body}; });
   r.field("Cache-Control", "public, max-age=60, stale-while-revalidate=86400").field("Vary", "Accept-Encoding");
   r.field("Access-Control-Allow-Origin", "*").field("X-Content-Type-Options", "nosniff"); // for embed.js
   b.answer(c, std::move(r));

@@ -9,11 +9,11 @@ namespace sluice::http::routes {
 namespace {
 
 /// An SVG could have scripts: none runs where it is opened by itself.
-void answer_uploaded(bridge& b, const call_ptr& c, const shared_body& body, std::string_view type,
-                     const char* caching) {
+void answer_uploaded(bridge& b, const call_ptr& c, const std::shared_ptr<const shared_body>& body,
+                     std::string_view type, const char* caching) {
   net::response r;
   r.content_type = type;
-  r.body = body.bytes();
+  r.shared = {body->bytes(), body};
   r.cacheable = true;
   r.field("Cache-Control", caching).field("X-Content-Type-Options", "nosniff");
   r.field("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");
@@ -27,7 +27,7 @@ void show_logo(bridge& b, const call_ptr& c) {
   auto image = cached_body(b, *c, "logo", no_revision, [&] { return event_file::decode_data_uri(uri); });
   if (image->bytes().empty())
     return b.fail(c, errc::not_found, "the event's logo cannot be read");
-  answer_uploaded(b, c, *image, uri.substr(5, uri.find(';') - 5), "public, max-age=86400");
+  answer_uploaded(b, c, image, uri.substr(5, uri.find(';') - 5), "public, max-age=86400");
 }
 
 /// A list of events asks for many, so this wakes no idle event.
@@ -38,12 +38,13 @@ void show_asset(bridge& b, const call_ptr& c) {
   if (!plan || std::ranges::count(plan->definition().asset_digests(), digest) == 0)
     return b.fail(c, errc::not_found, "there is no such picture or description; read the event again");
   bool is_picture = digest == plan->definition().picture.digest;
-  b.assets().load(digest, is_picture, [&b, c, is_picture](const shared_body* body, const domain::refusal& why) {
-    if (body == nullptr)
-      return b.fail(c, why);
-    answer_uploaded(b, c, *body, is_picture ? image_type_of(body->bytes()) : "text/plain; charset=utf-8",
-                    "public, max-age=31536000, immutable");
-  });
+  b.assets().load(digest, is_picture,
+                  [&b, c, is_picture](const std::shared_ptr<const shared_body>& body, const domain::refusal& why) {
+                    if (body == nullptr)
+                      return b.fail(c, why);
+                    answer_uploaded(b, c, body, is_picture ? image_type_of(body->bytes()) : "text/plain; charset=utf-8",
+                                    "public, max-age=31536000, immutable");
+                  });
 }
 
 } // namespace

@@ -71,13 +71,10 @@ void answer_file(bridge& b, const call_ptr& c, std::string_view name) {
   if (name == "offline.js") // it serves the page, which is one folder up
     r.field("Service-Worker-Allowed", "../");
   r.field("Content-Security-Policy", security_policy(b, *file));
-  if (net::names_tag(c->req.if_none_match, etag)) {
+  if (net::names_tag(c->req.if_none_match, etag))
     r.status = 304;
-  } else {
-    r.body = encoded_body(*file, rest, coding);
-    if (coding != content_coding::identity)
-      r.field("Content-Encoding", coding_name(coding));
-  }
+  else
+    set_content(r, *file, rest, coding);
   b.answer(c, std::move(r));
 }
 
@@ -127,8 +124,8 @@ void openapi(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::bad_value, "operations must be all or shop");
   auto which = asked == "all" ? described_operations::all : described_operations::shop;
   answer_shared(b, c,
-                *b.services().responses.get({"/openapi/" + asked, nullptr, [] { return std::string{}; },
-                                             [which] { return api_description(all_routes(), which); }}));
+                b.services().responses.get({"/openapi/" + asked, nullptr, [] { return std::string{}; },
+                                            [which] { return api_description(all_routes(), which); }}));
 }
 
 void docs(bridge& b, const call_ptr& c) {

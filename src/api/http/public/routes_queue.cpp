@@ -158,7 +158,7 @@ void status(bridge& b, const call_ptr& c) {
 /// Built twice a second, however often the queue changes. Its time lets clients recognise a stale cache.
 void progress(bridge& b, const call_ptr& c) {
   auto revision = [now = b.clock().steady()] { return std::to_string(now.time_since_epoch() / milliseconds{500}); };
-  answer_shared(b, c, *cached_body(b, *c, "progress", revision, [&] { return views::progress_json(*c->event); }));
+  answer_shared(b, c, cached_body(b, *c, "progress", revision, [&] { return views::progress_json(*c->event); }));
 }
 
 void status_stream(bridge& b, const call_ptr& c) {

@@ -53,9 +53,9 @@ void list_events(bridge& b, const call_ptr& c) {
     return;
   const auto& models = b.services().models;
   answer_shared(b, c,
-                *b.services().responses.get({'?' + c->req.query, nullptr,
-                                             [&] { return views::event_list_revision(models, *query); },
-                                             [&] { return views::event_list_json(models, *query); }}));
+                b.services().responses.get({'?' + c->req.query, nullptr,
+                                            [&] { return views::event_list_revision(models, *query); },
+                                            [&] { return views::event_list_json(models, *query); }}));
 }
 
 bool is_mail_unavailable(bridge& b, const domain::event_definition& d) {
@@ -93,12 +93,12 @@ std::shared_ptr<const shared_body> catalogue_body(bridge& b, const call& c) {
 void show_event(bridge& b, const call_ptr& c) {
   if (c->req.parameter("catalogue") != "linked" ||
       c->plan->definition().areas.size() < views::linked_catalogue_areas_min)
-    return answer_shared(b, c, *description_body(b, *c));
+    return answer_shared(b, c, description_body(b, *c));
   auto revision = [&] { return description_revision(b, *c); };
   auto build = [&] {
     return views::with_linked_catalogue(description_body(b, *c)->bytes(), catalogue_body(b, *c)->tag());
   };
-  answer_shared(b, c, *cached_body(b, *c, "description/linked", revision, build));
+  answer_shared(b, c, cached_body(b, *c, "description/linked", revision, build));
 }
 
 void show_catalogue(bridge& b, const call_ptr& c) {
@@ -108,7 +108,8 @@ void show_catalogue(bridge& b, const call_ptr& c) {
   bool is_gzip = accepts_gzip(c->req);
   auto compress = [&] { return views::gzipped(body->bytes(), views::gzip_effort::normal); };
   auto r = conditional_response(c->req, body->tag(), is_gzip, [&] {
-    return is_gzip ? cached_body(b, *c, "catalogue/gzip", no_revision, compress)->bytes() : body->bytes();
+    auto sent = is_gzip ? cached_body(b, *c, "catalogue/gzip", no_revision, compress) : body;
+    return net::shared_bytes{sent->bytes(), sent};
   });
   r.field("Cache-Control", "public, max-age=86400").field("Vary", "Accept-Encoding");
   b.answer(c, std::move(r));
@@ -123,7 +124,7 @@ void availability(bridge& b, const call_ptr& c) {
     return text;
   };
   auto build = [&] { return views::availability_json(*c->event, *c->plan); };
-  answer_shared(b, c, *cached_body(b, *c, "availability", revision, build));
+  answer_shared(b, c, cached_body(b, *c, "availability", revision, build));
 }
 
 void show_block(bridge& b, const call_ptr& c) {
@@ -132,7 +133,7 @@ void show_block(bridge& b, const call_ptr& c) {
     return b.fail(c, errc::block_unknown, "the event has no such block of seats");
   auto revision = [&] { return views::block_revision(*c->event, place->number); };
   auto build = [&] { return views::block_json(*c->event, *c->plan, *place); };
-  answer_shared(b, c, *cached_body(b, *c, "blocks/" + place->id, revision, build));
+  answer_shared(b, c, cached_body(b, *c, "blocks/" + place->id, revision, build));
 }
 
 void seats_stream(bridge& b, const call_ptr& c) {
@@ -143,7 +144,9 @@ void seats_stream(bridge& b, const call_ptr& c) {
 void show_plan(bridge& b, const call_ptr& c) {
   const auto& hall = c->plan->hall();
   bool is_gzip = accepts_gzip(c->req);
-  auto r = conditional_response(c->req, hall.tag, is_gzip, [&] { return is_gzip ? hall.gzip : hall.json; });
+  auto r = conditional_response(c->req, hall.tag, is_gzip, [&] {
+    return net::shared_bytes{is_gzip ? hall.gzip : hall.json, c->plan};
+  });
   r.field("Cache-Control", c->req.parameter("tag") == hall.tag ? "public, max-age=86400" : "public, max-age=1");
   r.field("Vary", "Accept-Encoding");
   b.answer(c, std::move(r));
@@ -152,7 +155,7 @@ void show_plan(bridge& b, const call_ptr& c) {
 void show_plan_state(bridge& b, const call_ptr& c) {
   auto revision = [&] { return std::to_string(c->event->stock_changes()); };
   auto build = [&] { return views::hall_state{*c->event, c->plan}.json(); };
-  answer_shared(b, c, *cached_body(b, *c, "plan/state", revision, build));
+  answer_shared(b, c, cached_body(b, *c, "plan/state", revision, build));
 }
 
 void stream_plan_state(bridge& b, const call_ptr& c) {

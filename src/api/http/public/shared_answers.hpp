@@ -10,7 +10,7 @@ inline bool accepts_gzip(const net::request& r) {
   return best_coding(r.accept_encoding, content_coding::gzip) == content_coding::gzip;
 }
 
-/// A cacheable response in one coding, or 304 if the client's ETag matches. Only without a match is `body` called.
+/// A cacheable response in one coding, or 304 if the client's ETag matches. Only without a match is `body` called, for shared bytes.
 net::response conditional_response(const net::request& asked, const std::string& tag, bool is_gzip, const auto& body) {
   auto etag = "\"" + tag + (is_gzip ? "-gzip\"" : "\"");
   net::response r;
@@ -20,7 +20,7 @@ net::response conditional_response(const net::request& asked, const std::string&
     r.status = 304;
     return r;
   }
-  r.body = body();
+  r.shared = body();
   if (is_gzip)
     r.field("Content-Encoding", "gzip");
   return r;
@@ -35,17 +35,19 @@ inline std::shared_ptr<const shared_body> cached_body(bridge& b, const call& c, 
 }
 
 /// Answers with JSON that is the same for everyone, and cacheable for 1 s.
-inline void answer_shared(bridge& b, const call_ptr& c, const shared_body& body) {
-  bool is_gzip = body.is_worth_compressing() && accepts_gzip(c->req);
-  auto r = conditional_response(c->req, body.tag(), is_gzip, [&] { return is_gzip ? body.gzip() : body.bytes(); });
+inline void answer_shared(bridge& b, const call_ptr& c, const std::shared_ptr<const shared_body>& body) {
+  bool is_gzip = body->is_worth_compressing() && accepts_gzip(c->req);
+  auto r = conditional_response(c->req, body->tag(), is_gzip, [&] {
+    return net::shared_bytes{is_gzip ? body->gzip() : body->bytes(), body};
+  });
   r.field("Cache-Control", "public, max-age=1");
-  if (body.is_worth_compressing())
+  if (body->is_worth_compressing())
     r.field("Vary", "Accept-Encoding");
   b.answer(c, std::move(r));
 }
 
 inline void answer_shared(bridge& b, const call_ptr& c, std::string json) {
-  answer_shared(b, c, shared_body{std::move(json)});
+  answer_shared(b, c, std::make_shared<const shared_body>(std::move(json)));
 }
 
 } // namespace sluice::http::routes

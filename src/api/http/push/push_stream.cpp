@@ -26,6 +26,9 @@ bool awaits_provider(const domain::reservation_reply& r) {
 
 // ---- the stream ------------------------------------------------------------------------------------------------------
 
+push_stream::push_stream(push_hub& hub, net::client_socket socket, std::shared_ptr<views::event_view> event)
+    : hub_{hub}, event_{std::move(event)}, socket_{std::move(socket)}, lease_{hub.shared_.buffers} {}
+
 rpc::requester& push_stream::partitions() {
   return hub_.bridge_.partitions();
 }
@@ -120,6 +123,8 @@ void push_stream::write(std::string bytes) {
     next_ += bytes;
     if (next_.size() > behind_max)
       disconnect(); // the client reconnects and gets the full state again
+    else
+      hold_buffers();
     return;
   }
   next_ = next_.empty() ? std::move(bytes) : std::move(next_) + bytes;
@@ -143,6 +148,7 @@ void push_stream::write_on() {
     auto size = socket_.write_some(asio::buffer(out_.data() + done_, out_.size() - done_), ec);
     if (ec == asio::error::would_block || ec == asio::error::try_again) {
       writing_ = true;
+      hold_buffers();
       socket_.async_wait_writable([self = shared_from_this()](const boost::system::error_code& failed) {
         if (failed || self->over_)
           return self->disconnect();
@@ -157,6 +163,7 @@ void push_stream::write_on() {
     if (done_ < out_.size())
       continue;
     writing_ = false;
+    lease_.release();
     std::string{}.swap(out_); // frees the buffer
     if (is_complete_ || next_.empty())
       break;
@@ -164,6 +171,18 @@ void push_stream::write_on() {
   }
   if (last_)
     disconnect();
+}
+
+void push_stream::hold_buffers() {
+  auto own = out_.capacity() + next_.capacity() + socket_.buffered_bytes();
+  lease_.hold({.own = own, .transferred = done_}, [weak = weak_from_this(), executor = executor()] {
+    asio::post(executor, [weak] {
+      if (auto self = weak.lock(); self && self->lease_.is_held()) {
+        self->socket_.abort();
+        self->disconnect();
+      }
+    });
+  });
 }
 
 void push_stream::watch() {
@@ -204,6 +223,8 @@ void push_stream::close() {
 void push_stream::disconnect() {
   if (std::exchange(over_, true))
     return;
+  lease_.release();
+  std::string{}.swap(out_); // the hub removes the stream only in its next pass
   socket_.shutdown_send();
   socket_.close();
 }

@@ -17,8 +17,7 @@ namespace sluice::http {
 class push_stream : public std::enable_shared_from_this<push_stream> {
 public:
   /// `event`: the one that the stream is about, if any.
-  push_stream(push_hub& hub, net::client_socket socket, std::shared_ptr<views::event_view> event = nullptr)
-      : hub_{hub}, event_{std::move(event)}, socket_{std::move(socket)} {}
+  push_stream(push_hub& hub, net::client_socket socket, std::shared_ptr<views::event_view> event = nullptr);
 
   virtual ~push_stream() = default;
 
@@ -93,11 +92,14 @@ private:
   void write(std::string bytes);
   void take_next();
   void write_on();
+  /// Counts the buffers towards the budget while the stream waits for its client.
+  void hold_buffers();
   void disconnect();
   void watch();
   void heard(net::web_socket::frame kind, std::string_view payload);
 
   net::client_socket socket_;
+  net::buffer_budget::lease lease_;
   const push_framing* framing_ = &push_framing::server_sent;
   net::web_socket::reader frames_;
   std::string out_;
