@@ -1,5 +1,7 @@
 #include "cluster/partition/checkpoints.hpp"
 
+#include "base/core/assert.hpp"
+
 #include <algorithm>
 #include <charconv>
 
@@ -49,6 +51,7 @@ bool checkpoints::is_due(bool disputed) const {
 }
 
 void checkpoints::begin(const raft::membership& members, outputs& out) {
+  SLUICE_ASSERT(taking_ == 0, "a checkpoint began during another");
   forced_ = is_complete_ = false;
   log_bytes_ = 0;
   taking_ = ++attempts_;
@@ -78,6 +81,8 @@ std::optional<raft::snapshot_taken> checkpoints::flushed(std::uint64_t checkpoin
 }
 
 checkpoint_commit checkpoints::commit(log_index kept_from) {
+  SLUICE_ASSERT(committing_, "a checkpoint was committed before its pieces were durable");
+  SLUICE_ASSERT(kept_from <= taken_.index + 1, "the log after a checkpoint would be dropped");
   while (!log_sizes_.empty() && log_sizes_.front().first < kept_from)
     log_sizes_.pop_front();
   return {taking_, taken_.index, taken_.term, std::move(taken_state_), taken_.members, taken_forgotten_};

@@ -1,6 +1,7 @@
 // Executes committed entries in supersteps. An entry's effects leave when the entry is complete.
 #include "cluster/partition/core.hpp"
 
+#include "base/core/assert.hpp"
 #include "base/core/hash/hash.hpp"
 #include "base/core/wire/wire_format.hpp"
 #include "sluice/log_entry.pb.h"
@@ -60,6 +61,7 @@ void core::run(const reading& now, outputs& out) {
 }
 
 void core::begin_entry(const reading& now, outputs& out) {
+  SLUICE_ASSERT(!step_.running(), "an entry began during another");
   auto e = std::move(committed_.front());
   committed_.pop_front();
   state_.applied_term = e.term;
@@ -203,6 +205,7 @@ void core::finish_entry(const reading& now, outputs& out) {
 }
 
 void core::mark_applied(log_index index, outputs& out) {
+  SLUICE_ASSERT(index == state_.applied + 1, "entries were not executed one after the other");
   state_.applied = index;
   if (auto payload = std::exchange(payload_, nullptr); config_.reports_executed)
     out.executed.push_back({index, state_.applied_term, std::move(payload), state_.state_hash});

@@ -79,16 +79,38 @@ void core::impl::handle(host_time now, input in, outputs& out) {
   now_ = std::max(now_, now);
   out_ = &out;
   output_mark before{out};
+  auto term_before = term_;
+  auto vote_before = vote_;
   if (started_ || std::holds_alternative<start>(in))
     std::visit([this](auto& i) { on(i); }, in);
   else
     ++dropped_;
   if (started_ && !dead_)
     settle();
+  if (started_ && !dead_)
+    check_invariants(term_before, vote_before);
   // Nothing leaves a replica whose invariants are broken, not even what looked right a moment before.
   if (dead_)
     before.roll_back(out);
   out_ = nullptr;
+}
+
+/// What elections, replication and the host rely on; see the README.
+void core::impl::check_invariants(log_term term_before, node_id vote_before) {
+  if (term_ < term_before)
+    fail("the term fell");
+  if (term_ == term_before && vote_before && vote_ != vote_before)
+    fail("the vote changed within term " + std::to_string(term_));
+  if (commit_ > log_.last_index())
+    fail("the commit index is beyond the log");
+  if (log_.applied_index() > commit_)
+    fail("an entry was delivered before it was committed");
+  if (writes_.durable_index() > log_.last_index())
+    fail("more is durable than the log has");
+  if (configs_.latest_index() > log_.last_index())
+    fail("the configuration in force is not in the log");
+  if (role_ == role::leader && rejoin_.due)
+    fail("a replica leads although it has lost its log");
 }
 
 /// Every consequence of what the input changed, once.

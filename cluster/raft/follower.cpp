@@ -102,6 +102,8 @@ void core::impl::acknowledge(node_id from, const append_request& m, log_index as
 }
 
 void core::impl::append(entry e) {
+  if (e.index != log_.last_index() + 1)
+    return fail("entry " + std::to_string(e.index) + " does not follow the log");
   // In force from here on, committed or not (thesis 4.1).
   if (e.kind == entry_kind::members)
     configs_.append(e.index, e.members);
@@ -112,6 +114,8 @@ void core::impl::append(entry e) {
 void core::impl::truncate_from(log_index index) {
   if (index > log_.last_index())
     return;
+  if (index <= commit_)
+    return fail("committed entry " + std::to_string(index) + " would be removed");
   staged().truncate_from = index;
   log_.truncate_from(index);
   configs_.truncate_from(index);

@@ -92,6 +92,7 @@ private:
   bool fresh(const received& in);
   bool within_reach(log_term term) const;
   void settle();
+  void check_invariants(log_term term_before, node_id vote_before);
   void run_timers();
   void arm_timer();
   void announce_role();
