@@ -75,6 +75,9 @@ TEST_CASE("failure_detector: what does not make a member dead", "[control][repai
     c.after(600s);
     c.start_all();
     c.stop(5);
+    CHECK(c.after(90s) == liveness::alive);
+    CHECK(c.after(20s) == liveness::dead); // it does not start the time again either
+    return;
   }
   SECTION("a restart of this node") {
     c.detector = {};

@@ -50,14 +50,14 @@ void failure_detector::step(const observation& seen, actions& out) {
   bool is_judge = hears_majority(*view.catalogue, running);
   bool leads_catalogue = !seen.replicas.empty() && seen.replicas.front().leading;
   auto before = std::exchange(members_, {});
+  auto elapsed = seen.now - std::exchange(stepped_at_, seen.now);
   for (const auto& n : view.catalogue->nodes) {
     if (!n.has_data())
       continue;
-    auto& now = members_[n.id] = {running.contains(n.id), seen.now};
-    if (auto last = before.find(n.id);
-        last != before.end() && last->second.is_running == now.is_running && (is_judge || now.is_running))
-      now.since = last->second.since;
-    if (auto is = liveness_of(view, n, now.is_running, seen.now - now.since); leads_catalogue && is != n.liveness)
+    auto& now = members_[n.id] = {running.contains(n.id), {}};
+    if (auto last = before.find(n.id); last != before.end() && last->second.is_running == now.is_running)
+      now.lasted = last->second.lasted + (is_judge || now.is_running ? elapsed : host_time::duration{});
+    if (auto is = liveness_of(view, n, now.is_running, now.lasted); leads_catalogue && is != n.liveness)
       out.emplace_back(propose_liveness{n.id, is});
   }
 }

@@ -14,16 +14,17 @@ public:
   static constexpr milliseconds returned_after{5'000};
 
   /// A member is dead once no node has been connected to it for the catalogue's repair time. That time starts again with
-  /// this process, and whenever it hears of no majority of the members: the fault may then be on its own side.
+  /// this process. It pauses while this node hears of no majority of the members: the fault may then be on its own side.
   void step(const observation& seen, actions& out);
 
 private:
   struct sighting {
     bool is_running = false;
-    host_time since{};
+    host_time::duration lasted{};
   };
 
   std::map<node_id, sighting> members_;
+  host_time stepped_at_{};
 };
 
 } // namespace sluice::control
