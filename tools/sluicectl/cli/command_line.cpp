@@ -370,7 +370,7 @@ void add_event_commands(CLI::App& app, arguments& a) {
 }
 
 void add_node_commands(CLI::App& app, arguments& a) {
-  auto* status = add(app, a, "status", "Show the status of the node and its partitions",
+  auto* status = add(app, a, "status", "Show the status of the node and its partitions; fails if one has no leader",
                      [&a] { show_status(a.common, a.wait_seconds); });
   status->add_option("--wait", a.wait_seconds, "Wait up to this many seconds for the node to become ready")
       ->type_name("SECONDS");

@@ -50,6 +50,15 @@ std::string joined_parts(const std::vector<std::string>& parts) {
   return text;
 }
 
+/// A node stays ready for its load balancer although some partitions have lost their majority.
+std::vector<std::string> leaderless(const readiness& r) {
+  std::vector<std::string> partitions;
+  for (const auto& f : r.findings)
+    if (diagnosis::is(f, diagnosis::code::partition_leaderless))
+      partitions.push_back(printable(f.subject) + " has no leader");
+  return partitions;
+}
+
 /// What /readyz leaves out of its findings because it is public, such as a payment provider's reason.
 std::string details_of(const diagnosis::findings& shown, const json::document& cluster) {
   std::string text;
@@ -83,7 +92,7 @@ void show_status(const settings& s, unsigned wait_seconds) {
     try {
       admin_api asking{s};
       now = ask_ready(asking);
-      if (now.ready || clock::now() >= until)
+      if ((now.ready && leaderless(now).empty()) || clock::now() >= until)
         break;
     } catch (const failure& why) {
       if (why.code() == exit_code::refused || clock::now() >= until)
@@ -147,6 +156,8 @@ void show_status(const settings& s, unsigned wait_seconds) {
   }
   if (!now.ready)
     throw failure{exit_code::not_ready, "the node is not ready: " + joined_parts(now.reasons)};
+  if (auto stopped = leaderless(now); !stopped.empty())
+    throw failure{exit_code::not_ready, "the node serves only in part: " + joined_parts(stopped)};
 }
 
 namespace {
