@@ -451,6 +451,12 @@ config parse_options(std::span<const char* const> words, const std::string& chec
   return c;
 }
 
+config parse_again(const config& running, const std::string& id) {
+  std::vector<const char*> words;
+  std::ranges::transform(running.shared.command_line, std::back_inserter(words), &std::string::c_str);
+  return parse_options(words, id);
+}
+
 } // namespace
 
 domain::node_setup setup_of(const config& settings) {
@@ -485,11 +491,17 @@ std::string complaint_about_settings(const std::filesystem::path& data, const st
   }
 }
 
-std::string complaint_about_restart(const config& running, const std::string& id) {
-  std::vector<const char*> words;
-  std::ranges::transform(running.shared.command_line, std::back_inserter(words), &std::string::c_str);
+std::optional<config> config_after_restart(const config& running, const std::string& id) {
   try {
-    auto backup = parse_options(words, id).backup_destination;
+    return parse_again(running, id);
+  } catch (const rejected_settings&) {
+    return std::nullopt;
+  }
+}
+
+std::string complaint_about_restart(const config& running, const std::string& id) {
+  try {
+    auto backup = parse_again(running, id).backup_destination;
     bool is_new_folder =
         !backup.is_bucket() && !backup.location.empty() && backup.location != running.backup_destination.location;
     return is_new_folder && !running.bridge && ::access(backup.location.c_str(), W_OK) != 0

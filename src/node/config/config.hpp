@@ -105,5 +105,7 @@ config read_command_line(int argc, char** argv);
 std::string complaint_about_settings(const std::filesystem::path& data, const std::string& id);
 /// The same for this node, with its own configuration file as it is now.
 std::string complaint_about_restart(const config& running, const std::string& id);
+/// What this node would start with. Empty: it could not.
+std::optional<config> config_after_restart(const config& running, const std::string& id);
 
 } // namespace sluice::node

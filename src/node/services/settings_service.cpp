@@ -6,6 +6,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/crypto/crypto.hpp"
 #include "base/logging/logging.hpp"
+#include "node/services/service_probes.hpp"
 #include "services/control/cluster_observer.hpp"
 
 namespace sluice::node {
@@ -168,6 +169,8 @@ result<domain::share_settings> settings_service::command_for(rpc::setting_values
   try {
     folder_.unpack(checked);
     complaint = complaint_about_settings(parts_.settings.data, checked.id);
+    if (auto next = complaint.empty() ? config_after_restart(parts_.settings, checked.id) : std::nullopt)
+      complaint = complaint_about_services(parts_.settings, *next);
   } catch (const std::runtime_error& e) {
     complaint = e.what();
   }

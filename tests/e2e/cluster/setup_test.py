@@ -116,6 +116,9 @@ class NewCluster(SetupCase):
         self.assertIn("removing alert-webhook, ", self.n1.run("cluster", "settings", self.settings_file(), exits=2))
         self.assertIn("--public-url: must be a URL", self.n1.run("cluster", "settings", "--yes", self.settings_file('public-url = "x"\n'), exits=1))
         before = [starts(node) for node in self.nodes]
+        silent = self.folder / "silent.toml"
+        silent.write_text(re.sub(r"(?m)^payment-provider = .*", f'payment-provider = "127.0.0.1:{free_port()}"', self.n1.ctl("cluster", "settings").stdout))
+        self.assertIn("does not answer node n1", self.n1.run("cluster", "settings", silent, exits=1))
         absent = self.backups.replace(str(self.backup.location), str(self.folder / "absent"))
         self.assertIn("absent does not exist", self.n1.run("cluster", "settings", self.settings_file(self.alerts + absent), exits=1))
         own = self.n1.config.read_text()
