@@ -133,7 +133,8 @@ int main(int argc, char** argv) {
     return stand_at_gate(*settings.gate, signals);
   std::unique_ptr<sluice::node::node> node;
   try {
-    node = std::make_unique<sluice::node::node>(settings, [] { ::kill(::getpid(), restart_signal); });
+    node = std::make_unique<sluice::node::node>(
+        settings, [] { ::kill(::getpid(), restart_signal); }, [argv] { start_again(argv); });
   } catch (const sluice::control::restart_needed&) {
     if (settings.exit_after_join)
       return 0;

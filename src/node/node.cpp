@@ -11,6 +11,7 @@
 #include "node/replicas/data_folder.hpp"
 #include "node/replicas/replica_host.hpp"
 #include "node/replicas/startup_job.hpp"
+#include "node/replicas/store_monitor.hpp"
 #include "node/services/backup_scheduler.hpp"
 #include "node/services/catch_up_service.hpp"
 #include "node/services/clock_service.hpp"
@@ -44,8 +45,8 @@ namespace sluice::node {
 /// Members are constructed in this order, and each depends only on earlier ones. Callbacks may refer to later ones,
 /// because no request, call or job runs before `start`.
 struct node::components {
-  components(config given, std::function<void()> on_restart)
-      : settings{std::move(given)}, restart{std::move(on_restart)} {}
+  components(config given, std::function<void()> on_restart, std::function<void()> on_damage)
+      : settings{std::move(given)}, restart{std::move(on_restart)}, restart_at_once{std::move(on_damage)} {}
 
   /// These queues outlive the components that their tasks use, and `stop` is not called if `start` fails.
   ~components() {
@@ -62,6 +63,7 @@ struct node::components {
 
   const config settings;
   const std::function<void()> restart;
+  const std::function<void()> restart_at_once;
   std::atomic<bool> is_stopped{false};
   metrics::registry metrics;
   views::read_models models;
@@ -74,7 +76,7 @@ struct node::components {
 
   // Bind first: a port in use is the most likely mistake, and nothing on disk has changed yet.
   http_server server{settings, metrics};
-  data_folder folder{settings};
+  data_folder folder{settings, restart_at_once};
   std::optional<control::cluster> cluster_storage{std::in_place, settings, folder.store()};
   const control::identity who = folder.claim(*cluster_storage, server.advertised_address());
 
@@ -157,6 +159,7 @@ struct node::components {
                           server.advertised_address()}};
   log_level_service log_levels{{settings.log_level, who, peers, calls, jobs}};
   settings_service shared{{settings, who, peers, models, routes, jobs, pools, restart}};
+  store_monitor store_health{{settings, folder, peers, jobs, pools, restart}};
   health_monitor health{{settings,
                          who,
                          folder,
@@ -175,6 +178,7 @@ struct node::components {
                          log_backup,
                          logins,
                          shared,
+                         store_health,
                          jobs,
                          metrics}};
   startup_job startup{{settings, who, folder, peers, models, server, health, audits, jobs, pools, routes}};
@@ -271,6 +275,7 @@ void node::components::start() {
   peers.start();
   server.start();
   resources.watch_certificates();
+  store_health.start();
   jobs.start();
 }
 
@@ -283,6 +288,7 @@ void node::components::stop() {
   jobs.stop();
   startup.stop();
   shared.stop();
+  store_health.stop();
   audits.stop();    // its warm-up check uses the mail sender
   consumers.stop(); // while webhook senders can still report their progress
   replicas.transfer_leadership();
@@ -315,8 +321,8 @@ void node::components::stop() {
   logging::info("node.stopped data={}", settings.data.string());
 }
 
-node::node(const config& settings, std::function<void()> restart)
-    : components_{std::make_unique<components>(settings, std::move(restart))} {
+node::node(const config& settings, std::function<void()> restart, std::function<void()> restart_at_once)
+    : components_{std::make_unique<components>(settings, std::move(restart), std::move(restart_at_once))} {
   components_->start();
 }
 

@@ -20,9 +20,10 @@ struct config;
 /// Runs from its constructor until `stop`, on threads of its own. The constructor throws start_failure or `finished`.
 class node {
 public:
-  /// The node calls `restart`, from any thread, when it should stop and start again with the cluster's new settings.
+  /// The node calls `restart`, from any thread, when it should stop and start again: for the cluster's new settings, or to
+  /// rebuild its store. It calls `restart_at_once` when it cannot go on with its damaged store; without that, it aborts.
   explicit node(
-      const config& settings, std::function<void()> restart = [] {});
+      const config& settings, std::function<void()> restart = [] {}, std::function<void()> restart_at_once = {});
   ~node();
 
   /// Transfers leadership, finishes open requests, takes checkpoints so that the next start is quick, and closes the

@@ -40,6 +40,7 @@ struct world {
   texts received; // "n0 +CODE -CODE"
   std::map<alert_key, bool> believed_firing;
   int attempts = 0;
+  bool shares_findings = false;
 
   explicit world(std::size_t size, alert_policy p = {}) : policy{p} {
     for (std::size_t i = 0; i < size; ++i)
@@ -67,7 +68,7 @@ struct world {
       alert_machine::input in{1s, now, n.sees};
       for (std::size_t other = 0; other < nodes.size(); ++other)
         if (other != i && nodes[other].is_up && nodes[other].side == n.side)
-          in.peers.push_back({other < i, reports[other]});
+          in.peers.push_back({other < i, reports[other], shares_findings ? nodes[other].sees : diagnosis::findings{}});
       for (const auto& sent : n.machine.step(in).notifications) {
         ++attempts;
         n.machine.on_result(0, n.reaches_receiver, now);
@@ -109,6 +110,17 @@ TEST_CASE("alerts: one fires after its delay, repeats, and resolves", "[alerts]"
   CHECK(w.nodes[0].machine.open_alerts().empty());
   CHECK(w.run(24h).empty());
   CHECK(w.nodes[0].machine.alerts().empty());
+}
+
+TEST_CASE("alerts: one that only a single node observes is listed everywhere, and resolves if that node is lost",
+          "[alerts]") {
+  world w{3};
+  w.shares_findings = true;
+  w.nodes[2].sees = {owed};
+  CHECK(w.run(1min) == texts{"n0 +MONEY_OWED"});
+  CHECK(w.nodes[1].machine.alerts().size() == 1);
+  w.nodes[2].is_up = false;
+  CHECK(w.run(2min) == texts{"n0 -MONEY_OWED"});
 }
 
 TEST_CASE("alerts: brief faults stay silent, and a flapping one is one alert", "[alerts]") {

@@ -391,4 +391,46 @@ TEST_CASE("findings: they survive JSON", "[diagnosis]") {
   CHECK(from_json(*parsed) == all);
 }
 
+TEST_CASE("diagnosis: damage and crashes are problems, and a finished repair is only reported", "[diagnosis]") {
+  auto o = healthy_observation();
+  o.node.store = {.damage = "/data/rocks/7.sst", .restarts = crashes_min - 1};
+  CHECK(only_finding(o).code == "STORE_DAMAGED");
+  CHECK(is_cluster_problem(only_finding(o)));
+  CHECK_FALSE(public_text(only_finding(o)).contains("/data"));
+  o.node.store = {.repaired_at = o.node.now - 10min};
+  CHECK(only_finding(o).code == "STORE_REPAIRED");
+  CHECK_FALSE(is_cluster_problem(only_finding(o)));
+  o.node.now += 1h;
+  o.node.store.restarts = crashes_min;
+  CHECK(only_finding(o).code == "NODE_CRASHING");
+  CHECK(is_cluster_problem(only_finding(o)));
+}
+
+TEST_CASE("diagnosis: a zone with most voters of a partition", "[diagnosis]") {
+  auto o = healthy_observation();
+  for (auto& n : o.cluster.nodes)
+    n.zone = "east";
+  CHECK(diagnose(o).empty());
+  o.cluster.nodes[2].zone = "west";
+  CHECK(only_finding(o).message == "the loss of zone east would stop partitions 0, 1");
+  o.cluster.nodes[1].zone = "north";
+  CHECK(diagnose(o).empty());
+}
+
+TEST_CASE("diagnosis: members that do not see each other's backup files", "[diagnosis]") {
+  auto o = healthy_observation();
+  for (auto& n : o.cluster.nodes) {
+    n.backup_destination = "/backup";
+    n.backup_began = n.backup_listed = o.node.now;
+    n.backup_writers = {n.id};
+  }
+  CHECK(diagnose(o).empty()); // they have not looked again yet
+  for (auto& n : o.cluster.nodes)
+    n.backup_listed += 10s;
+  CHECK(only_finding(o).code == "BACKUP_INCOMPLETE");
+  for (auto& n : o.cluster.nodes)
+    n.backup_writers = {1, 2, 3};
+  CHECK(diagnose(o).empty());
+}
+
 } // namespace diagnose_test

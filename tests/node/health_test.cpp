@@ -83,8 +83,9 @@ TEST_CASE("health: the statuses of other nodes become findings", "[node]") {
     clock.subject = "subject";
     clock.detail = "detail";
     diagnosis::add(own, diagnosis::code::node_unreachable, "node c cannot be reached");
-    report_findings(own, nodes.statuses[2]);
-    report_findings(own, nodes.statuses[1]); // the observing node makes its own findings anew
+    report_findings(own, diagnosis::scope::node, *nodes.statuses[2].mutable_findings());
+    report_findings(own, diagnosis::scope::node,
+                    *nodes.statuses[1].mutable_findings()); // the observing node makes its own findings anew
     CHECK(nodes.diagnose() == diagnosis::findings{own.front()});
   }
 }

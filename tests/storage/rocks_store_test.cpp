@@ -162,13 +162,42 @@ TEST_CASE("storage: a log shortened below its durable end is found out", "[stora
     file.put('!');
     file.put('!');
   }
-  rocks_store store{settings};
-  auto found = store.recover({0});
-  REQUIRE(found.damage);
-  CHECK(found.damage->find("durable up to 50") != std::string::npos);
+  auto size = std::filesystem::file_size(log);
+  CHECK_THROWS_AS(rocks_store{settings}, damaged_store);
+  CHECK(std::filesystem::file_size(log) == size); // with the records after the damage
+  settings.is_read_only = true;
+  auto found = rocks_store{settings}.recover({0});
+  CHECK(found.damage.value_or("").contains("durable up to 50"));
+  CHECK(found.log.size() > 10);
 }
 
-TEST_CASE("storage: damage in an older file of the log costs the replicas, not the node", "[storage]") {
+TEST_CASE("storage: a torn record after the last sync is no damage, but a lost vote is", "[storage]") {
+  temp_folder folder;
+  rocks_settings settings{folder.path()};
+  std::filesystem::path log;
+  std::uintmax_t before_vote = 0;
+  {
+    rocks_store store{settings};
+    store.write({append({0}, {entry(1, "one")})});
+    for (const auto& f : std::filesystem::directory_iterator{folder.path() / "rocks"})
+      if (f.path().extension() == ".log" && f.file_size() > 0)
+        log = f.path();
+    before_vote = std::filesystem::file_size(log);
+    auto vote = append({0}, {});
+    vote.vote = vote_record{2, {3}};
+    store.write({vote});
+  }
+  SECTION("torn") {
+    std::ofstream{log, std::ios::app} << std::string{"1234\x08\x00\x01", 7} << "a wrong checksum";
+    CHECK(rocks_store{settings}.recover({0}).vote == vote_record{2, {3}});
+  }
+  SECTION("truncated") {
+    std::filesystem::resize_file(log, before_vote);
+    CHECK_THROWS_AS(rocks_store{settings}, damaged_store);
+  }
+}
+
+TEST_CASE("storage: a store with damage in an older file of the log can still be read", "[storage]") {
   temp_folder folder;
   rocks_settings settings;
   settings.folder = folder.path();
@@ -198,22 +227,12 @@ TEST_CASE("storage: damage in an older file of the log costs the replicas, not t
     file.put('!');
     file.put('!');
   }
-  for (int start = 0; start < 2; ++start) { // a second start knows it, too
-    rocks_store store{settings};
-    CHECK(store.has_lost_records());
-    CHECK(store.get_fact("node") == "7");
-    store.flush();
-  }
+  CHECK_THROWS_AS(rocks_store{settings}, damaged_store);
+  settings.is_read_only = true;
   rocks_store store{settings};
+  CHECK(store.lost().has_gaps);
+  CHECK(store.get_fact("node") == "7");
   CHECK(store.recover({0}).damage);
-  CHECK(store.recover({0}).attempts > 500); // numbers of checkpoints may be among what was lost
-  auto aside = store.keep_copy();
-  CHECK(store.keep_copy() == aside); // a start that was cut short begins again
-  store.write({forget_everything({0}, store.recover({0}))});
-  store.forgive_lost_records();
-  CHECK_FALSE(store.has_lost_records());
-  CHECK_FALSE(store.recover({0}).damage);
-  CHECK(std::filesystem::exists(aside / "CURRENT"));
 }
 
 TEST_CASE("storage: the longest sync is told for a minute, however often it is read", "[storage]") {

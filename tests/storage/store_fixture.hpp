@@ -49,7 +49,7 @@ struct shaky_store {
   void behind_its_back(const std::function<void(opened_rocks&)>& act) {
     store.reset();
     {
-      auto raw = open_rocks(settings());
+      auto raw = open_rocks(settings(), wal_damage::refuse);
       REQUIRE(raw.status.ok());
       act(raw);
       for (auto* family : {raw.meta, raw.log, raw.state, raw.feed})

@@ -36,6 +36,9 @@ durable_mark::durable_mark(const std::filesystem::path& file) : file_{file} {
       std::memcpy(marks_.data(), bytes.data() + 8, marks_.size() * 8);
     }
   }
+  // Bytes beyond the next write would spoil its checksum.
+  if (size > 0 && marks_.empty() && ::ftruncate(fd_, 0) != 0)
+    fail_stop("storage: cannot write " + file_.string() + ": " + std::strerror(errno), __FILE__, __LINE__);
 }
 
 durable_mark::~durable_mark() {
@@ -49,6 +52,11 @@ durable_mark::~durable_mark() {
 log_index durable_mark::of(partition_id partition) const {
   std::lock_guard lock{lock_};
   return partition.value < marks_.size() ? marks_[partition.value] : 0;
+}
+
+std::uint32_t durable_mark::size() const {
+  std::lock_guard lock{lock_};
+  return static_cast<std::uint32_t>(marks_.size());
 }
 
 void durable_mark::set(partition_id partition, log_index durable) {

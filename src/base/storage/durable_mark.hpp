@@ -23,6 +23,8 @@ public:
   durable_mark& operator=(const durable_mark&) = delete;
 
   log_index of(partition_id partition) const;
+  /// All partitions with a mark are below this number.
+  std::uint32_t size() const;
   /// May lower it: before what takes entries away, with `save_synced`.
   void set(partition_id partition, log_index durable);
   /// Writes what was set; syncs it now and then.

@@ -17,6 +17,7 @@ namespace sluice::storage {
 //   state    partition (2) event (4) kind (1) block (4) user 0x00 piece (4) ~checkpoint (8) → flag (1) bytes
 //   feed     partition (2) index (8)                      → FeedRecord
 //            0xFE00 key                                   → a value of shelf.hpp
+// "Y" in default, and 0xFE01 in state and feed, are the counters of rocks_damage.cpp.
 // A user id holds no control character, so 0x00 ends it. The complement puts the newest checkpoint's version first.
 
 template <class Integer>

@@ -73,6 +73,7 @@ struct recovered {
   /// Set when durable entries are missing or damaged: what is wrong. The replica must not vote with such a log.
   std::optional<std::string> damage;
   std::string sightings{}; // as last written
+  log_index durable = 0;   // the log is known to have been durable up to here
 
   /// Of log or checkpoint; 0: there is neither.
   log_index last_index() const { return !log.empty() ? log.back().index : checkpoint ? checkpoint->index : 0; }

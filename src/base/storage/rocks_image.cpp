@@ -18,16 +18,15 @@ std::string behind(partition_id partition, const checkpoint_image::place& p) {
 } // namespace
 
 std::unique_ptr<const checkpoint_image> rocks_image::take(rocksdb::DB& db, const families& of, partition_id partition,
-                                                          std::uint64_t number, const std::filesystem::path& folder) {
-  std::unique_ptr<rocks_image> image{new rocks_image{db, of, partition, folder}};
+                                                          std::uint64_t number, const rocks_settings& store) {
+  std::unique_ptr<rocks_image> image{new rocks_image{db, of, partition, store}};
   if (!image->is_in_force(number))
     return nullptr;
   return image;
 }
 
-rocks_image::rocks_image(rocksdb::DB& db, const families& of, partition_id partition,
-                         const std::filesystem::path& folder)
-    : db_{db}, families_{of}, partition_{partition}, folder_{folder}, snapshot_{db.GetSnapshot()} {}
+rocks_image::rocks_image(rocksdb::DB& db, const families& of, partition_id partition, const rocks_settings& store)
+    : db_{db}, families_{of}, partition_{partition}, store_{store}, snapshot_{db.GetSnapshot()} {}
 
 rocks_image::~rocks_image() {
   db_.ReleaseSnapshot(snapshot_);
@@ -41,7 +40,7 @@ bool rocks_image::is_in_force(std::uint64_t number) {
   auto status = db_.Get(read, families_.meta, meta_key('C', partition_), &bytes);
   if (status.IsNotFound())
     return false;
-  must(status, "reading", folder_);
+  must(status, "reading", store_);
   auto stored = decode_checkpoint(bytes);
   versions_ = {stored.base, stored.checkpoint.number, std::move(stored.aborted)};
   record_ = std::move(stored.checkpoint);
@@ -52,7 +51,10 @@ void rocks_image::scan_pieces(const place* after, const piece_visitor& visit) co
   auto read = passing();
   read.snapshot = snapshot_;
   auto prefix = partition_prefix(partition_);
-  std::string done; // the key, without version, of the piece whose visible version was seen
+  auto end = partition_prefix({partition_.value + 1});
+  auto bound = slice(end);
+  read.iterate_upper_bound = &bound; // damage in the next partition is not this one's
+  std::string done;                  // the key, without version, of the piece whose visible version was seen
   std::unique_ptr<rocksdb::Iterator> at{db_.NewIterator(read, families_.state)};
   for (at->Seek(after ? behind(partition_, *after) : prefix); at->Valid() && view(at->key()).starts_with(prefix);
        at->Next()) {
@@ -67,7 +69,7 @@ void rocks_image::scan_pieces(const place* after, const piece_visitor& visit) co
     if (!value.empty() && value[0] != 0 && !visit(entity_of(key), piece_of(key), value.substr(1)))
       return;
   }
-  must(at->status(), "reading a checkpoint", folder_);
+  must(at->status(), "reading a checkpoint", store_);
 }
 
 void rocks_image::scan_feed(log_index after, const feed_visitor& visit) const {
@@ -75,14 +77,14 @@ void rocks_image::scan_feed(log_index after, const feed_visitor& visit) const {
     return;
   auto read = passing();
   read.snapshot = snapshot_;
-  auto prefix = partition_prefix(partition_);
+  auto end = index_key(partition_, record_.index + 1);
+  auto bound = slice(end);
+  read.iterate_upper_bound = &bound;
   std::unique_ptr<rocksdb::Iterator> at{db_.NewIterator(read, families_.feed)};
-  for (at->Seek(index_key(partition_, after + 1)); at->Valid() && view(at->key()).starts_with(prefix); at->Next()) {
-    auto index = index_of(view(at->key()));
-    if (index > record_.index || !visit(index, view(at->value())))
+  for (at->Seek(index_key(partition_, after + 1)); at->Valid(); at->Next())
+    if (!visit(index_of(view(at->key())), view(at->value())))
       return;
-  }
-  must(at->status(), "reading the feed", folder_);
+  must(at->status(), "reading the feed", store_);
 }
 
 } // namespace sluice::storage

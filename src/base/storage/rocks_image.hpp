@@ -4,7 +4,6 @@
 #include "base/storage/log_store.hpp"
 #include "base/storage/piece_versions.hpp"
 
-#include <filesystem>
 #include <memory>
 
 namespace rocksdb {
@@ -15,6 +14,8 @@ class Snapshot;
 
 namespace sluice::storage {
 
+struct rocks_settings;
+
 class rocks_image final : public checkpoint_image {
 public:
   struct families {
@@ -23,9 +24,9 @@ public:
     rocksdb::ColumnFamilyHandle* feed;
   };
 
-  /// Null unless checkpoint `number` is in force. `folder` is for messages.
+  /// Null unless checkpoint `number` is in force.
   static std::unique_ptr<const checkpoint_image> take(rocksdb::DB& db, const families& of, partition_id partition,
-                                                      std::uint64_t number, const std::filesystem::path& folder);
+                                                      std::uint64_t number, const rocks_settings& store);
   ~rocks_image() override;
 
   const checkpoint_record& record() const override { return record_; }
@@ -34,13 +35,13 @@ public:
   void scan_feed(log_index after, const feed_visitor& visit) const override;
 
 private:
-  rocks_image(rocksdb::DB& db, const families& of, partition_id partition, const std::filesystem::path& folder);
+  rocks_image(rocksdb::DB& db, const families& of, partition_id partition, const rocks_settings& store);
   bool is_in_force(std::uint64_t number);
 
   rocksdb::DB& db_;
   families families_;
   partition_id partition_;
-  std::filesystem::path folder_;
+  const rocks_settings& store_;
   const rocksdb::Snapshot* snapshot_;
   checkpoint_record record_;
   piece_versions versions_;

@@ -41,9 +41,14 @@ private:
 /// RocksDB retries some background errors by itself; we do not trust a disk that failed once.
 class stop_on_error final : public rocksdb::EventListener {
 public:
+  explicit stop_on_error(rocks_settings store) : store_{std::move(store)} {}
+
   void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status* status) override {
-    fail_stop("storage: background work failed: " + status->ToString(), __FILE__, __LINE__, remedy_for(*status));
+    fail(*status, "background work", store_);
   }
+
+private:
+  rocks_settings store_;
 };
 
 rocksdb::ColumnFamilyOptions base_options(const std::shared_ptr<rocksdb::Cache>& cache) {
@@ -59,22 +64,24 @@ rocksdb::ColumnFamilyOptions base_options(const std::shared_ptr<rocksdb::Cache>&
 
 } // namespace
 
-opened_rocks open_rocks(const rocks_settings& settings) {
+opened_rocks open_rocks(const rocks_settings& settings, wal_damage on_damage, bool may_create) {
   auto cache = rocksdb::NewLRUCache(settings.cache_bytes);
   rocksdb::DBOptions db;
   if (settings.env)
     db.env = settings.env;
-  db.create_if_missing = true;
-  db.create_missing_column_families = true;
-  db.paranoid_checks = true;
+  db.create_if_missing = may_create;
+  db.create_missing_column_families = may_create;
+  db.paranoid_checks = on_damage != wal_damage::skip;
   db.track_and_verify_wals_in_manifest = true;
-  // A torn tail is normal after a crash; damage before it shortens the log, which the durable mark finds out.
-  db.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
-  // No `recycle_log_file_num`: RocksDB ignores it in this recovery mode, and a reused file would keep erased data.
+  db.wal_recovery_mode = on_damage == wal_damage::refuse        ? rocksdb::WALRecoveryMode::kAbsoluteConsistency
+                         : on_damage == wal_damage::stop_before ? rocksdb::WALRecoveryMode::kPointInTimeRecovery
+                                                                : rocksdb::WALRecoveryMode::kSkipAnyCorruptedRecords;
+  // No `recycle_log_file_num`: RocksDB ignores it in these recovery modes, and a reused file would keep erased data.
   db.max_manifest_file_size = manifest_bytes_max;
   db.max_total_wal_size = 512ull * 1024 * 1024;
   db.max_bgerror_resume_count = 0;
-  db.listeners.push_back(std::make_shared<stop_on_error>());
+  if (!settings.is_read_only)
+    db.listeners.push_back(std::make_shared<stop_on_error>(settings));
   // What a checkpoint needs it flushes itself; the rest is in the log. A stop is quick, and leaves what a crash would.
   db.avoid_flush_during_shutdown = true;
   db.max_background_jobs = 2;
@@ -118,26 +125,9 @@ opened_rocks open_rocks(const rocks_settings& settings) {
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   opened_rocks opened;
   rocksdb::DB* raw = nullptr;
-  auto open = [&] { return rocksdb::DB::Open(db, (settings.folder / "rocks").string(), families, &handles, &raw); };
-  opened.status = open();
-  if (opened.status.IsCorruption()) {
-    // A bad record in the newest log file only ends it. In an older one it makes RocksDB refuse to open, since files were
-    // written from what followed. What can be read is read then, and nothing of it is trusted to be whole.
-    bool was_noted = std::filesystem::exists(settings.folder / lost_records_file);
-    note_lost_records(settings.folder);
-    auto usual = db;
-    db.wal_recovery_mode = rocksdb::WALRecoveryMode::kSkipAnyCorruptedRecords;
-    db.track_and_verify_wals_in_manifest = false;
-    if (open().ok()) {
-      // That wrote what it read into tables. RocksDB 7.8 crashes at the next flush after such a start, so it starts afresh.
-      for (auto* family : handles)
-        raw->DestroyColumnFamilyHandle(family);
-      delete raw;
-      db = usual;
-      opened.status = open();
-    } else if (!was_noted)
-      std::filesystem::remove(settings.folder / lost_records_file); // it was not the log
-  }
+  auto path = (settings.folder / "rocks").string();
+  opened.status = settings.is_read_only ? rocksdb::DB::OpenForReadOnly(db, path, families, &handles, &raw)
+                                        : rocksdb::DB::Open(db, path, families, &handles, &raw);
   if (!opened.status.ok())
     return opened;
   opened.db.reset(raw);

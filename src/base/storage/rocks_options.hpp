@@ -18,6 +18,13 @@ struct opened_rocks {
   rocksdb::ColumnFamilyHandle* feed = nullptr;
 };
 
-opened_rocks open_rocks(const rocks_settings& settings);
+/// What opening does with a damaged record of the write-ahead log.
+enum class wal_damage : std::uint8_t {
+  refuse,
+  stop_before,
+  skip, // also tolerates table files that cannot be opened
+};
+
+opened_rocks open_rocks(const rocks_settings& settings, wal_damage on_damage, bool may_create = false);
 
 } // namespace sluice::storage

@@ -35,8 +35,8 @@ rocks_store::replica rocks_store::found_on_disk(partition_id partition) {
   auto attempts = attempt ? read_be<std::uint64_t>(*attempt) : 0;
   for (auto number = r.versions.in_force + 1; number <= attempts; ++number)
     r.versions.aborted.insert(number);
-  if (attempts > r.versions.in_force && !r.unswept) {
-    must(db_->Put({}, meta_, meta_key('D', partition), ""), "writing", settings_.folder);
+  if (attempts > r.versions.in_force && !r.unswept && !settings_.is_read_only) {
+    must(db_->Put({}, meta_, meta_key('D', partition), ""), "writing", settings_);
     r.unswept = true;
   }
   return r;
@@ -58,7 +58,7 @@ void rocks_store::abandon(partition_id partition, std::uint64_t checkpoint) {
   auto& r = known(partition);
   if (checkpoint <= r.versions.in_force || !r.versions.aborted.insert(checkpoint).second)
     return;
-  must(db_->Put({}, meta_, meta_key('D', partition), ""), "writing", settings_.folder);
+  must(db_->Put({}, meta_, meta_key('D', partition), ""), "writing", settings_);
   note_left_behind(partition);
 }
 
@@ -77,7 +77,7 @@ void rocks_store::put_pieces(partition_id partition, std::uint64_t checkpoint, c
     all.Put(state_, rocksdb::SliceParts(key_parts, 1), rocksdb::SliceParts(value_parts, 2));
   }
   piece_bytes_ += all.GetDataSize();
-  must(db_->Write(unlogged(), &all), "writing a checkpoint", settings_.folder);
+  must(db_->Write(unlogged(), &all), "writing a checkpoint", settings_);
 }
 
 void rocks_store::put_feed(partition_id partition, const std::vector<feed_write>& records) {
@@ -85,7 +85,7 @@ void rocks_store::put_feed(partition_id partition, const std::vector<feed_write>
   rocksdb::WriteBatch all;
   for (const auto& r : records)
     all.Put(feed_, index_key(partition, r.index), slice(r.record));
-  must(db_->Write(unlogged(), &all), "writing the feed", settings_.folder);
+  must(db_->Write(unlogged(), &all), "writing the feed", settings_);
 }
 
 /// A full write buffer, or too many young files, would hold up every write of the node, log syncs included. Whoever
@@ -134,11 +134,11 @@ void rocks_store::clean(partition_id partition, const std::vector<std::pair<enti
       if (!newest || gone)
         all.Delete(state_, at->key());
     }
-    must(at->status(), "cleaning up checkpoints", settings_.folder);
+    must(at->status(), "cleaning up checkpoints", settings_);
   }
   if (all.Count() == 0)
     return;
-  must(db_->Write(unlogged(), &all), "cleaning up checkpoints", settings_.folder);
+  must(db_->Write(unlogged(), &all), "cleaning up checkpoints", settings_);
 }
 
 /// A position is what had been left behind when the sweep began, and the piece to go on with.
@@ -201,9 +201,9 @@ std::string rocks_store::sweep_from(partition_id partition, const std::string& f
     if (!newest || gone)
       all.Delete(state_, at->key());
   }
-  must(at->status(), "cleaning up checkpoints", settings_.folder);
+  must(at->status(), "cleaning up checkpoints", settings_);
   if (all.Count() != 0)
-    must(db_->Write(unlogged(), &all), "cleaning up checkpoints", settings_.folder);
+    must(db_->Write(unlogged(), &all), "cleaning up checkpoints", settings_);
   return next;
 }
 
@@ -214,7 +214,7 @@ bool rocks_store::swept(partition_id partition, std::uint64_t left_behind) {
   if (r.left_behind != left_behind)
     return false;
   r.unswept = false;
-  must(db_->Delete({}, meta_, meta_key('D', partition)), "writing", settings_.folder);
+  must(db_->Delete({}, meta_, meta_key('D', partition)), "writing", settings_);
   return true;
 }
 
@@ -241,12 +241,12 @@ loaded_pieces rocks_store::load(partition_id partition, const entity_ref& of) {
     if (!value.empty() && value[0] != 0)
       pieces.emplace_back(number, std::string{value.substr(1)});
   }
-  must(at->status(), "reading a checkpoint", settings_.folder);
+  must(at->status(), "reading a checkpoint", settings_);
   return pieces;
 }
 
 std::unique_ptr<const checkpoint_image> rocks_store::pin(partition_id partition, std::uint64_t number) {
-  return rocks_image::take(*db_, {meta_, state_, feed_}, partition, number, settings_.folder);
+  return rocks_image::take(*db_, {meta_, state_, feed_}, partition, number, settings_);
 }
 
 } // namespace sluice::storage

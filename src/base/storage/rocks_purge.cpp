@@ -76,9 +76,9 @@ rocks_store::purge_outcome rocks_store::purge(std::uint32_t partitions, std::ato
     return purge_outcome::no_room;
 
   auto old_files = files_in(folder, ".log");
-  must(db_->Delete({}, meta_, "Z"), "purging", settings_.folder); // an empty write-ahead log would not be replaced
+  must(db_->Delete({}, meta_, "Z"), "purging", settings_); // an empty write-ahead log would not be replaced
   for (auto* family : {meta_, log_, state_, feed_})
-    must(db_->Flush({}, family), "purging", settings_.folder);
+    must(db_->Flush({}, family), "purging", settings_);
   old_files.merge(files_in(folder, ".sst"));
   rocksdb::CompactRangeOptions options;
   options.exclusive_manual_compaction = false;
@@ -90,7 +90,7 @@ rocks_store::purge_outcome rocks_store::purge(std::uint32_t partitions, std::ato
       auto status = db_->CompactRange(options, family, nullptr, nullptr);
       if (status.IsIncomplete())
         return unfinished();
-      must(status, "purging", settings_.folder);
+      must(status, "purging", settings_);
     }
   old_files.merge(files_in(folder, "MANIFEST"));
   renew_manifest();
@@ -102,14 +102,14 @@ rocks_store::purge_outcome rocks_store::purge(std::uint32_t partitions, std::ato
 /// RocksDB has no call for this, but begins a new one with the first change after the old one is full.
 void rocks_store::renew_manifest() {
   const std::string padding(manifest_bytes_max, 'Z');
-  must(db_->Put(unlogged(), meta_, padding, ""), "purging", settings_.folder);
-  must(db_->Flush({}, meta_), "purging", settings_.folder);
-  must(db_->Delete(unlogged(), meta_, padding), "purging", settings_.folder);
-  must(db_->Flush({}, meta_), "purging", settings_.folder);
+  must(db_->Put(unlogged(), meta_, padding, ""), "purging", settings_);
+  must(db_->Flush({}, meta_), "purging", settings_);
+  must(db_->Delete(unlogged(), meta_, padding), "purging", settings_);
+  must(db_->Flush({}, meta_), "purging", settings_);
   rocksdb::CompactRangeOptions options;
   options.exclusive_manual_compaction = false;
   options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
-  must(db_->CompactRange(options, meta_, nullptr, nullptr), "purging", settings_.folder);
+  must(db_->CompactRange(options, meta_, nullptr, nullptr), "purging", settings_);
 }
 
 } // namespace sluice::storage

@@ -34,7 +34,7 @@ void rocks_store::put(const items& all) {
   rocksdb::WriteBatch batch;
   for (const auto& [key, value] : all)
     batch.Put(feed_, on_shelf(key), value);
-  must(db_->Write(unlogged(), &batch), "writing history", settings_.folder);
+  must(db_->Write(unlogged(), &batch), "writing history", settings_);
 }
 
 void rocks_store::apply(const changes& all) {
@@ -57,7 +57,7 @@ void rocks_store::apply(const changes& all) {
     else
       batch.Delete(feed_, key);
   }
-  must(db_->Write(unlogged(), &batch), "writing an index", settings_.folder);
+  must(db_->Write(unlogged(), &batch), "writing an index", settings_);
 }
 
 void rocks_store::scan(const std::string& prefix, std::string_view from, const visitor& visit) const {
@@ -70,7 +70,7 @@ void rocks_store::scan(const std::string& prefix, std::string_view from, const v
   at->Seek(first + std::string{from});
   while (at->Valid() && visit(view(at->key()).substr(first.size()), view(at->value())))
     at->Next();
-  must(at->status(), "reading history", settings_.folder);
+  must(at->status(), "reading history", settings_);
 }
 
 std::optional<std::string> rocks_store::get(const std::string& key) const {
@@ -78,7 +78,7 @@ std::optional<std::string> rocks_store::get(const std::string& key) const {
   auto status = db_->Get({}, feed_, on_shelf(key), &value);
   if (status.IsNotFound())
     return std::nullopt;
-  must(status, "reading history", settings_.folder);
+  must(status, "reading history", settings_);
   return value;
 }
 
@@ -88,7 +88,7 @@ void rocks_store::erase(const std::string& prefix) {
   if (!has_any)
     return;
   auto first = on_shelf(prefix);
-  must(db_->DeleteRange(unlogged(), feed_, first, end_of(first)), "deleting history", settings_.folder);
+  must(db_->DeleteRange(unlogged(), feed_, first, end_of(first)), "deleting history", settings_);
   note_deleted(first, end_of(first));
 }
 
@@ -98,7 +98,7 @@ void rocks_store::drop_feed(partition_id partition, const std::vector<log_index>
   rocksdb::WriteBatch batch;
   for (auto index : records)
     batch.Delete(feed_, index_key(partition, index));
-  must(db_->Write(unlogged(), &batch), "deleting old facts", settings_.folder);
+  must(db_->Write(unlogged(), &batch), "deleting old facts", settings_);
   note_deleted(index_key(partition, records.front()), index_key(partition, records.back()));
 }
 
@@ -118,11 +118,11 @@ void rocks_store::reclaim(std::atomic<bool>& stopping) {
   options.canceled = &stopping;
   auto compact = [&](rocksdb::ColumnFamilyHandle* family, const rocksdb::Range& range) {
     std::uint64_t bytes = 0;
-    must(db_->GetApproximateSizes(family, &range, 1, &bytes), "measuring", settings_.folder);
+    must(db_->GetApproximateSizes(family, &range, 1, &bytes), "measuring", settings_);
     if (bytes < worth_it || stopping)
       return;
     if (auto status = db_->CompactRange(options, family, &range.start, &range.limit); !status.IsIncomplete())
-      must(status, "freeing disk space", settings_.folder);
+      must(status, "freeing disk space", settings_);
   };
   for (const auto& [first, last] : ranges)
     compact(feed_, {first, last});

@@ -3,19 +3,12 @@
 #include "base/core/assert.hpp"
 #include "base/storage/key_layout.hpp"
 #include "base/storage/rocks_detail.hpp"
-#include "base/storage/rocks_options.hpp"
 #include "base/storage/stored_bytes.hpp"
 
 #include <rocksdb/db.h>
-#include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace sluice::storage {
 
@@ -24,63 +17,24 @@ rocks_store::rocks_store(const rocks_settings& settings) : settings_{settings} {
   std::filesystem::create_directories(settings_.folder, failed);
   if (failed)
     fail_stop("storage: cannot create " + settings_.folder.string() + ": " + failed.message(), __FILE__, __LINE__);
-  auto opened = open_rocks(settings_);
-  must(opened.status, "opening the store", settings_.folder);
-  db_ = std::move(opened.db);
-  meta_ = opened.meta;
-  log_ = opened.log;
-  state_ = opened.state;
-  feed_ = opened.feed;
-  mark_ = std::make_unique<durable_mark>(settings_.folder / "durable");
-}
-
-namespace {
-
-void sync_folder(const std::filesystem::path& folder) {
-  if (auto fd = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC); fd >= 0) {
-    ::fsync(fd);
-    ::close(fd);
+  try {
+    open();
+  } catch (const damaged_store&) {
+    close();
+    throw;
   }
 }
 
-} // namespace
-
-void note_lost_records(const std::filesystem::path& folder) {
-  auto file = (folder / lost_records_file).string();
-  auto fd = ::open(file.c_str(), O_CREAT | O_WRONLY | O_CLOEXEC, 0600);
-  if (fd < 0 || ::fsync(fd) != 0)
-    fail_stop("storage: cannot write " + file + ": " + std::strerror(errno), __FILE__, __LINE__, "check the disk");
-  ::close(fd);
-  sync_folder(folder);
-}
-
-bool rocks_store::has_lost_records() const {
-  return std::filesystem::exists(settings_.folder / lost_records_file);
-}
-
-void rocks_store::forgive_lost_records() {
-  std::error_code failed;
-  std::filesystem::remove(settings_.folder / lost_records_file, failed);
-  if (failed)
-    fail_stop("storage: cannot remove " + (settings_.folder / lost_records_file).string() + ": " + failed.message(),
-              __FILE__, __LINE__, "check the disk");
-  sync_folder(settings_.folder);
-}
-
-std::filesystem::path rocks_store::keep_copy() {
-  auto aside = settings_.folder / "damaged";
-  if (std::filesystem::exists(aside))
-    return aside; // of a start that was cut short
-  rocksdb::Checkpoint* raw = nullptr;
-  must(rocksdb::Checkpoint::Create(db_.get(), &raw), "keeping a copy", settings_.folder);
-  std::unique_ptr<rocksdb::Checkpoint> checkpoint{raw};
-  must(checkpoint->CreateCheckpoint(aside.string()), "keeping a copy", settings_.folder);
-  return aside;
-}
-
 rocks_store::~rocks_store() {
+  close();
+}
+
+void rocks_store::close() {
+  if (!db_)
+    return;
   for (auto* family : {meta_, log_, state_, feed_})
     db_->DestroyColumnFamilyHandle(family);
+  db_.reset();
 }
 
 // ---- the log's path ----------------------------------------------------------------------------------------------------
@@ -93,7 +47,10 @@ void rocks_store::write(const std::vector<log_batch>& batches) {
     add(all, b, changed);
   rocksdb::WriteOptions synced;
   synced.sync = true;
-  must(db_->Write(synced, &all), "writing the log", settings_.folder);
+  if (std::ranges::any_of(batches, [](const log_batch& b) { return b.vote || b.checkpoint || b.install; }))
+    write_meta(all);
+  else
+    must(db_->Write(synced, &all), "writing the log", settings_);
   ++syncs_;
   batches_ += batches.size();
   log_bytes_ += all.GetDataSize();
@@ -182,6 +139,7 @@ void rocks_store::take_over(const log_batch& b) {
   }
   if (b.checkpoint)
     r.versions.commit(b.checkpoint->number);
+  mark_checkpoint(b.partition, r.versions.in_force);
 }
 
 /// Before the write: a process that ends between write and mark must not find its log shorter than the mark.
@@ -212,15 +170,7 @@ void rocks_store::raise_marks(const std::vector<log_batch>& batches) {
 }
 
 void rocks_store::append_feed(partition_id partition, log_index index, std::string_view record) {
-  must(db_->Put(unlogged(), feed_, index_key(partition, index), slice(record)), "writing the feed", settings_.folder);
-}
-
-void rocks_store::flush() {
-  rocksdb::FlushOptions wait;
-  wait.wait = true;
-  wait.allow_write_stall = false;
-  must(db_->Flush(wait, state_), "flushing a checkpoint", settings_.folder);
-  must(db_->Flush(wait, feed_), "flushing the feed", settings_.folder);
+  must(db_->Put(unlogged(), feed_, index_key(partition, index), slice(record)), "writing the feed", settings_);
 }
 
 // ---- recovery and reading ----------------------------------------------------------------------------------------------
@@ -230,7 +180,7 @@ std::optional<std::string> rocks_store::get_meta(char what, partition_id partiti
   auto status = db_->Get({}, meta_, meta_key(what, partition), &value);
   if (status.IsNotFound())
     return std::nullopt;
-  must(status, "reading", settings_.folder);
+  must(status, "reading", settings_);
   return value;
 }
 
@@ -248,10 +198,6 @@ recovered rocks_store::recover(partition_id partition) {
     std::lock_guard lock{replicas_lock_};
     found.attempts = std::max(found.attempts, known(partition).versions.in_force);
   }
-  // Pieces of an attempt may be there whose number was among the records lost: it must not be given again.
-  constexpr std::uint64_t attempts_lost_at_most = 1'000;
-  if (has_lost_records())
-    found.attempts += attempts_lost_at_most;
   recover_log(partition, found);
   return found;
 }
@@ -260,9 +206,12 @@ void rocks_store::recover_log(partition_id partition, recovered& found) {
   auto expected = found.checkpoint ? found.checkpoint->index + 1 : 1;
   rocksdb::ReadOptions read;
   read.total_order_seek = true;
-  auto prefix = partition_prefix(partition);
+  auto end = partition_prefix({partition.value + 1});
+  auto bound = slice(end);
+  read.iterate_upper_bound = &bound;
+  found.durable = mark_->of(partition);
   std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, log_)};
-  for (at->Seek(index_key(partition, expected)); at->Valid() && view(at->key()).starts_with(prefix); at->Next()) {
+  for (at->Seek(index_key(partition, expected)); at->Valid(); at->Next()) {
     auto index = index_of(view(at->key()));
     auto entry = decode_entry(partition, index, view(at->value()));
     if (index != expected || !entry) {
@@ -273,7 +222,8 @@ void rocks_store::recover_log(partition_id partition, recovered& found) {
     found.log.push_back(std::move(*entry));
     ++expected;
   }
-  must(at->status(), "reading the log", settings_.folder);
+  if (!settings_.is_read_only || found.durable == 0) // otherwise the mark shows whether anything is missing
+    must(at->status(), "reading the log", settings_);
   auto last = expected - 1;
   if (last < mark_->of(partition))
     found.damage = "the log of partition " + std::to_string(partition.value) + " ends at index " +
@@ -296,13 +246,15 @@ std::vector<stored_entry> rocks_store::read_log(partition_id partition, log_inde
     auto entry = decode_entry(partition, index, view(at->value()));
     if (index != expected)
       return {};
-    SLUICE_ASSERT(entry, "storage: log entry " + std::to_string(index) + " of partition " +
-                             std::to_string(partition.value) + " is damaged");
+    if (!entry)
+      fail(rocksdb::Status::Corruption("entry " + std::to_string(index) + " of partition " +
+                                       std::to_string(partition.value)),
+           "reading the log", settings_);
     bytes += entry->payload->size();
     entries.push_back(std::move(*entry));
     ++expected;
   }
-  must(at->status(), "reading the log", settings_.folder);
+  must(at->status(), "reading the log", settings_);
   return entries;
 }
 
@@ -318,7 +270,7 @@ void rocks_store::scan_feed(partition_id partition, log_index after,
   for (at->Seek(index_key(partition, after + 1)); at->Valid(); at->Next())
     if (!visit(index_of(view(at->key())), view(at->value())))
       break;
-  must(at->status(), "reading the feed", settings_.folder);
+  must(at->status(), "reading the feed", settings_);
 }
 
 std::optional<std::string> rocks_store::get_fact(std::string_view name) {
@@ -326,14 +278,23 @@ std::optional<std::string> rocks_store::get_fact(std::string_view name) {
   auto status = db_->Get({}, meta_, "N" + std::string{name}, &value);
   if (status.IsNotFound())
     return std::nullopt;
-  must(status, "reading", settings_.folder);
+  must(status, "reading", settings_);
   return value;
 }
 
 void rocks_store::put_fact(std::string_view name, std::string_view value) {
-  rocksdb::WriteOptions synced;
-  synced.sync = true;
-  must(db_->Put(synced, meta_, "N" + std::string{name}, slice(value)), "writing", settings_.folder);
+  rocksdb::WriteBatch one;
+  one.Put(meta_, "N" + std::string{name}, slice(value));
+  write_meta(one);
+}
+
+std::map<std::string, std::string> rocks_store::facts() const {
+  std::map<std::string, std::string> all;
+  std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator({}, meta_)};
+  for (at->Seek("N"); at->Valid() && view(at->key()).starts_with('N'); at->Next())
+    all.emplace(view(at->key()).substr(1), view(at->value()));
+  must(at->status(), "reading", settings_);
+  return all;
 }
 
 log_store::figures rocks_store::count() const {

@@ -1,6 +1,7 @@
 // The store on RocksDB.
 #pragma once
 
+#include "base/storage/damaged_store.hpp"
 #include "base/storage/durable_mark.hpp"
 #include "base/storage/log_store.hpp"
 #include "base/storage/piece_versions.hpp"
@@ -27,11 +28,15 @@ struct rocks_settings {
   std::size_t log_memtable_bytes = 64 * 1024 * 1024;
   std::size_t cache_bytes = 64 * 1024 * 1024;
   std::size_t background_bytes_per_second = 96 * 1024 * 1024; // of flushes and compactions
+  /// For a store that may be damaged: no file changes, and what cannot be read throws damaged_store.
+  bool is_read_only = false;
+  /// Called on any thread when an open store meets damage. If it returns, the process stops.
+  std::function<void(const std::string& what)> on_damage = {};
 };
 
 class rocks_store final : public log_store, public shelf {
 public:
-  /// Opens or creates. Stops the process with a message if the folder is in use, damaged or not writable.
+  /// Opens or creates. Throws damaged_store. Stops the process with a message if the folder is in use or not writable.
   explicit rocks_store(const rocks_settings& settings);
   ~rocks_store() override;
 
@@ -71,12 +76,29 @@ public:
   /// long, unless `stopping` is set. `in_use`: a pinned checkpoint or a reader keeps old data; call it again.
   purge_outcome purge(std::uint32_t partitions, std::atomic<bool>& stopping);
 
-  /// Damaged records in an older file of the log were skipped, of whichever partitions: no replica is whole. Until
-  /// `forgive_lost_records`, across restarts.
-  bool has_lost_records() const;
-  void forgive_lost_records();
-  /// Of everything, as it is now, in a folder beside the store; takes no room until the store changes.
-  std::filesystem::path keep_copy();
+  std::map<std::string, std::string> facts() const;
+
+  struct scrub_result {
+    std::uint64_t bytes = 0;
+    std::string damage = {}; // empty: none
+  };
+
+  /// Verifies the checksums of one table file, and of the next one at the next call. For one thread.
+  scrub_result scrub();
+  /// Whether the folder was deleted or moved, so that a restart would not find what is written now.
+  bool is_deleted() const;
+
+  /// What a read-only store lacks, beside the entries that `recover` reports as missing.
+  struct losses {
+    bool has_gaps = false;       // records in the middle of the write-ahead log may have been skipped
+    bool has_lost_meta = false;  // the latest votes or facts
+    bool has_lost_flush = false; // so checkpoints and feeds are incomplete
+  };
+
+  const losses& lost() const { return lost_; }
+
+  /// Whether pieces of the checkpoint that `recover` returns may be gone.
+  bool has_lost_checkpoint(partition_id partition);
 
 private:
   struct replica {
@@ -87,6 +109,16 @@ private:
 
   /// Several batches of one write may be of the same partition.
   using changed_versions = std::map<partition_id, piece_versions>;
+
+  void open();
+  void close();
+  /// Whether the store, opened up to its first damaged record, has everything that was synced.
+  bool has_only_torn_tail() const;
+  void find_losses();
+  /// Writes and syncs votes, checkpoint records or facts, and counts that write.
+  void write_meta(rocksdb::WriteBatch& all);
+  void mark_checkpoint(partition_id partition, std::uint64_t number);
+  std::optional<std::uint64_t> read_counter(rocksdb::ColumnFamilyHandle* family) const;
 
   void add(rocksdb::WriteBatch& out, const log_batch& b, changed_versions& changed);
   void add_install(rocksdb::WriteBatch& out, const log_batch& b, piece_versions& versions);
@@ -119,6 +151,13 @@ private:
   rocksdb::ColumnFamilyHandle* state_ = nullptr;
   rocksdb::ColumnFamilyHandle* feed_ = nullptr;
   std::unique_ptr<durable_mark> mark_;
+  std::unique_ptr<durable_mark> counters_; // see rocks_damage.cpp
+  losses lost_;
+  std::mutex meta_lock_;
+  std::uint64_t meta_writes_ = 0;
+  std::mutex flush_lock_;
+  std::uint64_t flushes_ = 0;
+  std::uint64_t scrubbed_file_ = 0;
 
   std::mutex replicas_lock_;
   std::map<partition_id, replica> replicas_;

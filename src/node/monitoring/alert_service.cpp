@@ -4,6 +4,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
+#include "node/monitoring/health_observation.hpp"
 #include "services/control/cluster_observer.hpp"
 
 #include <algorithm>
@@ -176,6 +177,7 @@ std::vector<alerts::peer_report> alert_service::peer_reports() const {
     if (id == parts_.who.self)
       continue;
     auto& peer = all.emplace_back(alerts::peer_report{.has_lower_id = id < parts_.who.self});
+    peer.findings = reported_findings(status->sale_findings(), diagnosis::scope::sale, {});
     for (const auto& d : status->alert_destinations()) {
       auto& out = peer.destinations.emplace_back(alerts::destination_report{.id = d.id()});
       for (const auto& a : d.alerts())

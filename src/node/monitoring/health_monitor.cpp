@@ -180,6 +180,7 @@ diagnosis::node_observation health_monitor::observe_node() const {
   o.distrustful_peers = parts_.peers.lines().distrustful_peers();
   o.own_settings = parts_.settings.shared.own;
   o.is_ca_renewal_unfinished = parts_.shared.is_ca_renewal_unfinished();
+  o.store = parts_.store.observe();
   o.rejected_peers = parts_.peers.turned_away();
   auto replicas = parts_.statuses.all();
   for (std::uint32_t p = 0; p < replicas.size(); ++p) {
@@ -399,6 +400,9 @@ proto::NodeStatus health_monitor::status() const {
   status.set_backup_failure(parts_.log_backup.initial_failure());
   status.set_is_unprotected(own_setup_.is_unprotected);
   status.set_listens_locally(own_setup_.listens_locally);
+  auto store = parts_.store.observe();
+  status.set_is_damaged(!store.damage.empty());
+  status.set_is_crashing(store.restarts >= diagnosis::crashes_min);
   parts_.payments.report(status);
   parts_.alerts.report(status);
   parts_.shared.report(status);
@@ -413,7 +417,8 @@ proto::NodeStatus health_monitor::status() const {
     setting.set_name(name);
     setting.set_value(value);
   }
-  report_findings(lasting_findings(), status);
+  report_findings(lasting_findings(), diagnosis::scope::node, *status.mutable_findings());
+  report_findings(latest_findings(), diagnosis::scope::sale, *status.mutable_sale_findings());
   auto all = parts_.statuses.all();
   for (std::uint32_t p = 0; p < all.size(); ++p)
     describe_replica(all[p], p, *status.add_replicas());

@@ -7,6 +7,7 @@
 #include "node/monitoring/resource_monitor.hpp"
 #include "node/monitoring/staleness_monitor.hpp"
 #include "node/replicas/data_folder.hpp"
+#include "node/replicas/store_monitor.hpp"
 #include "node/services/clock_service.hpp"
 #include "node/services/continuous_backup.hpp"
 #include "node/services/http_server.hpp"
@@ -50,6 +51,7 @@ public:
     const continuous_backup& log_backup;
     const login_service& logins;
     const settings_service& shared;
+    const store_monitor& store;
     actors::job_scheduler& jobs;
     metrics::registry& metrics;
   };

@@ -11,21 +11,6 @@ namespace {
 
 constexpr int reported_findings_max = 32;
 
-diagnosis::findings reported_findings(const std::string& name, const proto::NodeStatus& status) {
-  diagnosis::findings all;
-  for (const auto& f : status.findings())
-    all.push_back({.code = f.code(),
-                   .severity = diagnosis::severity_from(f.severity()),
-                   .scope = diagnosis::scope::node,
-                   .blocks_readiness = f.blocks_readiness(),
-                   .node = name,
-                   .subject = f.subject(),
-                   .message = f.message(),
-                   .fix = f.fix(),
-                   .detail = f.detail()});
-  return all;
-}
-
 diagnosis::account_observation observe_account(const proto::NodeStatus::Account& a) {
   auto time_text = [](std::int64_t ms) { return ms > 0 ? json::to_text(wall_time_from_ms(ms)) : std::string{}; };
   std::vector<diagnosis::refused_call_observation> refused;
@@ -55,6 +40,9 @@ void read_peer_status(const proto::NodeStatus& status, diagnosis::peer_observati
     out.provider_away_since = json::to_text(wall_time_from_ms(since));
   out.connected.emplace(status.connected_nodes().begin(), status.connected_nodes().end());
   out.backup_destination = status.backup().destination();
+  out.backup_began = wall_time_from_ms(status.backup().restorable_from_ms());
+  out.backup_listed = wall_time_from_ms(status.backup().listed_ms());
+  out.backup_writers = {status.backup().writers().begin(), status.backup().writers().end()};
   out.awaits_restart = status.awaits_restart();
   out.settings_error = status.settings_error();
   for (const auto& setting : status.settings())
@@ -100,7 +88,8 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
                        .is_draining = n.state == domain::node_state::draining,
                        .is_reachable = control::is_responsive(view, n.id),
                        .is_dead = n.liveness == domain::liveness::dead,
-                       .feature_level = n.feature_level});
+                       .feature_level = n.feature_level,
+                       .zone = n.zone});
     auto status = statuses.find(n.id);
     if (status == statuses.end())
       continue;
@@ -108,7 +97,7 @@ diagnosis::cluster_observation observe_cluster(const control::cluster_view& view
     if (auto stored = status->second->settings_revision(); stored != 0 && stored < view.catalogue->settings_revision)
       o.nodes.back().settings_error.clear(); // it concerns earlier settings
     if (n.id != view.self)
-      o.nodes.back().reported = reported_findings(n.name, *status->second);
+      o.nodes.back().reported = reported_findings(status->second->findings(), diagnosis::scope::node, n.name);
   }
   for (const auto& p : control::summarise_partitions(statuses)) {
     o.partitions.push_back(observe_partition(p));
@@ -128,11 +117,27 @@ std::string name_of_unit(const entity_ref& unit, const domain::catalogue_update&
   return "sluice." + (unit.event ? std::to_string(unit.event.value) : std::string{name_of(unit.kind)});
 }
 
-void report_findings(const diagnosis::findings& own, proto::NodeStatus& status) {
+diagnosis::findings reported_findings(const finding_list& list, diagnosis::scope scope, const std::string& reporter) {
+  diagnosis::findings all;
+  for (const auto& f : list)
+    all.push_back({.code = f.code(),
+                   .severity = diagnosis::severity_from(f.severity()),
+                   .scope = scope,
+                   .blocks_readiness = f.blocks_readiness(),
+                   .node = scope == diagnosis::scope::node ? reporter : f.node(),
+                   .subject = f.subject(),
+                   .message = f.message(),
+                   .fix = f.fix(),
+                   .detail = f.detail()});
+  return all;
+}
+
+void report_findings(const diagnosis::findings& own, diagnosis::scope scope, finding_list& list) {
   for (const auto& f : own) {
-    if (f.scope != diagnosis::scope::node || status.findings_size() >= reported_findings_max)
+    if (f.scope != scope || list.size() >= reported_findings_max)
       continue;
-    auto& out = *status.add_findings();
+    auto& out = *list.Add();
+    out.set_node(f.node);
     out.set_code(f.code);
     out.set_severity(std::string{diagnosis::name_of(f.severity)});
     out.set_blocks_readiness(f.blocks_readiness);

@@ -9,6 +9,8 @@
 #include "services/backup/restore.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
+#include "services/control/recovery/damage_files.hpp"
+#include "services/control/recovery/store_repair.hpp"
 #include "services/control/restore_decision.hpp"
 
 #include <fstream>
@@ -21,8 +23,6 @@ namespace sluice::node {
 namespace {
 
 constexpr std::string_view uncompared_fact = "uncompared"; // stores `awaits_comparison` for the next start
-constexpr std::string_view backup_fact =
-    "backup-destination"; // for a recovery, which does not read the node's own file
 
 void check_test_accounts(const config& settings) {
   for (const auto& account : payment_accounts(settings))
@@ -56,14 +56,17 @@ std::filesystem::path backup_folder_of(const config& settings) {
                                                                   : std::filesystem::path{settings.backup_folder});
 }
 
-data_folder::data_folder(const config& settings) : settings_{settings} {
+data_folder::data_folder(const config& settings, std::function<void()> restart_at_once)
+    : settings_{settings}, restart_at_once_{std::move(restart_at_once)} {
   lock_.emplace(settings_.data);
   check_access();
-  storage::rocks_settings s;
-  s.folder = settings_.data;
-  store_ = std::make_unique<storage::rocks_store>(s);
-  if (store_->has_lost_records())
-    check_identity_survived();
+  if (!settings_.recover_unsafe.empty())
+    recover();
+  auto opened =
+      control::open_store({.folder = settings_.data, .on_damage = [this](const auto& what) { on_damage(what); }});
+  store_ = std::move(opened.store);
+  obstacle_to_repair_ = std::move(opened.obstacle);
+  is_open_ = true;
   auto restored = restore();
   if (store_->get_fact("restoring") && !store_->get_fact("node"))
     throw control::start_failure{
@@ -75,9 +78,26 @@ data_folder::data_folder(const config& settings) : settings_{settings} {
     throw control::finished{restored};
   if (!restored.empty() && !configuration::folder{settings_.data}.current().empty())
     throw control::restart_needed{};
-  if (!settings_.recover_unsafe.empty())
-    recover();
-  store_->put_fact(backup_fact, settings_.backup_destination.location);
+  store_->put_fact(backup::backup_destination_fact, settings_.backup_destination.location);
+}
+
+/// A read cannot fail, so the process ends. The first time, it may get by without that data once it leads nothing, and can wait
+/// for a safe moment to rebuild its store. The second time, it cannot.
+void data_folder::on_damage(const std::string& what) {
+  std::lock_guard lock{damage_lock_};
+  try {
+    control::damage_files files{settings_.data};
+    if (files.damage())
+      files.request_rebuild();
+    files.note_damage(what);
+  } catch (const std::runtime_error& e) {
+    logging::error("storage.damage-not-noted: {}", e.what());
+    return;
+  }
+  logging::error("storage.damaged: {}; {}", what,
+                 obstacle_to_repair_.empty() ? "the node restarts" : obstacle_to_repair_);
+  if (is_open_ && obstacle_to_repair_.empty() && restart_at_once_)
+    restart_at_once_();
 }
 
 void data_folder::recover() {
@@ -85,9 +105,7 @@ void data_folder::recover() {
                                    settings_.recover_accepts_loss, settings_.backup_destination};
   if (!settings_.restore_source.location.empty())
     request.backup = restore_options();
-  if (request.own_backup.location.empty())
-    request.own_backup.location = store_->get_fact(backup_fact).value_or("");
-  backup::recover_cluster(request, *store_, settings_.data);
+  backup::recover_cluster(request, settings_.data);
 }
 
 backup::restore_options data_folder::restore_options() const {
@@ -109,19 +127,6 @@ void data_folder::check_access() const {
   if (::statvfs(settings_.data.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize < least)
     throw control::start_failure{"less than 4 MiB is free on the disk of " + settings_.data.string() +
                                  "; free some and start again"};
-}
-
-/// For a store that has lost records: without this metadata, the node would take itself for a new one.
-void data_folder::check_identity_survived() {
-  for (const auto* fact : {"disk", "name", "node", "partitions", "starts"})
-    if (!store_->get_fact(fact))
-      throw control::start_failure{
-          "storage: records of the log in " + settings_.data.string() +
-          " are damaged, and with them who this node is; replace it (`sluicectl cluster replace`), or restore a "
-          "backup where it was the only one"};
-  // Other nodes drop the messages of earlier processes, so the number of starts must never decrease.
-  constexpr std::uint64_t starts_lost_at_most = 1'000;
-  store_->put_fact("starts", std::to_string(std::stoull(*store_->get_fact("starts")) + starts_lost_at_most));
 }
 
 /// Restores a backup if this start is meant to, and returns what the operator does next.

@@ -149,8 +149,6 @@ void replica_host::start(caf::actor_system& system, actors::effect_port& effects
                    static_cast<int>(role.role), role.term, role.leader.value);
   };
   partitions_.resize(who.partitions);
-  if (store.has_lost_records())
-    discard_damaged_replicas(store, who, parts_.settings.data);
   for (std::uint32_t p = 0; p < who.partitions; ++p) {
     auto found = recover_replica(store, who, parts_.settings.data, {p});
     load_faults({p}, found);

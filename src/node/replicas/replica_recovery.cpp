@@ -4,10 +4,8 @@
 #include "base/logging/logging.hpp"
 #include "base/storage/rejoin.hpp"
 #include "services/control/folder_lock.hpp"
-
-#include <set>
-#include <utility>
-#include <vector>
+#include "services/control/recovery/salvage.hpp"
+#include "services/control/recovery/store_repair.hpp"
 
 namespace sluice::node {
 
@@ -32,45 +30,6 @@ void clear_derived_data(storage::rocks_store& store) {
   store.flush();
 }
 
-void discard_damaged_replicas(storage::rocks_store& store, const control::identity& who,
-                              const std::filesystem::path& data) {
-  std::vector<std::pair<partition_id, storage::recovered>> shared;
-  std::vector<storage::log_batch> stays;
-  std::set<std::uint32_t> lost;
-  for (std::uint32_t p = 0; p < who.partitions; ++p) {
-    auto found = store.recover({p});
-    if (!found.checkpoint && found.log.empty())
-      continue;
-    auto members = actors::members_of(actors::start_from(found, {}, false).consensus);
-    bool is_alone = members.voters.size() <= 1 && !(found.vote && found.vote->rejoining);
-    if (!is_alone && !who.peers.empty())
-      shared.emplace_back(partition_id{p}, std::move(found));
-    else if (found.damage)
-      lost.insert(p);
-    else {
-      auto& stay = stays.emplace_back();
-      stay.partition = {p};
-      stay.checkpoint_attempt = found.attempts;
-    }
-  }
-  if (!lost.empty())
-    throw control::start_failure{
-        "storage: records of the log in " + data.string() + " are damaged, and no other node has a copy of " +
-        std::to_string(lost.size()) +
-        " partitions; restore a backup into a new folder (`sluicectl backup restore`). This one stays as it is"};
-  if (!shared.empty()) {
-    logging::warn(
-        "storage.damaged data={} partitions={}: records of its log are damaged; everything is copied from the other nodes "
-        "again, and what there was is kept in {} until you delete it. Check the disk",
-        data.string(), shared.size(), store.keep_copy().string());
-    for (const auto& [partition, found] : shared)
-      store.write({storage::forget_everything(partition, found)});
-  }
-  if (!stays.empty())
-    store.write(stays);
-  store.forgive_lost_records();
-}
-
 partition::start recover_replica(storage::rocks_store& store, const control::identity& who,
                                  const std::filesystem::path& data, partition_id partition) {
   if (store.get_fact(actors::untrue_fact(partition)) == "1")
@@ -87,14 +46,14 @@ partition::start recover_replica(storage::rocks_store& store, const control::ide
   auto members = actors::members_of(start.consensus);
   bool was_one_of_many = found.vote && found.vote->rejoining;
   if (members.voters.size() <= 1 && !was_one_of_many)
-    throw control::start_failure{
-        "storage: " + *found.damage + " in " + data.string() +
-        "; no other node has a copy: restore a backup into a new folder (`sluicectl backup restore`)"};
+    throw control::start_failure{"storage: " + *found.damage + " in " + data.string() +
+                                 "; no other node has a copy: " + control::advice_without_copy(data, who.cluster)};
   logging::warn(
       "partition.damaged partition={} term={} index={} why={}: it is copied from the other nodes again; check "
       "the disk",
       partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index,
       *found.damage);
+  control::remember_lost_position(store, partition, {found.vote ? found.vote->term : 0, found.durable});
   storage::cut_damage(store, partition, found);
   return start;
 }

@@ -12,12 +12,6 @@ namespace sluice::node {
 /// Deletes history and archives, which may derive from log entries that no longer count.
 void clear_derived_data(storage::rocks_store& store);
 
-/// For a store that has lost records of unknown partitions. Deletes the replicas that other nodes also have, after
-/// copying them aside; they rejoin as learners. A replica that only this node has is kept if its log is complete, since
-/// no other node ever wrote to it. Otherwise it throws start_failure and changes nothing. `data` is for messages.
-void discard_damaged_replicas(storage::rocks_store& store, const control::identity& who,
-                              const std::filesystem::path& data);
-
 /// Reads a replica's state. One that lost part of its log must not vote, and rejoins as a learner. Throws start_failure
 /// if it was the only voter, since there is no other replica to copy from.
 partition::start recover_replica(storage::rocks_store& store, const control::identity& who,

@@ -4,6 +4,7 @@
 #include "base/core/time/wall_clock.hpp"
 #include "base/json/document.hpp"
 #include "base/json/times.hpp"
+#include "node/monitoring/health_observation.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "services/control/partition_summary.hpp"
 
@@ -75,7 +76,10 @@ std::string describe_continuous_backup(const control::cluster_observer& observer
   if (destination.empty())
     return text;
   auto coverage = coverage_of(statuses, partitions);
-  auto span = coverage.missing.empty() ? coverage.common.value_or(backup_span{}) : backup_span{};
+  auto separate = diagnosis::nodes_with_separate_backups(observe_cluster(observer.view(), statuses));
+  for (const auto& name : separate)
+    append_to_list(failures["the destination is a different folder on each node"], name);
+  auto span = coverage.missing.empty() && separate.empty() ? coverage.common.value_or(backup_span{}) : backup_span{};
   json::json_writer w{text};
   w.begin_object().field("destination", destination);
   for (const auto& [name, ms] : {std::pair{"restorableFrom", span.from},

@@ -234,6 +234,9 @@ void continuous_backup::report(proto::NodeStatus::Backup& out) const {
   out.set_copied_until_ms(to_ms(s.copied_until.value_or(wall_time{})));
   out.set_base_ms(to_ms(s.latest_base.value_or(wall_time{})));
   out.set_verified_ms(s.verification ? s.verification->time_ms() : 0);
+  out.set_listed_ms(to_ms(s.listed_at));
+  for (auto writer : s.writers)
+    out.add_writers(writer.value);
   bool is_unverified = s.verification && !s.verification->failure().empty();
   for (const auto& failure :
        {s.failure, s.maintenance_failure, is_unverified ? "the verification failed: " + s.verification->failure() : ""})

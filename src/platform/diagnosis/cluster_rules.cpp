@@ -286,6 +286,26 @@ void check_replication(const cluster_observation& o, findings& out) {
         "the cluster adds replicas by itself once it has enough members");
 }
 
+/// Without zones, or with a single one, the operator has not asked to survive the loss of one.
+void check_zones(const cluster_observation& o, findings& out) {
+  std::set<std::string> zones;
+  for (const auto& n : o.nodes)
+    if (n.is_member && !n.zone.empty())
+      zones.insert(n.zone);
+  if (zones.size() < 2 || o.replication < 3)
+    return;
+  for (const auto& zone : zones) {
+    auto is_there = [&](node_number id) { return find_peer(o, id) != nullptr && find_peer(o, id)->zone == zone; };
+    auto exposed = partitions_where(o, [&](const auto& p) {
+      return p.voters.size() == o.replication && 2 * std::ranges::count_if(p.voters, is_there) > std::ssize(p.voters);
+    });
+    if (!exposed.empty())
+      add(out, code::zone_has_majority, "the loss of zone " + zone + " would stop " + named_partitions(exposed),
+          "run members in at least three zones")
+          .subject = "zone " + zone;
+  }
+}
+
 /// A node that does not report its backup may have one.
 void check_backups(const cluster_observation& o, findings& out) {
   auto lacks_backup = [&](node_number id) {
@@ -303,6 +323,11 @@ void check_backups(const cluster_observation& o, findings& out) {
     add(out, code::backup_incomplete,
         "the continuous backup lacks " + named_partitions(missing) + ", so it cannot be restored to the present",
         "set backup-destination on " + named("node", without));
+  else if (auto separate = nodes_with_separate_backups(o); !separate.empty())
+    add(out, code::backup_incomplete,
+        "backup-destination is not the same folder on " + named("node", separate) +
+            ", so each has only a part of the backup",
+        "mount one shared folder on all members, or use a bucket");
 }
 
 /// Without a leader of partition 0, every command that changes the cluster is refused.
@@ -382,6 +407,21 @@ std::size_t partitions_held(const cluster_observation& o, node_number node) {
       .size();
 }
 
+std::vector<std::string> nodes_with_separate_backups(const cluster_observation& o) {
+  auto misses = [](const peer_observation& reader, const peer_observation& writer) {
+    constexpr std::chrono::seconds margin{2}; // for the difference of their clocks
+    return writer.backup_began != wall_time{} && reader.backup_listed > writer.backup_began + margin &&
+           !reader.backup_writers.contains(writer.id);
+  };
+  node_names names;
+  for (const auto& a : o.nodes)
+    if (std::ranges::any_of(o.nodes, [&](const auto& b) {
+          return a.id != b.id && a.backup_destination == b.backup_destination && misses(a, b) && misses(b, a);
+        }))
+      names.push_back(a.name);
+  return names;
+}
+
 findings diagnose_cluster(const cluster_observation& o) {
   findings out;
   if (o.nodes.empty()) // the node has no catalogue yet
@@ -397,6 +437,7 @@ findings diagnose_cluster(const cluster_observation& o) {
   for (const auto& n : o.nodes)
     check_replicas(o, n, out);
   check_replication(o, out);
+  check_zones(o, out);
   check_backups(o, out);
   for (const auto& n : o.nodes)
     note_drain(o, n, out);

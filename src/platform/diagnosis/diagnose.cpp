@@ -342,6 +342,7 @@ findings diagnose(const observation& o) {
   append(out, diagnose_erasures(o.overdue_erasures));
   append(out, diagnose_continuous_backup(o));
   append(out, diagnose_faults(o));
+  append(out, about_node(o.readiness.node, diagnose_store(o)));
   for (const auto& d : o.alert_destinations) {
     auto& f = add(out, code::alert_delivery_failing, "alerts do not reach the destination " + d.name,
                   "find the cause with: sluicectl alerts test");

@@ -18,6 +18,10 @@ constexpr std::chrono::seconds backup_lag_max{15};
 /// For a replica that needs a checkpoint: its index does not change during the transfer.
 constexpr std::chrono::minutes transfer_stall_max{10};
 
+/// So many restarts without a clean stop, within the window, are NODE_CRASHING.
+constexpr std::size_t crashes_min = 3;
+constexpr std::chrono::minutes crash_window{10};
+
 /// Everything that is true at this moment, however briefly. See finding_tracker for what is shown.
 findings diagnose(const observation& o);
 
@@ -33,12 +37,16 @@ findings diagnose_erasures(const std::vector<overdue_erasure>& overdue);
 findings diagnose_logins(const observation& o);
 findings diagnose_continuous_backup(const observation& o);
 findings diagnose_faults(const observation& o);
+findings diagnose_store(const observation& o);
 
 /// Whether all partitions and events are available, apart from those that are leaderless for long.
 bool is_loaded(const readiness_observation& o);
 
 /// Whether the node has loaded its state, although a fault such as a wrong clock may keep it from being ready.
 bool has_started(const readiness_observation& o);
+
+/// Nodes whose backup-destination has the same name as another node's, but is a different place. Empty: there are none.
+std::vector<std::string> nodes_with_separate_backups(const cluster_observation& o);
 
 /// The number of partitions that the node leads or holds a replica of.
 std::size_t partitions_held(const cluster_observation& o, node_number node);

@@ -31,6 +31,9 @@ constexpr std::array code_table{
     unready(code::events_loading, "EVENTS_LOADING"),
     unready(code::restore_unverified, "RESTORE_UNVERIFIED"),
     entry(code::node_rolled_back, "NODE_ROLLED_BACK", severity::warning, scope::node),
+    entry(code::store_damaged, "STORE_DAMAGED", severity::critical, scope::node),
+    entry(code::store_repaired, "STORE_REPAIRED", severity::warning, scope::node),
+    entry(code::node_crashing, "NODE_CRASHING", severity::warning, scope::node),
     entry(code::clock_jumped, "CLOCK_JUMPED", severity::warning, scope::node),
     entry(code::clocks_differ, "CLOCKS_DIFFER", severity::warning, scope::node),
     // A leader corrects it within a second.
@@ -54,6 +57,8 @@ constexpr std::array code_table{
     entry(code::provider_differs, "PROVIDER_DIFFERS", severity::critical, scope::cluster),
     entry(code::payment_key_refused, "PAYMENT_KEY_REFUSED", severity::critical, scope::cluster),
     entry(code::too_few_members, "TOO_FEW_MEMBERS", severity::warning, scope::cluster),
+    // It lasts for as long as there are two zones, and must not hold up restarts. Moving replicas can cause it for a moment.
+    entry(code::zone_has_majority, "ZONE_HAS_MAJORITY", severity::warning, scope::sale, 5),
     entry(code::partition_leaderless, "PARTITION_LEADERLESS", severity::critical, scope::cluster),
     entry(code::partition_under_replicated, "PARTITION_UNDER_REPLICATED", severity::warning, scope::cluster),
     entry(code::replica_unreported, "REPLICA_UNREPORTED", severity::warning, scope::cluster),
@@ -165,7 +170,7 @@ bool is(const finding& f, code id) {
 }
 
 bool is_cluster_problem(const finding& f) {
-  return f.severity != severity::notice && f.scope != scope::sale &&
+  return f.severity != severity::notice && f.scope != scope::sale && !is(f, code::store_repaired) &&
          !is(f, code::login_failing); // its fix may need restarts
 }
 

@@ -93,6 +93,14 @@ struct failing_destination {
   std::string error{};
 };
 
+struct store_observation {
+  std::string damage{};     // empty: none is known
+  std::string obstacle{};   // to its repair, with the fix; empty: none is known
+  std::size_t restarts = 0; // without a clean stop, within `crash_window`
+  std::optional<wall_time> repaired_at{};
+  std::string repaired_damage{};
+};
+
 struct node_observation {
   wall_time now{};
   milliseconds clock_jump{0}; // of the machine's clock, which the node has not followed yet; 0: none
@@ -111,6 +119,7 @@ struct node_observation {
   std::vector<std::string> distrustful_peers{}; // connected, but a new connection fails with the reloaded certificates
   std::vector<std::string> own_settings{};      // options whose value differs from the cluster's settings
   bool is_ca_renewal_unfinished = false;
+  store_observation store{};
 };
 
 // ---- sales ----------------------------------------------------------------------------------------------------------
@@ -179,7 +188,7 @@ struct account_observation {
   std::vector<refused_call_observation> refused_calls{};
 };
 
-/// A node that has not been removed. The fields after `feature_level` are empty unless its status is fresh.
+/// A node that has not been removed. The fields after `zone` are empty unless its status is fresh.
 struct peer_observation {
   node_number id = 0;
   std::string name{};
@@ -190,6 +199,7 @@ struct peer_observation {
   bool is_reachable = true; // from the observing node
   bool is_dead = false;     // other members take its replicas
   std::uint32_t feature_level = 0;
+  std::string zone{};
   std::uint64_t disk_free = 0; // in bytes
   bool is_disk_low = false;
   bool is_disk_full = false;
@@ -202,6 +212,9 @@ struct peer_observation {
   std::optional<std::string> backup_destination{}; // empty: not reported; "": it has none
   bool awaits_restart = false;                     // to use the cluster's settings
   std::string settings_error{};                    // why it cannot
+  wall_time backup_began{};                        // its files have been at the destination since then; zero: not yet
+  wall_time backup_listed{};                       // when it last saw `backup_writers` there
+  std::set<node_number> backup_writers{};
 };
 
 struct replica_observation {

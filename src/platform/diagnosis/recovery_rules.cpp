@@ -1,4 +1,4 @@
-// The rules for the continuous backup, and for faults of state machines.
+// The rules for the continuous backup, for damage and crashes, and for faults of state machines.
 #include "base/json/times.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 
@@ -48,6 +48,30 @@ findings diagnose_continuous_backup(const observation& o) {
     add(out, code::backup_not_continuous, "a member of this live cluster has no continuous backup",
         "set backup-destination on every member, or set it to none")
         .detail = "node " + o.readiness.node;
+  return out;
+}
+
+findings diagnose_store(const observation& o) {
+  constexpr std::chrono::hours repair_shown{1};
+  const auto& s = o.node.store;
+  findings out;
+  if (!s.damage.empty()) {
+    bool is_alone = o.cluster.replication == 1;
+    add(out, code::store_damaged, "files of this node's store are damaged",
+        !s.obstacle.empty() ? "check the disk. The node cannot repair itself; see: sluicectl cluster status"
+        : is_alone          ? "check the disk, and restart the node: it then repairs what it can"
+                   : "check the disk, and keep the other nodes running: it repairs itself once they can do without it")
+        .detail = s.obstacle.empty() ? s.damage : s.damage + "; " + s.obstacle;
+  } else if (s.repaired_at && o.node.now - *s.repaired_at < repair_shown) {
+    add(out, code::store_repaired, "this node replaced its damaged store at " + json::to_text(*s.repaired_at),
+        "check the disk")
+        .detail = s.repaired_damage;
+  }
+  if (s.restarts >= crashes_min)
+    add(out, code::node_crashing,
+        "this node has restarted " + std::to_string(s.restarts) + " times in " + std::to_string(crash_window.count()) +
+            " minutes without a clean stop",
+        "find the cause in its log, and in the kernel's if it ran out of memory");
   return out;
 }
 

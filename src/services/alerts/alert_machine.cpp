@@ -47,9 +47,14 @@ alert_machine::alert_machine(std::string self, alert_policy policy, const std::v
 
 alert_machine::output alert_machine::step(const input& in) {
   std::map<alert_key, const diagnosis::finding*> present;
-  for (const auto& f : in.present)
-    if (f.severity != diagnosis::severity::notice)
-      present.try_emplace(key_of(f), &f);
+  auto take = [&present](const diagnosis::findings& all) {
+    for (const auto& f : all)
+      if (f.severity != diagnosis::severity::notice)
+        present.try_emplace(key_of(f), &f);
+  };
+  take(in.present);
+  for (const auto& peer : in.peers)
+    take(peer.findings);
   output out;
   for (auto& [key, e] : entries_) {
     auto found = present.find(key);

@@ -54,6 +54,8 @@ struct destination_report {
 struct peer_report {
   bool has_lower_id = false;
   std::vector<destination_report> destinations{};
+  /// About sales, which this node may be unable to observe. It adopts them, so it can list them, and resolve them if that node is lost.
+  diagnosis::findings findings{};
 };
 
 struct notification {

@@ -1,13 +1,16 @@
 #include "services/backup/recovery.hpp"
 
 #include "base/core/text/comma_list.hpp"
+#include "base/core/time/wall_clock.hpp"
 #include "base/json/times.hpp"
 #include "base/logging/logging.hpp"
 #include "base/storage/rocks_store.hpp"
 #include "services/backup/engine/offline_replica.hpp"
 #include "services/backup/scratch_folder.hpp"
+#include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
-#include "services/control/recover.hpp"
+#include "services/control/recovery/recover.hpp"
+#include "services/control/recovery/salvage.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -26,11 +29,27 @@ struct scratch_store {
   storage::rocks_store store{{folder.path()}};
 };
 
-struct survivor_store {
-  explicit survivor_store(const std::filesystem::path& data) : lock{data}, store{{data}} {}
+/// Another node's store, or one that a repair has replaced. Of a damaged one, the intact part is copied below `scratch_parent`.
+class survivor_store {
+public:
+  survivor_store(const std::filesystem::path& folder, const std::filesystem::path& scratch_parent)
+      : lock_{folder}, checked_{folder} {
+    if (checked_.is_whole())
+      return;
+    logging::warn("recover.damaged data={}: only its intact part is used", folder.string());
+    checked_.copy_to(intact_.emplace(scratch_parent).store, control::checked_store::purpose::recovery);
+  }
 
-  control::folder_lock lock;
-  storage::rocks_store store;
+  control::survivor as_survivor(std::string title) {
+    return {.title = std::move(title),
+            .store = intact_ ? &intact_->store : checked_.store(),
+            .damaged_feeds = checked_.with_damaged_feed()};
+  }
+
+private:
+  control::folder_lock lock_;
+  control::checked_store checked_;
+  std::optional<scratch_store> intact_;
 };
 
 /// Executes the copy's log in `scratch`, and returns the state that a node would reach.
@@ -126,6 +145,7 @@ std::string describe_losses(const std::vector<control::recovery_choice>& copies,
   add(replica_kind::none, "everything, since there is no copy of them");
   add(replica_kind::former, "all changes since they moved to other nodes");
   add(replica_kind::behind, "their latest changes, since their copy was not up to date");
+  add(replica_kind::damaged, "changes or history that only damaged files had");
   add(replica_kind::backup, "any change after " + json::to_text(backup_end) + ", where the backup ends");
   if (copies.front().kind != replica_kind::member)
     text += "The latest events and keys may be missing, since no node has a current copy of partition 0. ";
@@ -146,12 +166,23 @@ control::survivor replay_into(storage::log_store& store, const restore_options& 
   }
 }
 
-} // namespace
-
-void recover_cluster(const recovery_request& request, storage::log_store& store, const std::filesystem::path& data) {
-  control::check_survivor(store, "this data folder", request.cluster);
-  std::vector<control::survivor> survivors{{"this data folder", &store}};
+/// Returns what to tell the operator.
+std::string recover_into(const control::survivor& own, recovery_request request, const std::filesystem::path& data) {
+  auto& store = *own.store;
+  control::check_survivor(store, own.title, request.cluster);
+  if (request.own_backup.location.empty())
+    request.own_backup.location = store.get_fact(backup_destination_fact).value_or("");
+  std::vector<control::survivor> survivors{own};
   std::deque<survivor_store> others;
+  auto add_replaced_stores = [&](const std::filesystem::path& folder) {
+    for (const auto& replaced : control::damage_files{folder}.replaced_stores()) {
+      auto other = others.emplace_back(replaced, data).as_survivor(replaced.string());
+      other.is_behind = true;
+      if (other.store->get_fact("cluster") == request.cluster)
+        survivors.push_back(std::move(other));
+    }
+  };
+  add_replaced_stores(data);
   for (const auto& folder : request.survivors) {
     if (auto wrong = control::not_for_us(folder); !wrong.empty())
       throw start_failure{"cannot use " + wrong + "; give that copy to the owner of this node's data folder"};
@@ -159,11 +190,9 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
       throw start_failure{folder.string() + " is not a node's data folder"};
     if (std::filesystem::equivalent(folder, data))
       continue;
-    auto& other = others.emplace_back(folder).store;
-    control::check_survivor(other, folder.string(), request.cluster);
-    if (other.has_lost_records())
-      throw start_failure{"records of the log in " + folder.string() + " are damaged; copy it again, or leave it out"};
-    survivors.push_back({folder.string(), &other});
+    survivors.push_back(others.emplace_back(folder, data).as_survivor(folder.string()));
+    control::check_survivor(*survivors.back().store, folder.string(), request.cluster);
+    add_replaced_stores(folder);
   }
   std::optional<scratch_store> restored;
   wall_time backup_end{};
@@ -176,7 +205,7 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
     log_replayer logs{scratch.store, copies.size()};
     auto catalogue = stored_catalogue(scratch.store, logs.state_of(*copies.front().from, {0}).last);
     for (auto& s : survivors)
-      s.is_behind = is_given_up(*s.store, catalogue);
+      s.is_behind = s.is_behind || is_given_up(*s.store, catalogue);
     copies = control::choose_copies(survivors);
     if (!request.backup && !request.own_backup.location.empty())
       mark_behind_backup(copies, request);
@@ -191,7 +220,36 @@ void recover_cluster(const recovery_request& request, storage::log_store& store,
                         ". If there is none, confirm with --accept-loss"};
   if (!losses.empty())
     logging::warn("recover.loss: {}", losses);
-  control::recover_unsafe(store, copies);
+  return control::recover_unsafe(store, copies);
+}
+
+} // namespace
+
+void recover_cluster(const recovery_request& request, const std::filesystem::path& data) {
+  constexpr const char* title = "this data folder";
+  control::damage_files files{data};
+  files.settle_replacement();
+  std::optional<control::checked_store> checked{std::in_place, data};
+  std::string outcome;
+  if (checked->is_whole() && !files.damage()) {
+    checked.reset();
+    storage::rocks_store store{{data}};
+    outcome = recover_into({title, &store}, request, data);
+  } else {
+    try {
+      storage::rocks_store intact{{files.begin_replacement()}};
+      checked->copy_to(intact, control::checked_store::purpose::recovery);
+      outcome = recover_into({.title = title, .store = &intact, .damaged_feeds = checked->with_damaged_feed()}, request,
+                             data);
+    } catch (const start_failure&) {
+      files.settle_replacement();
+      throw;
+    }
+    checked.reset();
+    files.commit_replacement({wall_now(), files.damage().value_or("found by the recovery of the cluster")});
+  }
+  files.keep_replaced_stores();
+  throw control::finished{outcome};
 }
 
 } // namespace sluice::backup

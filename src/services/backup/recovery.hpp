@@ -13,9 +13,11 @@ struct recovery_request {
   destination_settings own_backup = {}; // the cluster's `backup-destination`, if it has one
 };
 
-/// `store` is that of the node in `data`, which becomes the whole cluster. Throws `finished` when done. Throws start_failure and
-/// changes nothing if an event would lose data, unless that is accepted.
-[[noreturn]] void recover_cluster(const recovery_request& request, storage::log_store& store,
-                                  const std::filesystem::path& data);
+/// The name of the store's fact that has `backup-destination`, since a recovery does not read the node's own file.
+constexpr std::string_view backup_destination_fact = "backup-destination";
+
+/// The stopped node in `data` becomes the whole cluster. Throws `finished` when done. Throws start_failure and changes nothing if an
+/// event would lose data, unless that is accepted.
+[[noreturn]] void recover_cluster(const recovery_request& request, const std::filesystem::path& data);
 
 } // namespace sluice::backup

@@ -35,6 +35,8 @@ node_report report_from(const proto::NodeStatus& status) {
   report.awaits_restart = status.awaits_restart();
   report.rejects_settings = !status.settings_error().empty();
   report.wanted_level = status.wanted_level();
+  report.is_damaged = status.is_damaged();
+  report.is_crashing = status.is_crashing();
   report.health = health_from(status);
   for (const auto& r : status.replicas()) {
     raft::membership members;

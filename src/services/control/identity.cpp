@@ -78,7 +78,7 @@ void read_seal_key(const std::filesystem::path& data, identity& id) {
   if (auto text = read_secret(file)) {
     auto bytes = from_hex(*text);
     if (!bytes || bytes->size() != 32)
-      stop(file.string() + " is damaged; restore it from your backup");
+      stop(file.string() + " is damaged; copy it from another node, or restore it from your backup");
     id.seal_key = std::move(*bytes);
   } else if (id.founded || !id.founder) {
     stop(file.string() +

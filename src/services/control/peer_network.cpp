@@ -2,6 +2,7 @@
 
 #include "base/core/assert.hpp"
 #include "base/logging/logging.hpp"
+#include "platform/configuration/folder.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/policy/peer_address.hpp"
 
@@ -27,6 +28,21 @@ bool is_loopback(const std::string& address) {
   }
 }
 
+void check_certificates(const cluster_options& settings) {
+  try {
+    link::make_tls(settings.cluster_tls);
+  } catch (const std::runtime_error& e) {
+    configuration::folder own{settings.data};
+    std::string cause = e.what();
+    throw start_failure{
+        cause +
+        (settings.cluster_tls.ca != own.authorities_file() ? "; check the file, or issue it again"
+         : cause.contains(settings.cluster_tls.ca)
+             ? "; copy this file from the data folder of another node"
+             : "; put back a copy of this file, or replace the node: sluicectl cluster replace " + settings.name)};
+  }
+}
+
 } // namespace
 
 peer_network::peer_network(const cluster_options& settings, storage::log_store& store)
@@ -47,6 +63,7 @@ peer_network::peer_network(const cluster_options& settings, storage::log_store& 
   try {
     if (is_new && !settings_.join.empty() && !settings_.authority_fingerprint.empty())
       request_certificate(store_, settings_);
+    check_certificates(settings_);
     bind();
   } catch (const std::runtime_error& e) {
     throw start_failure{e.what()};

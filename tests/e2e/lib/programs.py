@@ -223,11 +223,18 @@ class Node(Program):
         has_lag = any(str(option).startswith("--payment-list-lag") for option in self.options)
         knows_lag = self.build == PROGRAMS or has_option(self.build / self.name, "--payment-list-lag")
         no_lag = ("--payment-list-lag", "0") if knows_lag and not has_lag else ()
+        has_threads = any(str(option).startswith(("--workers", "--io-threads")) for option in self.options)
+        threads = ("--workers", "8", "--io-threads", "4") if os.environ.get("SLUICE_MANY_THREADS") and not has_threads else ()
         self.launch("--data", self.data, "--listen", f"{self.host}:{self.port}", "--payment-provider",
-                    f"{self.provider_host}:{self.provider_port}", "--partitions", self.partitions, *no_lag, *self.options, **launch)
+                    f"{self.provider_host}:{self.provider_port}", "--partitions", self.partitions, *no_lag, *threads, *self.options, **launch)
         if wait:
             self.wait_ready()
         return self
+
+    def kill(self):
+        """Suites kill nodes in quick succession, and then expect a healthy cluster. `Program.kill` leaves the count of crashes."""
+        super().kill()
+        (self.data / "starts").unlink(missing_ok=True)
 
     def wait_ready(self, seconds=60):
         wait_for(lambda: not self.running or self.is_ready(), seconds, "the node is ready")

@@ -20,7 +20,7 @@ int main(int count, char** arguments) {
     return std::fputs("usage: store-text DATA-FOLDER\n", stderr), 2;
   storage::rocks_settings settings;
   settings.folder = arguments[1];
-  auto store = storage::open_rocks(settings);
+  auto store = storage::open_rocks(settings, storage::wal_damage::stop_before);
   if (!store.status.ok())
     return std::fprintf(stderr, "store-text: %s\n", store.status.ToString().c_str()), 1;
   rocksdb::ReadOptions all;

@@ -4,6 +4,7 @@
 #include "cluster/partition/wire.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sluice::backup {
 
@@ -168,6 +169,8 @@ bool copier::inspect_destination(const partition::reading& now) {
   const auto& cluster = progress_.cluster();
   auto listing = cluster.empty() ? cluster_listing{} : list_cluster(to_, cluster);
   bool is_new = listing.nodes.empty();
+  status_.listed_at = now.wall;
+  status_.writers = std::views::keys(listing.nodes) | std::ranges::to<std::vector>();
   const auto& own = listing.nodes[settings_.node];
   if (keeps_fence(is_new, !own.empty()))
     return false;

@@ -43,6 +43,8 @@ struct copier_status {
   std::string loss = {};                // the last one that was found at the destination
   std::optional<proto::BackupVerification> verification = {};
   std::uint64_t uploaded_bytes = 0;
+  wall_time listed_at = {};
+  std::vector<node_id> writers = {}; // whose files were at the destination then
 };
 
 /// Reads no clock and starts no thread. For one thread at a time, except `buffer`.

@@ -17,6 +17,12 @@ bool are_linked(const cluster_view& view, node_id a, node_id b) {
   return health == nullptr || health->connected.contains(a);
 }
 
+bool can_vote(const cluster_view& view, node_id node, partition_id partition) {
+  return is_linked(view, node) && std::ranges::any_of(fresh_report(view, node)->replicas, [&](const replica_report& r) {
+           return r.partition == partition && r.can_vote;
+         });
+}
+
 std::set<node_id> running_nodes(const cluster_view& view) {
   std::set<node_id> running{view.self};
   for (const auto& n : view.catalogue->nodes) {

@@ -13,6 +13,8 @@ bool is_linked(const cluster_view& view, node_id node);
 
 /// Whether two nodes have a link. Their own reports decide; if neither has a fresh one that tells, it is assumed.
 bool are_linked(const cluster_view& view, node_id a, node_id b);
+/// Whether the node is linked, and its replica is neither being refilled nor halted.
+bool can_vote(const cluster_view& view, node_id node, partition_id partition);
 
 /// This node, and the members and bridges to which some node reports a link. The others count as down.
 std::set<node_id> running_nodes(const cluster_view& view);

@@ -17,6 +17,7 @@ fault_counts faults_of(const cluster_view& view, node_id node, const std::set<no
   counts[static_cast<std::size_t>(fault::provider_away)] =
       static_cast<std::uint32_t>(failing_accounts(view, node).size());
   add(fault::disk_full, report->disk_full);
+  add(fault::unreliable, report->is_damaged || report->is_crashing);
   add(fault::payments_suspended, report->health.payments_suspended);
   add(fault::wrong_clock, report->health.is_clock_wrong);
   add(fault::other_settings, report->health.settings_differ);
@@ -44,6 +45,8 @@ std::string_view describe(fault kind) {
     return "cannot reach the payment provider, or cannot use one of its accounts";
   case fault::disk_full:
     return "has a nearly full disk";
+  case fault::unreliable:
+    return "has a damaged store, or has crashed repeatedly";
   case fault::broken_links:
     return "has no connection to or from a running node";
   case fault::other_settings:

@@ -22,6 +22,7 @@ enum class fault : std::uint8_t {
   wrong_clock,
   provider_away, // one for each payment account that the node cannot use
   disk_full,
+  unreliable,   // its store is damaged, or it crashes repeatedly
   broken_links, // to running nodes, bridges included
   other_settings,
   draining,

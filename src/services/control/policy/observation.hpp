@@ -70,6 +70,8 @@ struct node_report {
   bool awaits_restart = false;         // to use them
   bool rejects_settings = false;       // it could not start with them
   std::uint32_t wanted_level = 0;      // the feature level that may be activated without an operator
+  bool is_damaged = false;             // its store
+  bool is_crashing = false;            // repeatedly
 };
 
 struct node_view {

@@ -8,12 +8,6 @@ namespace sluice::control {
 
 namespace {
 
-bool can_vote(const cluster_view& view, node_id node, partition_id partition) {
-  return is_linked(view, node) && std::ranges::any_of(fresh_report(view, node)->replicas, [&](const replica_report& r) {
-           return r.partition == partition && r.can_vote;
-         });
-}
-
 /// A partition with one or two voters pauses whenever one of them restarts, so waiting would not help.
 bool keeps_majorities(const cluster_view& view) {
   auto all = agreed_members(view);

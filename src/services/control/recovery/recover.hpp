@@ -4,6 +4,7 @@
 #include "base/storage/log_store.hpp"
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,11 +16,12 @@ struct survivor {
   storage::log_store* store = nullptr;
   std::vector<log_index> backup_indexes = {}; // of a backup: where each partition's log ends
   bool is_behind = false;                     // the cluster has run on without it
+  std::set<partition_id> damaged_feeds = {};
 };
 
 /// none: no data. former: outdated, since the partition was moved away. behind: it was still being copied, or its node
-/// was down. backup: it lacks what the backup had not copied yet.
-enum class replica_kind : std::uint8_t { none, former, behind, backup, member };
+/// was down. damaged: a survivor had more before its files were damaged. backup: it lacks what the backup had not copied yet.
+enum class replica_kind : std::uint8_t { none, former, behind, damaged, backup, member };
 
 struct recovery_choice {
   const survivor* from = nullptr; // null: there is no copy
@@ -32,11 +34,8 @@ void check_survivor(storage::log_store& store, const std::string& title, const s
 /// For each partition, the copy with the newest log. The first survivor is the one that recovers. Throws start_failure.
 std::vector<recovery_choice> choose_copies(const std::vector<survivor>& survivors);
 
-/// Replaces the partition in `to` with the checkpoint and the log in `from`.
-void copy_replica(storage::log_store& from, storage::log_store& to, partition_id partition, bool with_feed);
-
 /// Makes this node the only member of the cluster and of every partition. The next start founds the cluster anew with a higher
-/// epoch. Throws `finished` when done.
-[[noreturn]] void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice>& copies);
+/// epoch. Returns what to tell the operator.
+std::string recover_unsafe(storage::log_store& store, const std::vector<recovery_choice>& copies);
 
 } // namespace sluice::control

@@ -1,14 +1,14 @@
-#include "services/control/recover.hpp"
+#include "services/control/recovery/recover.hpp"
 
 #include "actors/partition.hpp"
 #include "base/logging/logging.hpp"
-#include "base/storage/rejoin.hpp"
 #include "cluster/partition/entry.hpp"
 #include "cluster/partition/wire.hpp"
 #include "domain/model/feature_level.hpp"
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
+#include "services/control/recovery/salvage.hpp"
 #include "services/control/twin.hpp"
 
 #include <algorithm>
@@ -109,18 +109,10 @@ bool was_given_up(storage::log_store& store, partition_id partition) {
              std::string::npos;
 }
 
-/// A damaged copy is left out, and throws start_failure if there is no other.
 std::vector<surviving_copy> copies_of(const std::vector<survivor>& survivors, partition_id partition) {
   std::vector<surviving_copy> copies;
-  std::string damage;
   for (const auto& s : survivors) {
     auto found = s.store->recover(partition);
-    if (found.damage) {
-      damage = "the copy of partition " + std::to_string(partition.value) + " in " + s.title +
-               " is damaged: " + *found.damage;
-      logging::warn("recover.damaged: {}", damage);
-      continue;
-    }
     auto members = actors::members_of(actors::start_from(found, {}, true).consensus);
     if (members.voters.empty() || was_given_up(*s.store, partition))
       continue;
@@ -135,8 +127,6 @@ std::vector<surviving_copy> copies_of(const std::vector<survivor>& survivors, pa
       copies.push_back(
           {.choice = {&s, replica_kind::backup}, .end = {end_of(found).first, s.backup_indexes.at(partition.value)}});
   }
-  if (copies.empty() && !damage.empty())
-    throw start_failure{damage + "; nothing was changed"};
   return copies;
 }
 
@@ -147,11 +137,12 @@ bool was_down(const surviving_copy& copy, const surviving_copy& other) {
 }
 
 /// The newest log has every committed entry that any survivor has, so it is as complete as the most complete of them.
-recovery_choice best_of(const std::vector<surviving_copy>& copies, const std::set<const survivor*>& down) {
+recovery_choice best_of(const std::vector<survivor>& survivors, partition_id partition,
+                        const std::vector<surviving_copy>& copies, const std::set<const survivor*>& down) {
   if (copies.empty())
     return {};
-  const auto& best = *std::ranges::max_element(copies, {}, [](const auto& c) {
-    return std::pair{!c.has_diverged, c.end};
+  const auto& best = *std::ranges::max_element(copies, {}, [&](const auto& c) {
+    return std::tuple{!c.has_diverged, c.end, !c.choice.from->damaged_feeds.contains(partition)};
   });
   auto kind = replica_kind::none;
   for (const auto& c : copies)
@@ -160,6 +151,13 @@ recovery_choice best_of(const std::vector<surviving_copy>& copies, const std::se
           std::max(kind, down.contains(c.choice.from) ? std::min(c.choice.kind, replica_kind::behind) : c.choice.kind);
   if (std::ranges::any_of(copies, [&](const auto& c) { return c.end > best.end; }))
     kind = std::min(kind, replica_kind::behind);
+  auto had_more = [&](const survivor& s) {
+    auto reached = lost_position_of(*s.store, partition);
+    return reached.term > best.end.first || reached.index > best.end.second;
+  };
+  if (kind >= replica_kind::behind &&
+      (best.choice.from->damaged_feeds.contains(partition) || std::ranges::any_of(survivors, had_more)))
+    kind = replica_kind::damaged;
   return {best.choice.from, kind};
 }
 
@@ -170,29 +168,6 @@ std::string list_of(const std::vector<recovery_choice>& all, replica_kind wanted
     if (all[p].kind == wanted)
       text += (text.empty() ? "" : ", ") + std::to_string(p);
   return text;
-}
-
-void copy_checkpoint(const storage::checkpoint_image& image, storage::log_store& to, partition_id partition,
-                     std::uint64_t number, bool with_feed) {
-  constexpr std::size_t batch = 256;
-  std::vector<storage::piece_write> pieces;
-  image.scan_pieces(nullptr, [&](const entity_ref& of, std::uint32_t piece, std::string_view bytes) {
-    pieces.push_back({of, piece, std::string{bytes}});
-    if (pieces.size() == batch)
-      to.put_pieces(partition, number, std::exchange(pieces, {}));
-    return true;
-  });
-  to.put_pieces(partition, number, pieces);
-  std::vector<storage::feed_write> feed;
-  if (with_feed)
-    image.scan_feed(0, [&](log_index index, std::string_view record) {
-      feed.push_back({index, std::string{record}});
-      if (feed.size() == batch)
-        to.put_feed(partition, std::exchange(feed, {}));
-      return true;
-    });
-  to.put_feed(partition, feed);
-  to.flush();
 }
 
 /// Keeps a replica whose state differed from that of most voters: it would be replaced by theirs, but they are lost.
@@ -227,34 +202,15 @@ std::vector<recovery_choice> choose_copies(const std::vector<survivor>& survivor
         down.insert(copy.choice.from);
   }
   std::vector<recovery_choice> all(partitions.size());
-  std::ranges::transform(partitions, all.begin(), [&](const auto& copies) { return best_of(copies, down); });
+  for (std::uint32_t p = 0; p < all.size(); ++p)
+    all[p] = best_of(survivors, {p}, partitions[p], down);
   if (all[catalogue_partition.value].kind < replica_kind::behind)
     throw start_failure{"there is no current copy of partition 0, which lists all events, nodes and keys; nothing was "
                         "changed. Add a surviving node that has one, or the continuous backup"};
   return all;
 }
 
-void copy_replica(storage::log_store& from, storage::log_store& to, partition_id partition, bool with_feed) {
-  auto source = from.recover(partition);
-  auto own = to.recover(partition);
-  auto batch = storage::forget_everything(partition, own);
-  if (source.checkpoint) {
-    batch = {};
-    batch.partition = partition;
-    batch.checkpoint_attempt = own.attempts + 1;
-    to.write({batch});
-    batch.install = {*source.checkpoint};
-    batch.install->checkpoint.number = *std::exchange(batch.checkpoint_attempt, std::nullopt);
-    copy_checkpoint(*from.pin(partition, source.checkpoint->number), to, partition, batch.install->checkpoint.number,
-                    with_feed);
-  }
-  batch.vote =
-      storage::vote_record{std::max(own.vote ? own.vote->term : 0, source.vote ? source.vote->term : 0), {}, false};
-  batch.append = std::move(source.log);
-  to.write({batch});
-}
-
-void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice>& copies) {
+std::string recover_unsafe(storage::log_store& store, const std::vector<recovery_choice>& copies) {
   auto cluster = store.get_fact("cluster").value();
   auto self = node_of(store);
   auto partitions = copies.size();
@@ -268,6 +224,7 @@ void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice
                      from->store->get_fact(actors::untrue_fact(partition)).value_or(""));
     }
     believe(store, partition);
+    forget_lost_position(store, partition);
     if (from == nullptr)
       begin_empty(store, partition);
     else
@@ -294,18 +251,19 @@ void recover_unsafe(storage::log_store& store, const std::vector<recovery_choice
     gone += "OLD, as they were before they moved to other nodes: partitions " + old + ". ";
   if (!behind.empty())
     gone += "BEHIND, because their copy was not up to date: partitions " + behind + ". ";
+  if (auto damaged = list_of(copies, replica_kind::damaged); !damaged.empty())
+    gone += "DAMAGED, so only their intact part was kept: partitions " + damaged + ". ";
   if (auto copied = list_of(copies, replica_kind::backup); !copied.empty())
     gone += "FROM THE BACKUP: partitions " + copied + ". ";
   store.put_fact("recovered", gone.empty() ? "the recovered node had a copy of every partition" : gone);
   logging::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={}", cluster, self.value,
                 epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
                 behind.empty() ? "none" : behind);
-  throw finished{
-      "recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) + ". " +
-      (gone.empty() ? "It had a copy of every partition. " : gone) +
-      (lost.empty() ? "" : "Lost events are removed from the list: apply their definitions again. ") +
-      "If you have left out a survivor or the continuous backup, run this again with it. Otherwise start the "
-      "node, which gives the cluster a new id, and add others as new nodes with empty folders"};
+  return "recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) + ". " +
+         (gone.empty() ? "It had a copy of every partition. " : gone) +
+         (lost.empty() ? "" : "Lost events are removed from the list: apply their definitions again. ") +
+         "If you have left out a survivor or the continuous backup, run this again with it. Otherwise start the "
+         "node, which gives the cluster a new id, and add others as new nodes with empty folders";
 }
 
 } // namespace sluice::control
