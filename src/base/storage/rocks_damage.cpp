@@ -52,6 +52,13 @@ void fail(const rocksdb::Status& status, std::string_view doing, const rocks_set
                                 : "check the disk and start it again");
 }
 
+std::unique_ptr<rocksdb::Iterator> iterator_over(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
+                                                 const rocksdb::ReadOptions& read) {
+  return std::unique_ptr<rocksdb::Iterator>{
+      family != nullptr ? db.NewIterator(read, family)
+                        : rocksdb::NewErrorIterator(rocksdb::Status::Corruption("a table cannot be opened"))};
+}
+
 // ---- opening ---------------------------------------------------------------------------------------------------------
 
 void rocks_store::open() {
@@ -78,7 +85,28 @@ void rocks_store::open() {
   feed_ = opened.feed;
   mark_ = std::make_unique<durable_mark>(folder / "durable");
   counters_ = std::make_unique<durable_mark>(folder / "counters");
+  if (lost_.has_gaps)
+    find_unopenable_tables();
   find_losses();
+}
+
+void rocks_store::find_unopenable_tables() {
+  std::vector<rocksdb::LiveFileMetaData> files;
+  db_->GetLiveFilesMetaData(&files);
+  for (auto* family : {meta_, log_, state_, feed_}) {
+    auto is_unopenable = [&](const auto& file) {
+      return file.column_family_name == family->GetName() &&
+             !rocksdb::SstFileReader{db_->GetOptions(family)}
+                  .Open((settings_.folder / "rocks" / file.relative_filename).string())
+                  .ok();
+    };
+    if (std::ranges::any_of(files, is_unopenable))
+      with_unopenable_tables_.push_back(family);
+  }
+}
+
+rocksdb::ColumnFamilyHandle* rocks_store::iterable(rocksdb::ColumnFamilyHandle* family) const {
+  return std::ranges::contains(with_unopenable_tables_, family) ? nullptr : family;
 }
 
 bool rocks_store::has_only_torn_tail() const {

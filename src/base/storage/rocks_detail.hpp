@@ -4,6 +4,7 @@
 #include "base/core/assert.hpp"
 #include "base/storage/rocks_store.hpp"
 
+#include <rocksdb/iterator.h>
 #include <rocksdb/options.h>
 #include <rocksdb/slice.h>
 #include <rocksdb/status.h>
@@ -30,6 +31,10 @@ inline void must(const rocksdb::Status& status, std::string_view doing, const ro
   if (!status.ok()) [[unlikely]]
     fail(status, doing, store);
 }
+
+/// `family` is null if it has a table that cannot be opened, which is damage.
+std::unique_ptr<rocksdb::Iterator> iterator_over(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
+                                                 const rocksdb::ReadOptions& read);
 
 /// Small, so that `purge` can fill it. The MANIFEST of a store of 100 GB begins at about this size.
 constexpr std::size_t manifest_bytes_max = 512 * 1024;

@@ -55,7 +55,7 @@ void rocks_image::scan_pieces(const place* after, const piece_visitor& visit) co
   auto bound = slice(end);
   read.iterate_upper_bound = &bound; // damage in the next partition is not this one's
   std::string done;                  // the key, without version, of the piece whose visible version was seen
-  std::unique_ptr<rocksdb::Iterator> at{db_.NewIterator(read, families_.state)};
+  auto at = iterator_over(db_, families_.state, read);
   for (at->Seek(after ? behind(partition_, *after) : prefix); at->Valid() && view(at->key()).starts_with(prefix);
        at->Next()) {
     auto key = view(at->key());
@@ -80,7 +80,7 @@ void rocks_image::scan_feed(log_index after, const feed_visitor& visit) const {
   auto end = index_key(partition_, record_.index + 1);
   auto bound = slice(end);
   read.iterate_upper_bound = &bound;
-  std::unique_ptr<rocksdb::Iterator> at{db_.NewIterator(read, families_.feed)};
+  auto at = iterator_over(db_, families_.feed, read);
   for (at->Seek(index_key(partition_, after + 1)); at->Valid(); at->Next())
     if (!visit(index_of(view(at->key())), view(at->value())))
       return;

@@ -246,7 +246,7 @@ loaded_pieces rocks_store::load(partition_id partition, const entity_ref& of) {
 }
 
 std::unique_ptr<const checkpoint_image> rocks_store::pin(partition_id partition, std::uint64_t number) {
-  return rocks_image::take(*db_, {meta_, state_, feed_}, partition, number, settings_);
+  return rocks_image::take(*db_, {meta_, iterable(state_), iterable(feed_)}, partition, number, settings_);
 }
 
 } // namespace sluice::storage

@@ -66,7 +66,7 @@ void rocks_store::scan(const std::string& prefix, std::string_view from, const v
   auto bound = slice(end);
   auto read = passing();
   read.iterate_upper_bound = &bound;
-  std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, feed_)};
+  auto at = iterator_over(*db_, iterable(feed_), read);
   at->Seek(first + std::string{from});
   while (at->Valid() && visit(view(at->key()).substr(first.size()), view(at->value())))
     at->Next();

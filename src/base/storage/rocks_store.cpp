@@ -210,7 +210,7 @@ void rocks_store::recover_log(partition_id partition, recovered& found) {
   auto bound = slice(end);
   read.iterate_upper_bound = &bound;
   found.durable = mark_->of(partition);
-  std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator(read, log_)};
+  auto at = iterator_over(*db_, iterable(log_), read);
   for (at->Seek(index_key(partition, expected)); at->Valid(); at->Next()) {
     auto index = index_of(view(at->key()));
     auto entry = decode_entry(partition, index, view(at->value()));
@@ -290,7 +290,7 @@ void rocks_store::put_fact(std::string_view name, std::string_view value) {
 
 std::map<std::string, std::string> rocks_store::facts() const {
   std::map<std::string, std::string> all;
-  std::unique_ptr<rocksdb::Iterator> at{db_->NewIterator({}, meta_)};
+  auto at = iterator_over(*db_, iterable(meta_), {});
   for (at->Seek("N"); at->Valid() && view(at->key()).starts_with('N'); at->Next())
     all.emplace(view(at->key()).substr(1), view(at->value()));
   must(at->status(), "reading", settings_);

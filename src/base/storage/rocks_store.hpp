@@ -115,6 +115,9 @@ private:
   /// Whether the store, opened up to its first damaged record, has everything that was synced.
   bool has_only_torn_tail() const;
   void find_losses();
+  void find_unopenable_tables();
+  /// Null if the family must not be iterated. RocksDB 7.8 crashes in an iterator over a table that it could not open.
+  rocksdb::ColumnFamilyHandle* iterable(rocksdb::ColumnFamilyHandle* family) const;
   /// Writes and syncs votes, checkpoint records or facts, and counts that write.
   void write_meta(rocksdb::WriteBatch& all);
   void mark_checkpoint(partition_id partition, std::uint64_t number);
@@ -153,6 +156,7 @@ private:
   std::unique_ptr<durable_mark> mark_;
   std::unique_ptr<durable_mark> counters_; // see rocks_damage.cpp
   losses lost_;
+  std::vector<rocksdb::ColumnFamilyHandle*> with_unopenable_tables_;
   std::mutex meta_lock_;
   std::uint64_t meta_writes_ = 0;
   std::mutex flush_lock_;
