@@ -284,6 +284,7 @@ void node::components::stop() {
   if (is_stopped.exchange(true))
     return;
   health.mark_stopping();
+  folder.begin_stop();
   peers.stop_deciding();
   jobs.stop();
   startup.stop();

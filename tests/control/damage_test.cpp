@@ -47,7 +47,8 @@ struct member {
     std::optional<rocks_store> store{std::in_place, rocks_settings{data}};
     fact_map facts{{"disk", "9"}, {"name", "n"}, {"node", std::to_string(id)}, {"starts", "1"}, {"cluster", "c"}};
     facts["partitions"] = std::to_string(partitions);
-    facts["peers"] = voters.size() > 1 ? "others" : "";
+    facts["peers"] = voters.size() > 1 || test::chance(r, 50) ? "members or bridges" : "";
+    facts[sole_voter_fact] = std::string(partitions, voters.size() > 1 ? '0' : '1');
     for (const auto& [name, value] : facts)
       store->put_fact(name, value);
     damage_files{data}.save_facts(facts);
@@ -188,7 +189,7 @@ TEST_CASE("damage: the only copy is whole, or the operator is told and it stays 
     } catch (const start_failure& e) {
       told = e.what();
     }
-    CHECK((told.empty() || (told.contains("cluster recover") && damage_files{alone.data}.replaced_stores().empty())));
+    CHECK((told.empty() || (told.contains("cluster recover") && !damage_files{alone.data}.last_repair())));
   }
 }
 
@@ -212,7 +213,7 @@ TEST_CASE("damage: with a dead, a stale and a damaged member, a recovery has eve
       checked_store checked{m->data};
       checked.copy_to(intact.emplace_back(rocks_settings{folders.emplace_back().path()}),
                       checked_store::purpose::recovery);
-      survivors.push_back({.title = "", .store = &intact.back(), .damaged_feeds = checked.with_damaged_feed()});
+      survivors.push_back({"", &intact.back()});
     }
     for (partition_id p{0}; const auto& choice : choose_copies(survivors)) {
       bool is_complete = choice.kind == replica_kind::member;

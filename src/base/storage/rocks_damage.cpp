@@ -12,6 +12,7 @@
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
+#include <cstring>
 
 namespace sluice::storage {
 
@@ -30,10 +31,16 @@ constexpr std::string_view flush_counter_key = "\xFE\x01";
 /// Version 1.1 leaves this file in a folder whose damaged records it has skipped.
 constexpr const char* lost_records_file = "lost-records";
 
+/// A sector of the disk cannot be read. RocksDB has no code for that.
+bool is_unreadable(const rocksdb::Status& status) {
+  auto text = status.ToString();
+  return text.contains(std::strerror(EIO)) && (text.contains("While pread") || text.contains("While reading"));
+}
+
 /// A changed byte of a file can also look like a missing file or like a format of the future.
 bool is_damage(const rocksdb::Status& status) {
   return status.IsCorruption() || status.IsPathNotFound() || status.IsNotFound() || status.IsNotSupported() ||
-         status.IsInvalidArgument();
+         status.IsInvalidArgument() || is_unreadable(status);
 }
 
 } // namespace
@@ -42,7 +49,7 @@ void fail(const rocksdb::Status& status, std::string_view doing, const rocks_set
   auto what = std::string{doing} + " in " + store.folder.string() + " failed: " + status.ToString();
   if (store.is_read_only)
     throw damaged_store{what};
-  if (status.IsCorruption() && store.on_damage)
+  if ((status.IsCorruption() || is_unreadable(status)) && store.on_damage)
     store.on_damage(what);
   fail_stop(
       "storage: " + what, __FILE__, __LINE__,
@@ -199,16 +206,20 @@ rocks_store::scrub_result rocks_store::scrub() {
   if (files.empty())
     return {};
   auto later = std::ranges::upper_bound(files, scrubbed_file_, {}, &rocksdb::LiveFileMetaData::file_number);
-  const auto& file = later != files.end() ? *later : files.front();
+  if (later == files.end() || later->file_number > last_file_of_pass_) { // under load, new files never end
+    later = files.begin();
+    last_file_of_pass_ = files.back().file_number;
+  }
+  const auto& file = *later;
   scrubbed_file_ = file.file_number;
   auto path = settings_.folder / "rocks" / file.relative_filename;
   rocksdb::SstFileReader reader{rocksdb::Options{}};
   auto status = reader.Open(path.string());
   if (status.ok())
     status = reader.VerifyChecksum(passing());
-  bool is_damaged = is_damage(status) || status.ToString().contains("Input/output error");
   // A compaction may have deleted it meanwhile.
-  if (!is_damaged || !std::ranges::contains(live_files(), scrubbed_file_, &rocksdb::LiveFileMetaData::file_number))
+  if (!is_damage(status) ||
+      !std::ranges::contains(live_files(), scrubbed_file_, &rocksdb::LiveFileMetaData::file_number))
     return {file.size};
   return {file.size, "checking " + path.string() + " failed: " + status.ToString()};
 }

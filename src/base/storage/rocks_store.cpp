@@ -101,7 +101,8 @@ void rocks_store::add_install(rocksdb::WriteBatch& out, const log_batch& b, piec
   out.DeleteRange(log_, index_key(b.partition, 0), index_key(b.partition, ~log_index{0}));
   // Facts of entries behind the image can only be of a history that did not happen.
   out.DeleteRange(feed_, index_key(b.partition, c.index + 1), index_key(b.partition, ~log_index{0}));
-  out.Put(meta_, "N" + installed_fact(b.partition), std::to_string(c.number));
+  auto starts = get_fact("starts"); // the numbers begin again in a rebuilt store
+  out.Put(meta_, "N" + installed_fact(b.partition), std::to_string(c.number) + (starts ? '.' + *starts : ""));
   out.Put(meta_, meta_key('D', b.partition), "");
   out.Put(meta_, meta_key('C', b.partition), encode_checkpoint(c, versions.aborted, versions.base));
   std::lock_guard lock{replicas_lock_};

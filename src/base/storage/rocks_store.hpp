@@ -162,6 +162,7 @@ private:
   std::mutex flush_lock_;
   std::uint64_t flushes_ = 0;
   std::uint64_t scrubbed_file_ = 0;
+  std::uint64_t last_file_of_pass_ = 0;
 
   std::mutex replicas_lock_;
   std::map<partition_id, replica> replicas_;

@@ -10,6 +10,7 @@
 #include "services/control/backup.hpp"
 #include "services/control/private_files.hpp"
 #include "services/control/recovery/damage_files.hpp"
+#include "services/control/recovery/salvage.hpp"
 #include "services/control/recovery/store_repair.hpp"
 #include "services/control/restore_decision.hpp"
 
@@ -65,8 +66,11 @@ data_folder::data_folder(const config& settings, std::function<void()> restart_a
   auto opened =
       control::open_store({.folder = settings_.data, .on_damage = [this](const auto& what) { on_damage(what); }});
   store_ = std::move(opened.store);
-  obstacle_to_repair_ = std::move(opened.obstacle);
-  is_open_ = true;
+  {
+    std::lock_guard lock{damage_lock_};
+    obstacle_to_repair_ = std::move(opened.obstacle);
+    may_restart_ = obstacle_to_repair_.empty() && restart_at_once_;
+  }
   auto restored = restore();
   if (store_->get_fact("restoring") && !store_->get_fact("node"))
     throw control::start_failure{
@@ -94,9 +98,8 @@ void data_folder::on_damage(const std::string& what) {
     logging::error("storage.damage-not-noted: {}", e.what());
     return;
   }
-  logging::error("storage.damaged: {}; {}", what,
-                 obstacle_to_repair_.empty() ? "the node restarts" : obstacle_to_repair_);
-  if (is_open_ && obstacle_to_repair_.empty() && restart_at_once_)
+  logging::error("storage.damaged: {}; {}", what, may_restart_ ? "the node restarts" : obstacle_to_repair_);
+  if (may_restart_)
     restart_at_once_();
 }
 
@@ -206,6 +209,8 @@ control::identity data_folder::claim(control::cluster& peers, const std::string&
   if (who.founding_epoch > 1 && who.epoch < who.founding_epoch) {
     store_->put_fact(uncompared_fact, "1");
     clear_derived_data(*store_);
+    for (partition_id p{0}; p.value < who.partitions; ++p.value)
+      control::store_loss(*store_, p, {});
   }
   awaits_comparison_ = store_->get_fact(uncompared_fact) == "1";
   control::home_folder home{settings_.data, *store_};

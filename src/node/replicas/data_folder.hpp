@@ -42,6 +42,9 @@ public:
   bool has_unlisted_payments();
   void mark_compared();
 
+  /// From now on, damage does not restart the process.
+  void begin_stop() { may_restart_ = false; }
+
   /// Closes the store. The locks are kept.
   void close() { store_.reset(); }
 
@@ -58,7 +61,7 @@ private:
   const config& settings_;
   std::function<void()> restart_at_once_;
   std::string obstacle_to_repair_;
-  std::atomic<bool> is_open_{false};
+  std::atomic<bool> may_restart_{false};
   std::mutex damage_lock_;
   std::optional<control::folder_lock> lock_; // declared before the store, so that it is released after it
   std::unique_ptr<control::disk_lock> disk_lock_;

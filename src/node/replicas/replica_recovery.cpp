@@ -53,7 +53,7 @@ partition::start recover_replica(storage::rocks_store& store, const control::ide
       "the disk",
       partition.value, found.vote ? found.vote->term : 0, found.log.empty() ? 0 : found.log.back().index,
       *found.damage);
-  control::remember_lost_position(store, partition, {found.vote ? found.vote->term : 0, found.durable});
+  control::remember_lost_log(store, partition, found.vote, found.durable);
   storage::cut_damage(store, partition, found);
   return start;
 }

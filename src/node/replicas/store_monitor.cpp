@@ -5,6 +5,7 @@
 #include "base/logging/logging.hpp"
 #include "platform/diagnosis/diagnose.hpp"
 #include "services/control/cluster_observer.hpp"
+#include "services/control/recovery/salvage.hpp"
 
 namespace sluice::node {
 
@@ -65,16 +66,28 @@ void store_monitor::watch() {
   if (parts_.folder.store().is_deleted())
     fail_stop("storage: the store in " + parts_.settings.data.string() + " was deleted or moved", __FILE__, __LINE__,
               "put it back. If it is lost, replace the node (`sluicectl cluster replace`), or restore a backup");
-  if (has_replaced_stores_)
+  auto view = parts_.peers.observer().view();
+  note_sole_votes(view);
+  if (has_replaced_stores_ && control::has_all_votes(view))
     remove_replaced_stores();
   auto seen = observe();
-  if (seen.damage.empty() || !seen.obstacle.empty() || !planner_.is_due(parts_.peers.observer().view(), boot_now()))
+  if (seen.damage.empty() || !seen.obstacle.empty() || !planner_.is_due(view, boot_now()))
     return;
   planner_ = {};
   files_.note_damage(seen.damage);
   files_.request_rebuild();
   logging::warn("storage.restarting: the other nodes can do without this one, which now rebuilds its damaged store");
   parts_.restart();
+}
+
+void store_monitor::note_sole_votes(const control::cluster_view& view) {
+  std::string sole;
+  for (const auto& r : control::fresh_report(view, view.self)->replicas)
+    sole += r.can_vote && r.members.voters == std::set{view.self} ? '1' : '0';
+  if (sole.empty() || saved_facts_[control::sole_voter_fact] == sole)
+    return;
+  parts_.folder.store().put_fact(control::sole_voter_fact, sole);
+  save_facts();
 }
 
 void store_monitor::save_facts() {
@@ -86,8 +99,6 @@ void store_monitor::save_facts() {
 
 /// They have personal data, which an erasure would not reach.
 void store_monitor::remove_replaced_stores() {
-  if (!control::has_all_votes(parts_.peers.observer().view()))
-    return;
   for (const auto& store : files_.replaced_stores())
     std::filesystem::remove_all(store);
   has_replaced_stores_ = false;

@@ -36,6 +36,7 @@ public:
 private:
   milliseconds scrub();
   void watch();
+  void note_sole_votes(const control::cluster_view& view);
   void save_facts();
   void remove_replaced_stores();
 

@@ -41,9 +41,7 @@ public:
   }
 
   control::survivor as_survivor(std::string title) {
-    return {.title = std::move(title),
-            .store = intact_ ? &intact_->store : checked_.store(),
-            .damaged_feeds = checked_.with_damaged_feed()};
+    return {std::move(title), intact_ ? &intact_->store : checked_.store()};
   }
 
 private:
@@ -239,8 +237,7 @@ void recover_cluster(const recovery_request& request, const std::filesystem::pat
     try {
       storage::rocks_store intact{{files.begin_replacement()}};
       checked->copy_to(intact, control::checked_store::purpose::recovery);
-      outcome = recover_into({.title = title, .store = &intact, .damaged_feeds = checked->with_damaged_feed()}, request,
-                             data);
+      outcome = recover_into({title, &intact}, request, data);
     } catch (const start_failure&) {
       files.settle_replacement();
       throw;

@@ -161,7 +161,7 @@ class Alone(ClusterCase):
         self.assertRegex(recover().stdout, "only damaged files had: show.*--accept-loss")
         self.assertEqual(log.read_bytes(), content)
         self.assertIn("DAMAGED", recover("--accept-loss").stdout)
-        self.assertEqual((node.data / "before-recovery-1" / "rocks" / log.name).read_bytes(), content)
+        self.assertEqual((node.data / "old-store-1" / "rocks" / log.name).read_bytes(), content)
         node.start()
         wait_for(lambda: 20 < node.verify("show")["confirmed"] <= 40, 30, "most sales are kept")
 

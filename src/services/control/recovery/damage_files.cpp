@@ -128,7 +128,7 @@ std::vector<fs::path> damage_files::replaced_stores() const {
 
 void damage_files::keep_replaced_stores() const {
   for (const auto& store : replaced_stores())
-    move_durably(store, free_name("before-recovery-"));
+    move_durably(store, free_name("old-store-"));
 }
 
 fs::path damage_files::free_name(const std::string& prefix) const {

@@ -42,7 +42,7 @@ public:
   std::optional<past_repair> last_repair() const;
 
   std::vector<std::filesystem::path> replaced_stores() const;
-  /// After a recovery, they may hold the only trace of lost sales. Renames them, so that only an operator deletes them.
+  /// For stores that may hold the only trace of what was lost. Renames them, so that only an operator deletes them.
   void keep_replaced_stores() const;
 
 private:

@@ -8,7 +8,6 @@
 #include "services/control/backup.hpp"
 #include "services/control/folder_lock.hpp"
 #include "services/control/identity.hpp"
-#include "services/control/recovery/salvage.hpp"
 #include "services/control/twin.hpp"
 
 #include <algorithm>
@@ -142,7 +141,7 @@ recovery_choice best_of(const std::vector<survivor>& survivors, partition_id par
   if (copies.empty())
     return {};
   const auto& best = *std::ranges::max_element(copies, {}, [&](const auto& c) {
-    return std::tuple{!c.has_diverged, c.end, !c.choice.from->damaged_feeds.contains(partition)};
+    return std::tuple{!c.has_diverged, c.end, !stored_loss(*c.choice.from->store, partition).is_doubtful};
   });
   auto kind = replica_kind::none;
   for (const auto& c : copies)
@@ -151,14 +150,14 @@ recovery_choice best_of(const std::vector<survivor>& survivors, partition_id par
           std::max(kind, down.contains(c.choice.from) ? std::min(c.choice.kind, replica_kind::behind) : c.choice.kind);
   if (std::ranges::any_of(copies, [&](const auto& c) { return c.end > best.end; }))
     kind = std::min(kind, replica_kind::behind);
-  auto had_more = [&](const survivor& s) {
-    auto reached = lost_position_of(*s.store, partition);
-    return reached.term > best.end.first || reached.index > best.end.second;
-  };
-  if (kind >= replica_kind::behind &&
-      (best.choice.from->damaged_feeds.contains(partition) || std::ranges::any_of(survivors, had_more)))
+  auto loss = stored_loss(*best.choice.from->store, partition);
+  for (const auto& s : survivors) {
+    auto other = stored_loss(*s.store, partition);
+    loss = {std::max(loss.term, other.term), std::max(loss.index, other.index), loss.is_doubtful};
+  }
+  if (kind >= replica_kind::behind && (loss.is_doubtful || loss.term > best.end.first || loss.index > best.end.second))
     kind = replica_kind::damaged;
-  return {best.choice.from, kind};
+  return {best.choice.from, kind, loss};
 }
 
 /// The partitions with that kind of replica, as in "3, 5".
@@ -224,7 +223,7 @@ std::string recover_unsafe(storage::log_store& store, const std::vector<recovery
                      from->store->get_fact(actors::untrue_fact(partition)).value_or(""));
     }
     believe(store, partition);
-    forget_lost_position(store, partition);
+    store_loss(store, partition, copies[partition.value].loss); // for another run; the next start forgets it
     if (from == nullptr)
       begin_empty(store, partition);
     else

@@ -1,10 +1,9 @@
 // Recovery from the permanent loss of a majority: one stopped node becomes the whole cluster.
 #pragma once
 
-#include "base/storage/log_store.hpp"
+#include "services/control/recovery/salvage.hpp"
 
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -16,7 +15,6 @@ struct survivor {
   storage::log_store* store = nullptr;
   std::vector<log_index> backup_indexes = {}; // of a backup: where each partition's log ends
   bool is_behind = false;                     // the cluster has run on without it
-  std::set<partition_id> damaged_feeds = {};
 };
 
 /// none: no data. former: outdated, since the partition was moved away. behind: it was still being copied, or its node
@@ -26,6 +24,7 @@ enum class replica_kind : std::uint8_t { none, former, behind, damaged, backup, 
 struct recovery_choice {
   const survivor* from = nullptr; // null: there is no copy
   replica_kind kind = replica_kind::none;
+  replica_loss loss = {}; // the furthest position of any survivor, and whether this copy is doubtful
 };
 
 /// Throws start_failure unless the store is that of a node of `cluster`.

@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t copied_at_once = 256;
 
-std::string lost_position_fact(partition_id partition) {
-  return "lost-position-" + std::to_string(partition.value);
+std::string loss_fact(partition_id partition) {
+  return "loss-" + std::to_string(partition.value);
 }
 
 /// Whether `read` meets no damage.
@@ -61,21 +61,25 @@ void copy_checkpoint(const storage::checkpoint_image& image, storage::log_store&
 
 } // namespace
 
-void remember_lost_position(storage::log_store& store, partition_id partition, const lost_position& reached) {
-  auto before = lost_position_of(store, partition);
-  store.put_fact(lost_position_fact(partition), std::to_string(std::max(before.term, reached.term)) + ' ' +
-                                                    std::to_string(std::max(before.index, reached.index)));
+void store_loss(storage::log_store& store, partition_id partition, const replica_loss& loss) {
+  bool is_none = loss.term == 0 && loss.index == 0 && !loss.is_doubtful;
+  if (!is_none || store.get_fact(loss_fact(partition)))
+    store.put_fact(loss_fact(partition),
+                   std::to_string(loss.term) + ' ' + std::to_string(loss.index) + (loss.is_doubtful ? " 1" : " 0"));
 }
 
-lost_position lost_position_of(storage::log_store& store, partition_id partition) {
-  lost_position reached;
-  std::istringstream{store.get_fact(lost_position_fact(partition)).value_or("")} >> reached.term >> reached.index;
-  return reached;
+replica_loss stored_loss(storage::log_store& store, partition_id partition) {
+  replica_loss loss;
+  std::istringstream{store.get_fact(loss_fact(partition)).value_or("")} >> loss.term >> loss.index >> loss.is_doubtful;
+  return loss;
 }
 
-void forget_lost_position(storage::log_store& store, partition_id partition) {
-  if (store.get_fact(lost_position_fact(partition)))
-    store.put_fact(lost_position_fact(partition), "");
+void remember_lost_log(storage::log_store& store, partition_id partition,
+                       const std::optional<storage::vote_record>& vote, log_index durable) {
+  auto loss = stored_loss(store, partition);
+  loss.term = std::max(loss.term, vote && durable > 0 ? vote->term : 0);
+  loss.index = std::max(loss.index, durable);
+  store_loss(store, partition, loss);
 }
 
 void copy_replica(storage::log_store& from, storage::log_store& to, partition_id partition, bool with_feed) {
@@ -113,9 +117,10 @@ checked_store::checked_store(const std::filesystem::path& folder) {
     return;
   replicas_.resize(std::stoul(facts_.at("partitions")));
   storage::durable_mark marks{folder / "durable"};
-  auto peers = facts_.find("peers");
+  auto sole = facts_.contains(sole_voter_fact) ? facts_.at(sole_voter_fact) : "";
+  sole.resize(replicas_.size());
   for (partition_id p{0}; auto& r : replicas_) {
-    r = {.durable = marks.of(p), .is_shared = peers != facts_.end() && !peers->second.empty()};
+    r = {.durable = marks.of(p), .is_shared = has_peers() && sole[p.value] != '1'};
     if (store_)
       is_readable([&] { check_replica(p, r); });
     ++p.value;
@@ -127,8 +132,11 @@ void checked_store::read_facts(const std::filesystem::path& folder) {
     lost_.has_lost_meta = true;
   if (!lost_.has_gaps && !lost_.has_lost_meta)
     return;
-  for (const auto& [name, value] : damage_files{folder}.saved_facts())
-    facts_[name] = value;
+  auto saved = damage_files{folder}.saved_facts();
+  auto starts_in = [](const fact_map& facts) { return facts.contains("starts") ? std::stoull(facts.at("starts")) : 0; };
+  if (starts_in(saved) >= starts_in(facts_)) // version 1.1 does not keep the copy up to date
+    facts_.swap(saved);
+  facts_.merge(saved);
   // Other nodes drop the messages of earlier processes, so the number of starts must never decrease.
   constexpr std::uint64_t starts_lost_at_most = 1'000;
   if (auto starts = facts_.find("starts"); starts != facts_.end())
@@ -139,10 +147,9 @@ void checked_store::check_replica(partition_id partition, replica& out) {
   auto found = store_->recover(partition);
   out.vote = found.vote;
   auto voters = actors::members_of(actors::start_from(found, {}, false).consensus).voters;
-  // A shortened log can end before the other voters were added.
-  if (voters.size() == 1 && facts_["node"] == std::to_string(voters.begin()->value) && !found.damage &&
-      !(found.vote && found.vote->rejoining))
-    out.is_shared = false;
+  if (!found.damage) // a shortened log can end before the other voters were added
+    out.is_shared = has_peers() && (voters.size() != 1 || facts_["node"] != std::to_string(voters.begin()->value) ||
+                                    (found.vote && found.vote->rejoining));
   if (store_->has_lost_checkpoint(partition))
     return;
   auto image = found.checkpoint ? store_->pin(partition, found.checkpoint->number) : nullptr;
@@ -167,14 +174,6 @@ std::vector<std::uint32_t> checked_store::irreparable() const {
   return partitions;
 }
 
-std::set<partition_id> checked_store::with_damaged_feed() const {
-  std::set<partition_id> partitions;
-  for (std::uint32_t p = 0; p < replicas_.size(); ++p)
-    if (!replicas_[p].has_feed)
-      partitions.insert({p});
-  return partitions;
-}
-
 // ---- copying ---------------------------------------------------------------------------------------------------------
 
 void checked_store::copy_to(storage::rocks_store& to, purpose why) {
@@ -184,10 +183,13 @@ void checked_store::copy_to(storage::rocks_store& to, purpose why) {
     const auto& r = replicas_[p.value];
     bool can_rejoin = why == purpose::repair && r.is_shared;
     // A skipped record may have replaced entries of an earlier leader, which would come back.
-    bool is_kept = r.has_state && !(can_rejoin && (lost_.has_gaps || !r.has_feed));
+    bool is_doubtful = r.has_state && (!r.has_feed || (r.is_shared && lost_.has_gaps));
+    bool is_kept = r.has_state && !(can_rejoin && is_doubtful);
     bool keeps_vote = !can_rejoin || (is_kept && r.has_log && !lost_.has_lost_meta);
     if (!is_kept || !r.has_log)
-      remember_lost_position(to, p, {r.vote && r.durable > 0 ? r.vote->term : 0, r.durable});
+      remember_lost_log(to, p, r.vote, r.durable);
+    if (auto loss = stored_loss(to, p); is_kept && is_doubtful)
+      store_loss(to, p, {loss.term, loss.index, true});
     storage::log_batch rest;
     rest.partition = p;
     rest.vote = r.vote;
@@ -201,12 +203,9 @@ void checked_store::copy_to(storage::rocks_store& to, purpose why) {
     }
     to.write({rest});
   }
-  if (why == purpose::repair && store_ && !lost_.has_lost_flush)
-    copy_derived_data(to);
 }
 
-/// History and archives may outlive the feed that they were made from. If any is damaged, all are derived again.
-void checked_store::copy_derived_data(storage::rocks_store& to) {
+bool checked_store::copy_derived_data(storage::rocks_store& to) {
   storage::shelf::items some;
   auto take = [&](std::string_view key, std::string_view value) {
     some.emplace_back(key, value);
@@ -214,11 +213,13 @@ void checked_store::copy_derived_data(storage::rocks_store& to) {
       to.put(std::exchange(some, {}));
     return true;
   };
-  if (is_readable([&] { store_->scan({}, {}, take); }))
+  bool is_intact = store_ && !lost_.has_lost_flush && is_readable([&] { store_->scan({}, {}, take); });
+  if (is_intact)
     to.put(some);
   else
     to.erase({});
   to.flush();
+  return is_intact;
 }
 
 } // namespace sluice::control

@@ -4,19 +4,23 @@
 #include "base/storage/rocks_store.hpp"
 #include "services/control/recovery/damage_files.hpp"
 
-#include <set>
-
 namespace sluice::control {
 
-/// How far a replica had come before it lost part of its log. `cluster recover` compares the best surviving copy with that.
-struct lost_position {
-  log_term term = 0;
+/// What damage has cost a replica. `cluster recover` compares the best surviving copy with that.
+struct replica_loss {
+  log_term term = 0; // how far it had come before it lost part of its log
   log_index index = 0;
+  bool is_doubtful = false; // its feed has holes, or its log may have entries that were replaced
 };
 
-void remember_lost_position(storage::log_store& store, partition_id partition, const lost_position& reached);
-lost_position lost_position_of(storage::log_store& store, partition_id partition);
-void forget_lost_position(storage::log_store& store, partition_id partition);
+void store_loss(storage::log_store& store, partition_id partition, const replica_loss& loss);
+replica_loss stored_loss(storage::log_store& store, partition_id partition);
+/// Adds to what is stored.
+void remember_lost_log(storage::log_store& store, partition_id partition,
+                       const std::optional<storage::vote_record>& vote, log_index durable);
+
+/// The name of the fact with a character for each partition: "1" if this node is its only voter. A damaged log cannot tell.
+constexpr const char* sole_voter_fact = "sole-voter";
 
 /// Replaces the partition in `to` with the checkpoint and the log in `from`. Leaves out damaged records of the feed.
 void copy_replica(storage::log_store& from, storage::log_store& to, partition_id partition, bool with_feed);
@@ -36,7 +40,8 @@ public:
   bool is_whole() const;
   /// The partitions that are damaged, and of which no other node has a replica.
   std::vector<std::uint32_t> irreparable() const;
-  std::set<partition_id> with_damaged_feed() const;
+
+  bool has_peers() const { return facts_.contains("peers") && !facts_.at("peers").empty(); }
 
   enum class purpose : std::uint8_t {
     repair,   // other replicas replace what is doubtful; until then, this one has no vote
@@ -45,6 +50,8 @@ public:
 
   /// `to` must be empty.
   void copy_to(storage::rocks_store& to, purpose why);
+  /// History and archives, which may outlive the log that they were made from. False: they are damaged, and none was copied.
+  bool copy_derived_data(storage::rocks_store& to);
 
 private:
   struct replica {
@@ -60,7 +67,6 @@ private:
 
   void read_facts(const std::filesystem::path& folder);
   void check_replica(partition_id partition, replica& out);
-  void copy_derived_data(storage::rocks_store& to);
 
   std::unique_ptr<storage::rocks_store> store_;
   storage::rocks_store::losses lost_;

@@ -34,16 +34,23 @@ std::string obstacle_to_rebuild(const checked_store& old, const std::filesystem:
 }
 
 /// Returns the obstacle, if there is one.
-std::string rebuild(const std::filesystem::path& data, const std::string& damage, bool may_lose_votes) {
+std::string rebuild(const std::filesystem::path& data, std::string damage, bool may_lose_votes) {
   damage_files files{data};
+  bool has_only_history = false;
   {
     checked_store old{data};
     if (auto obstacle = obstacle_to_rebuild(old, data); !obstacle.empty() || (!old.is_whole() && !may_lose_votes))
       return obstacle;
     storage::rocks_store fresh{{files.begin_replacement()}};
     old.copy_to(fresh, checked_store::purpose::repair);
+    if (!old.copy_derived_data(fresh)) {
+      damage += "; this node's history and archives of events are lost";
+      has_only_history = !old.has_peers();
+    }
   }
   files.commit_replacement({wall_now(), damage});
+  if (has_only_history)
+    files.keep_replaced_stores();
   logging::warn(
       "storage.rebuilt data={}: the intact replicas were kept, and the others are copied from other nodes. Check "
       "the disk. The damage was: {}",
