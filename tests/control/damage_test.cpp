@@ -7,6 +7,8 @@
 #include "support/property.hpp"
 #include "support/temp_folder.hpp"
 
+#include <rocksdb/env.h>
+
 #include <deque>
 #include <fstream>
 
@@ -24,6 +26,38 @@ constexpr std::uint32_t partitions = 3;
 std::uint64_t seeds() {
   const char* given = std::getenv("SLUICE_DAMAGE_SEEDS");
   return given != nullptr ? std::stoull(given) : 24;
+}
+
+/// Compactions would make a seed's files depend on timing. One that meets damage restarts the process, as tests/e2e shows.
+class without_compactions final : public rocksdb::EnvWrapper {
+public:
+  without_compactions() : EnvWrapper{rocksdb::Env::Default()} {}
+
+  void Schedule(void (*run)(void*), void* job, Priority priority, void* store, void (*cancel)(void*)) override {
+    if (priority != LOW)
+      return EnvWrapper::Schedule(run, job, priority, store, cancel);
+    std::lock_guard lock{lock_};
+    waiting_[store].emplace_back(cancel, job);
+  }
+
+  int UnSchedule(void* store, Priority priority) override {
+    if (priority != LOW)
+      return EnvWrapper::UnSchedule(store, priority);
+    std::lock_guard lock{lock_};
+    auto jobs = std::exchange(waiting_[store], {});
+    for (auto [cancel, job] : jobs)
+      cancel(job);
+    return static_cast<int>(jobs.size());
+  }
+
+private:
+  std::mutex lock_;
+  std::map<void*, std::vector<std::pair<void (*)(void*), void*>>> waiting_;
+};
+
+rocks_settings settings_of(const fs::path& data) {
+  static without_compactions env;
+  return {data, &env};
 }
 
 /// Hardly compressible, so that a table has several blocks.
@@ -44,7 +78,7 @@ struct member {
   const fs::path& data = folder.path();
 
   member(std::uint32_t id, log_index last, const std::set<node_id>& voters, rng& r) {
-    std::optional<rocks_store> store{std::in_place, rocks_settings{data}};
+    std::optional<rocks_store> store{std::in_place, settings_of(data)};
     fact_map facts{{"disk", "9"}, {"name", "n"}, {"node", std::to_string(id)}, {"starts", "1"}, {"cluster", "c"}};
     facts["partitions"] = std::to_string(partitions);
     facts["peers"] = voters.size() > 1 || test::chance(r, 50) ? "members or bridges" : "";
@@ -69,7 +103,7 @@ struct member {
         take_checkpoint(*store, p, index, members);
       if (test::chance(r, 3)) { // a start writes the log into tables
         store.reset();
-        store.emplace(rocks_settings{data});
+        store.emplace(settings_of(data));
       }
     }
   }
@@ -118,7 +152,7 @@ struct member {
 
   /// As a node does: it starts, scrubs, and restarts to rebuild its store if that finds anything.
   opened_store start() const {
-    auto opened = open_store({data});
+    auto opened = open_store(settings_of(data));
     std::string damage;
     for (auto files = std::distance(fs::directory_iterator{data / "rocks"}, {}); files > 0 && damage.empty(); --files)
       damage = opened.store->scrub().damage;
@@ -127,7 +161,7 @@ struct member {
     opened = {};
     damage_files{data}.note_damage(damage);
     damage_files{data}.request_rebuild();
-    return open_store({data});
+    return open_store(settings_of(data));
   }
 };
 

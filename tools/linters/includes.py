@@ -38,7 +38,7 @@ DOMAIN_FOLDERS = ["model", "event", "session", "stock", "catalogue"]
 # Only code that executes or restores old logs may know a feature level below the one at which a cluster serves.
 LEVELS = pathlib.Path("src/domain/model/feature_level.hpp")
 KNOWS_OLD_LEVELS = ("src/domain/", "src/base/core/time/", "cluster/partition/", "actors/entity_shell.cpp", "src/services/backup/",
-                    "src/services/control/recover.cpp", "src/services/control/restore.cpp", "tests/")
+                    "src/services/control/recovery/recover.cpp", "src/services/control/restore.cpp", "tests/")
 
 Uses = dict[str, dict[str, str]]  # for each module, the modules that it includes and one place where it does
 
