@@ -182,7 +182,9 @@ bool has_sales(log_store& store, partition_id p, log_index last) {
   return true;
 }
 
-const std::set<node_id> three{{1}, {2}, {3}};
+std::set<node_id> three() {
+  return {{1}, {2}, {3}};
+}
 
 TEST_CASE("damage: a member starts, and each replica has all that it acknowledged or does not vote",
           "[control][damage]") {
@@ -190,7 +192,7 @@ TEST_CASE("damage: a member starts, and each replica has all that it acknowledge
   std::size_t rejoining = 0;
   for (std::uint64_t seed = 1; seed <= seeds(); ++seed) {
     rng r{seed};
-    member damaged{2, 40, three, r};
+    member damaged{2, 40, three(), r};
     auto what = damaged.damage_a_file(r);
     CAPTURE(seed, what);
     auto opened = damaged.start();
@@ -223,7 +225,7 @@ TEST_CASE("damage: the only copy is whole, or the operator is told and it stays 
     } catch (const start_failure& e) {
       told = e.what();
     }
-    CHECK((told.empty() || (told.contains("cluster recover") && !damage_files{alone.data}.last_repair())));
+    CHECK((told.empty() || (told.contains("backup restore") && !damage_files{alone.data}.last_repair())));
   }
 }
 
@@ -233,8 +235,8 @@ TEST_CASE("damage: with a dead, a stale and a damaged member, a recovery has eve
   std::size_t lossy = 0;
   for (std::uint64_t seed = 1; seed <= seeds(); ++seed) {
     rng r{seed + 2'000'000};
-    member stale{2, 10 + below(r, 30), three, r};
-    member damaged{3, 40, three, r};
+    member stale{2, 10 + below(r, 30), three(), r};
+    member damaged{3, 40, three(), r};
     auto what = damaged.damage_a_file(r);
     bool was_started = test::chance(r, 40); // so that it has repaired itself as far as it could alone
     CAPTURE(seed, what, was_started);
@@ -263,7 +265,7 @@ TEST_CASE("damage: with a dead, a stale and a damaged member, a recovery has eve
 TEST_CASE("damage: a replacement of the store that was interrupted is completed by the next start",
           "[control][damage]") {
   rng r{1};
-  member m{2, 5, three, r};
+  member m{2, 5, three(), r};
   damage_files files{m.data};
   files.note_damage("a test");
   rocks_store{{files.begin_replacement()}}.put_fact("node", "new");

@@ -191,6 +191,12 @@ TEST_CASE("storage: a torn record after the last sync is no damage, but a lost v
     std::ofstream{log, std::ios::app} << std::string{"1234\x08\x00\x01", 7} << "a wrong checksum";
     CHECK(rocks_store{settings}.recover({0}).vote == vote_record{2, {3}});
   }
+  SECTION("truncated within a record, and without the marks") {
+    std::filesystem::resize_file(log, before_vote - 1);
+    for (const auto* name : {"durable", "counters"})
+      std::filesystem::resize_file(folder.path() / name, 9);
+    CHECK_THROWS_AS(rocks_store{settings}, damaged_store);
+  }
   SECTION("truncated") {
     std::filesystem::resize_file(log, before_vote);
     CHECK_THROWS_AS(rocks_store{settings}, damaged_store);

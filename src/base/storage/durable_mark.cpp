@@ -36,6 +36,7 @@ durable_mark::durable_mark(const std::filesystem::path& file) : file_{file} {
       std::memcpy(marks_.data(), bytes.data() + 8, marks_.size() * 8);
     }
   }
+  was_lost_ = marks_.empty();
   // Bytes beyond the next write would spoil its checksum.
   if (size > 0 && marks_.empty() && ::ftruncate(fd_, 0) != 0)
     fail_stop("storage: cannot write " + file_.string() + ": " + std::strerror(errno), __FILE__, __LINE__);

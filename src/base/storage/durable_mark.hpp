@@ -23,6 +23,10 @@ public:
   durable_mark& operator=(const durable_mark&) = delete;
 
   log_index of(partition_id partition) const;
+
+  /// Whether the file had no valid marks when it was opened.
+  bool was_lost() const { return was_lost_; }
+
   /// All partitions with a mark are below this number.
   std::uint32_t size() const;
   /// May lower it: before what takes entries away, with `save_synced`.
@@ -40,6 +44,7 @@ private:
   int fd_ = -1;
   mutable std::mutex lock_;
   std::vector<log_index> marks_; // by partition
+  bool was_lost_ = false;
   bool changed_ = false;
   std::int64_t synced_ms_ = 0;
 };

@@ -43,6 +43,14 @@ bool is_damage(const rocksdb::Status& status) {
          status.IsInvalidArgument() || is_unreadable(status);
 }
 
+bool can_open_strictly(const rocks_settings& read_only) {
+  auto opened = open_rocks(read_only, wal_damage::refuse);
+  if (opened.db)
+    for (auto* family : {opened.meta, opened.log, opened.state, opened.feed})
+      opened.db->DestroyColumnFamilyHandle(family);
+  return opened.status.ok();
+}
+
 } // namespace
 
 void fail(const rocksdb::Status& status, std::string_view doing, const rocks_settings& store) {
@@ -92,6 +100,7 @@ void rocks_store::open() {
   feed_ = opened.feed;
   mark_ = std::make_unique<durable_mark>(folder / "durable");
   counters_ = std::make_unique<durable_mark>(folder / "counters");
+  lost_.has_lost_end = settings_.is_read_only && mark_->was_lost() && !can_open_strictly(settings_);
   if (lost_.has_gaps)
     find_unopenable_tables();
   find_losses();
@@ -124,7 +133,7 @@ bool rocks_store::has_only_torn_tail() const {
     for (partition_id p{0}; p.value < prefix.mark_->size(); ++p.value)
       if (prefix.recover(p).damage)
         return false;
-    return !prefix.lost_.has_gaps && !prefix.lost_.has_lost_meta && !prefix.lost_.has_lost_flush;
+    return prefix.lost_ == losses{};
   } catch (const damaged_store&) {
     return false;
   }

@@ -93,6 +93,9 @@ public:
     bool has_gaps = false;       // records in the middle of the write-ahead log may have been skipped
     bool has_lost_meta = false;  // the latest votes or facts
     bool has_lost_flush = false; // so checkpoints and feeds are incomplete
+    bool has_lost_end = false;   // the write-ahead log ends in damage, and no durable mark tells what came after it
+
+    bool operator==(const losses&) const = default;
   };
 
   const losses& lost() const { return lost_; }

@@ -74,7 +74,7 @@ void startup_job::install_keys() {
   auto ring = opened ? auth::key_ring::parse(*opened) : std::nullopt;
   if (!ring)
     fail_stop("cluster.key does not belong to this data folder", __FILE__, __LINE__,
-              "put back the one the cluster was founded with");
+              "copy it from another node, or put back the one the cluster was founded with");
   parts_.server.set_secrets({catalogue->cluster_id,
                              catalogue->epoch,
                              std::make_shared<const auth::key_ring>(std::move(*ring)),

@@ -41,11 +41,15 @@ backup_coverage coverage_of(const control::node_statuses& statuses, std::uint32_
       if (!replica.is_voter || status.backup().destination().empty())
         continue;
       all.missing.erase(p.id);
+      if (replica.status->rejoining()) // it has lost entries, so its backup proves nothing about this partition
+        continue;
       const auto& b = status.backup();
       auto other = best.value_or(backup_span{});
       best = {std::min(other.from, b.restorable_from_ms() > 0 ? b.restorable_from_ms() : not_restorable),
               std::max(other.until, b.copied_until_ms()), std::max(other.base, b.base_ms())};
     }
+    if (!best && !all.missing.contains(p.id))
+      all.stalled.insert(p.id);
     if (best) {
       if (best->until != 0 && wall_time_from_ms(best->until) + diagnosis::backup_lag_max < wall_now())
         all.stalled.insert(p.id);

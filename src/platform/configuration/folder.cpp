@@ -73,6 +73,9 @@ void folder::unpack(const bundle& b) const {
 void folder::stage(const bundle& b) const {
   if (b.id == current()) {
     fs::remove(path_ / "next");
+    for (const auto& [name, value] : b.values)
+      if (read_file(file_of(b.id, name)) != value) // it was damaged
+        write_file(file_of(b.id, name), value);
   } else if (b.id != next()) {
     unpack(b);
     write_file(path_ / "next", b.id);

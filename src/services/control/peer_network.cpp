@@ -29,18 +29,25 @@ bool is_loopback(const std::string& address) {
 }
 
 void check_certificates(const cluster_options& settings) {
+  const auto& files = settings.cluster_tls;
+  bool is_managed = files.ca == configuration::folder{settings.data}.authorities_file();
+  auto copy_ca = "copy " + files.ca + " from the data folder of another node";
+  auto replace =
+      "put back a copy of " + files.certificate + ", or replace the node: sluicectl cluster replace " + settings.name;
+  bool is_trusted = true;
   try {
-    link::make_tls(settings.cluster_tls);
+    auto tls = link::make_tls(files);
+    is_trusted = !is_managed || link::trusts_itself(*tls);
   } catch (const std::runtime_error& e) {
-    configuration::folder own{settings.data};
     std::string cause = e.what();
-    throw start_failure{
-        cause +
-        (settings.cluster_tls.ca != own.authorities_file() ? "; check the file, or issue it again"
-         : cause.contains(settings.cluster_tls.ca)
-             ? "; copy this file from the data folder of another node"
-             : "; put back a copy of this file, or replace the node: sluicectl cluster replace " + settings.name)};
+    throw start_failure{cause + "; " +
+                        (!is_managed                ? "check the file, or issue it again"
+                         : cause.contains(files.ca) ? copy_ca
+                                                    : replace)};
   }
+  if (!is_trusted)
+    throw start_failure{"the cluster's CA does not accept this node's certificate, so one of them is damaged; " +
+                        copy_ca + ". If that does not help, " + replace};
 }
 
 } // namespace

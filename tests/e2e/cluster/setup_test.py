@@ -157,6 +157,21 @@ class NewCluster(SetupCase):
         subprocess.run("openssl x509 -checkend 63072000".split(), input=certificate_of(self.n2), capture_output=True, text=True, check=True)
         self.assert_well()
 
+    def test_08_damaged_files_are_rewritten_or_their_fix_is_named(self):
+        provider, = (self.n2.data / "cluster").glob("*/payment-provider")
+        right = provider.read_text()
+        provider.write_text("x" + right)
+        wait_for(lambda: provider.read_text() == right, 30, "the setting is rewritten", 0.2)
+        self.n2.stop()
+        authority = self.n2.data / "cluster" / "ca.crt"
+        subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null -subj /CN=other -out".split() + [authority],
+                       capture_output=True, check=True)
+        self.assertEqual(self.n2.start(wait=False).process.wait(30), 1)
+        self.assertIn(f"copy {authority} from the data folder of another node", self.n2.log_text()[-600:])
+        shutil.copy(self.n1.data / "cluster" / "ca.crt", authority)
+        self.n2.start()
+        self.assert_well()
+
     def test_09_a_wiped_member_starts_no_second_cluster(self):
         old_key = self.n1.key
         destroy(self.n1)

@@ -250,14 +250,15 @@ std::string recover_unsafe(storage::log_store& store, const std::vector<recovery
     gone += "OLD, as they were before they moved to other nodes: partitions " + old + ". ";
   if (!behind.empty())
     gone += "BEHIND, because their copy was not up to date: partitions " + behind + ". ";
-  if (auto damaged = list_of(copies, replica_kind::damaged); !damaged.empty())
+  auto damaged = list_of(copies, replica_kind::damaged);
+  if (!damaged.empty())
     gone += "DAMAGED, so only their intact part was kept: partitions " + damaged + ". ";
   if (auto copied = list_of(copies, replica_kind::backup); !copied.empty())
     gone += "FROM THE BACKUP: partitions " + copied + ". ";
   store.put_fact("recovered", gone.empty() ? "the recovered node had a copy of every partition" : gone);
-  logging::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={}", cluster, self.value,
-                epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
-                behind.empty() ? "none" : behind);
+  logging::warn("recover.done cluster={} node={} epoch={} partitions={} lost={} old={} behind={} damaged={}", cluster,
+                self.value, epoch, partitions, lost.empty() ? "none" : lost, old.empty() ? "none" : old,
+                behind.empty() ? "none" : behind, damaged.empty() ? "none" : damaged);
   return "recovered: this node is now the whole cluster, in epoch " + std::to_string(epoch) + ". " +
          (gone.empty() ? "It had a copy of every partition. " : gone) +
          (lost.empty() ? "" : "Lost events are removed from the list: apply their definitions again. ") +

@@ -147,7 +147,7 @@ void checked_store::check_replica(partition_id partition, replica& out) {
   auto found = store_->recover(partition);
   out.vote = found.vote;
   auto voters = actors::members_of(actors::start_from(found, {}, false).consensus).voters;
-  if (!found.damage) // a shortened log can end before the other voters were added
+  if (!found.damage && !lost_.has_lost_end) // a shortened log can end before the other voters were added
     out.is_shared = has_peers() && (voters.size() != 1 || facts_["node"] != std::to_string(voters.begin()->value) ||
                                     (found.vote && found.vote->rejoining));
   if (store_->has_lost_checkpoint(partition))
@@ -156,7 +156,7 @@ void checked_store::check_replica(partition_id partition, replica& out) {
   if (image)
     image->scan_pieces(nullptr, [](const auto&, auto, auto) { return true; });
   out.has_state = true;
-  out.has_log = !found.damage;
+  out.has_log = !found.damage && !lost_.has_lost_end;
   if (image)
     image->scan_feed(0, [](auto, auto) { return true; });
   out.has_feed = true;
@@ -183,7 +183,7 @@ void checked_store::copy_to(storage::rocks_store& to, purpose why) {
     const auto& r = replicas_[p.value];
     bool can_rejoin = why == purpose::repair && r.is_shared;
     // A skipped record may have replaced entries of an earlier leader, which would come back.
-    bool is_doubtful = r.has_state && (!r.has_feed || (r.is_shared && lost_.has_gaps));
+    bool is_doubtful = r.has_state && (!r.has_feed || lost_.has_lost_end || (r.is_shared && lost_.has_gaps));
     bool is_kept = r.has_state && !(can_rejoin && is_doubtful);
     bool keeps_vote = !can_rejoin || (is_kept && r.has_log && !lost_.has_lost_meta);
     if (!is_kept || !r.has_log)

@@ -10,7 +10,7 @@ namespace sluice::control {
 struct replica_loss {
   log_term term = 0; // how far it had come before it lost part of its log
   log_index index = 0;
-  bool is_doubtful = false; // its feed has holes, or its log may have entries that were replaced
+  bool is_doubtful = false; // its feed has holes, or its log may lack entries or have replaced ones
 };
 
 void store_loss(storage::log_store& store, partition_id partition, const replica_loss& loss);
@@ -40,6 +40,9 @@ public:
   bool is_whole() const;
   /// The partitions that are damaged, and of which no other node has a replica.
   std::vector<std::uint32_t> irreparable() const;
+
+  /// Whether `cluster recover` could start from this store.
+  bool has_catalogue() const { return !replicas_.empty() && replicas_.front().has_state; }
 
   bool has_peers() const { return facts_.contains("peers") && !facts_.at("peers").empty(); }
 

@@ -26,7 +26,9 @@ std::string obstacle_to_rebuild(const checked_store& old, const std::filesystem:
              "if it was the only one";
   if (auto lost = old.irreparable(); !lost.empty())
     return "no other node has a copy of the damaged partitions (" + comma_separated(lost) + "); " +
-           advice_without_copy(data, facts.contains("cluster") ? facts.at("cluster") : "CLUSTER-ID");
+           (old.has_catalogue() || old.has_peers()
+                ? advice_without_copy(data, facts.contains("cluster") ? facts.at("cluster") : "CLUSTER-ID")
+                : "restore a backup into a new folder (`sluicectl backup restore`)");
   if (auto needed = bytes_in(data / "rocks"); std::filesystem::space(data).available < needed)
     return "a repair needs " + std::to_string((needed >> 20) + 1) +
            " MiB of free disk space; free it, and restart the node";
